@@ -17,6 +17,11 @@ public final class HeapTrimmer {
     /// What the heap has beside what lives when it is used again: G1 would otherwise have to grow it step by step.
     private static final long ROOM_BYTES = 256L << 20;
 
+    /// G1 begins after 100 ms, and pauses for 10 ms after each 128 MB. It does not tell when it is done.
+    private static final long RETURN_MILLIS = 2000;
+
+    private static final long RETURN_MILLIS_PER_GIGABYTE = 250;
+
     private static final String LEAST_FREE = "MinHeapFreeRatio";
     private static final String MOST_FREE = "MaxHeapFreeRatio";
 
@@ -87,11 +92,14 @@ public final class HeapTrimmer {
     /// Returns memory to the system, without a long pause. G1 resizes the heap at the end of a
     /// concurrent collection, by limits that can be changed: after the first one it is hardly larger
     /// than what lives, after the second one it has room again, which takes no memory until it is used.
-    void trim() {
+    void trim() throws InterruptedException {
         String least = jvm.getVMOption(LEAST_FREE).getValue();
         String most = jvm.getVMOption(MOST_FREE).getValue();
+        long gigabytes = Runtime.getRuntime().totalMemory() >> 30;
         limitFree("0", "20");
         System.gc();
+        // G1 returns the memory later, in the background, and keeps it if the heap grows before that.
+        TimeUnit.MILLISECONDS.sleep(RETURN_MILLIS + gigabytes * RETURN_MILLIS_PER_GIGABYTE);
         long live = Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
         limitFree(Long.toString(100 * ROOM_BYTES / (ROOM_BYTES + live)), "100");
         System.gc();

@@ -21,7 +21,7 @@ final class HeapTrimmerTest {
     static final class Program {
         private Program() {}
 
-        public static void main(String[] arguments) throws IOException {
+        public static void main(String[] arguments) throws IOException, InterruptedException {
             HeapTrimmer trimmer = HeapTrimmer.ofThisJvm();
             if (trimmer == null) {
                 System.out.println("none");

@@ -93,7 +93,7 @@ public final class Znode {
         return Integer.toUnsignedLong(ZnodeRecord.digest(recordOf(packed)));
     }
 
-    private static byte[] recordOf(Object packed) {
+    static byte[] recordOf(Object packed) {
         return packed instanceof byte[] bytes ? bytes : ((Znode) packed).record;
     }
 

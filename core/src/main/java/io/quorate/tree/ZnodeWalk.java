@@ -19,11 +19,13 @@ import org.jspecify.annotations.Nullable;
 /// names.
 final class ZnodeWalk implements ZnodeCursor {
     /// A znode with children not yet visited, and the length of its path.
-    private record Level(int pathBytes, Iterator<Znode> children) {}
+    private record Level(int pathBytes, BTreeCursor children) {}
 
     private final Deque<Level> levels = new ArrayDeque<>();
     private final Znode root;
-    private @Nullable Znode current;
+
+    /// {@linkplain Znode#packed Packed}: an object for each of millions would keep the collector busy.
+    private @Nullable Object current;
 
     /// Of the current znode; what is behind `pathBytes` says nothing.
     private byte[] path = new byte[128];
@@ -67,20 +69,21 @@ final class ZnodeWalk implements ZnodeCursor {
         if (level == null) {
             return false;
         }
-        Znode child = level.children.next();
-        if (!level.children.hasNext()) {
+        Object child = level.children.key();
+        level.children.advance();
+        if (level.children.atEnd()) {
             levels.pop();
         }
         pathBytes = level.pathBytes;
-        goDown(child.name());
+        goDown(Znode.nameOfPacked(child));
         visit(child);
         return true;
     }
 
-    private void visit(Znode znode) {
-        current = znode;
-        if (znode.childCount() > 0) {
-            levels.push(new Level(pathBytes, znode.children().iterator()));
+    private void visit(Object packed) {
+        current = packed;
+        if (packed instanceof Znode znode && znode.childCount() > 0) {
+            levels.push(new Level(pathBytes, znode.children().cursor()));
         }
     }
 
@@ -95,24 +98,28 @@ final class ZnodeWalk implements ZnodeCursor {
     }
 
     private Znode current() {
-        return Objects.requireNonNull(current, "advance first");
+        return Znode.unpacked(Objects.requireNonNull(current, "advance first"));
     }
 
     @Override
     public @Nullable List<Acl> acl() {
-        return current().storedAcl();
+        return current instanceof byte[] ? Acl.OPEN : current().storedAcl();
     }
 
     @Override
     public StoredStat stat() {
-        return current().storedStat();
+        return ZnodeRecord.stat(Znode.recordOf(Objects.requireNonNull(current)));
     }
 
     @Override
     public void writePathAndData(JuteWriter out) {
         out.writeInt(pathBytes);
         out.writeBytes(path, 0, pathBytes);
-        current().writeData(out);
+        if (current instanceof byte[] record) {
+            ZnodeRecord.writeData(record, out);
+        } else {
+            current().writeData(out);
+        }
     }
 
     private ZnodeImage image() {

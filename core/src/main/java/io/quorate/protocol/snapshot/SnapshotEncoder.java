@@ -86,6 +86,12 @@ public final class SnapshotEncoder implements Iterator<byte[]> {
 
     @Override
     public byte[] next() {
+        return nextInPlace().toByteArray();
+    }
+
+    /// The same without a copy: the next call overwrites it. Copies of a whole tree would make the collector pause the
+    /// server three times as often.
+    public JuteWriter nextInPlace() {
         if (!hasNext()) {
             throw new NoSuchElementException("the snapshot has been written");
         }
@@ -95,7 +101,7 @@ public final class SnapshotEncoder implements Iterator<byte[]> {
             step();
         }
         sum();
-        return out.toByteArray();
+        return out;
     }
 
     private void step() {

@@ -2,6 +2,7 @@ package io.quorate.storage.snapshot;
 
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.snapshot.SnapshotDecoder;
 import io.quorate.protocol.snapshot.SnapshotEncoder;
@@ -20,7 +21,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.Iterator;
 import java.util.List;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
@@ -185,9 +185,10 @@ public record SnapshotFile(Zxid zxid, Path path, Compression compression) {
         try (Disk.Output output = disk.create(path)) {
             // Closing what compresses writes the rest; the file itself is synced and closed afterwards.
             try (OutputStream compressor = compressor(form.compression(), new DiskStream(output))) {
-                Iterator<byte[]> chunks = SnapshotEncoder.file(source, form.sections());
+                SnapshotEncoder chunks = SnapshotEncoder.file(source, form.sections());
                 while (chunks.hasNext()) {
-                    compressor.write(chunks.next());
+                    JuteWriter chunk = chunks.nextInPlace();
+                    compressor.write(chunk.buffer(), 0, chunk.size());
                 }
             }
             output.sync();

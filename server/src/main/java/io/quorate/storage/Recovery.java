@@ -198,7 +198,7 @@ final class Recovery<T extends SnapshotSource> {
 
     private final class Replay implements LogWalk.Visitor {
         private final Zxid base;
-        private final ArrayDeque<LoggedTxn> recent = new ArrayDeque<>();
+        private final ArrayDeque<Entry> recent = new ArrayDeque<>();
         private final List<Zxid> unproven;
         private T state;
         private long txns;
@@ -220,7 +220,7 @@ final class Recovery<T extends SnapshotSource> {
                 recent.clear();
             }
             if (entry.zxid().epoch() == base.epoch()) {
-                rememberCovered(entry);
+                remember(entry);
             }
         }
 
@@ -230,7 +230,7 @@ final class Recovery<T extends SnapshotSource> {
             if (!recent.isEmpty() && !txn.zxid().follows(recent.getLast().zxid())) {
                 recent.clear();
             }
-            remember(txn);
+            remember(entry);
             unproven.remove(txn.zxid());
             state = loader.apply(state, txn);
             txns++;
@@ -239,37 +239,38 @@ final class Recovery<T extends SnapshotSource> {
 
         @Override
         public boolean isRepetition(Entry entry) {
-            for (LoggedTxn txn : recent) {
+            for (Entry txn : recent) {
                 if (txn.zxid().equals(entry.zxid())) {
-                    return Arrays.equals(txn.encoded(), entry.bytes());
+                    return Arrays.equals(txn.bytes(), entry.bytes());
                 }
             }
             return false;
         }
 
-        /// What a covered txn did is in the snapshot, so one that cannot be read is missed only by peers.
-        private void rememberCovered(Entry entry) {
-            try {
-                remember(TxnCodec.decode(entry.bytes()));
-            } catch (MalformedException malformed) {
-                LOG.warn(
-                        "The txn {} in the log cannot be read; the snapshot at {} holds what it did: {}",
-                        entry.zxid(),
-                        base,
-                        String.valueOf(malformed.getMessage()));
-                recent.clear();
-            }
-        }
-
-        private void remember(LoggedTxn txn) {
+        private void remember(Entry txn) {
             recent.addLast(txn);
             if (recent.size() > settings.recentTxns()) {
                 recent.removeFirst();
             }
         }
 
+        /// Decoded only now: the snapshot of a large tree covers millions of txns.
         List<LoggedTxn> recent(Zxid last) {
-            return !recent.isEmpty() && recent.getLast().zxid().equals(last) ? List.copyOf(recent) : List.of();
+            List<LoggedTxn> decoded = new ArrayList<>();
+            for (Entry entry : recent) {
+                try {
+                    decoded.add(TxnCodec.decode(entry.bytes()));
+                } catch (MalformedException malformed) {
+                    // It was not replayed, so only peers miss it.
+                    LOG.warn(
+                            "The txn {} in the log cannot be read; the snapshot at {} holds what it did: {}",
+                            entry.zxid(),
+                            base,
+                            String.valueOf(malformed.getMessage()));
+                    decoded.clear();
+                }
+            }
+            return !decoded.isEmpty() && decoded.getLast().zxid().equals(last) ? List.copyOf(decoded) : List.of();
         }
     }
 }

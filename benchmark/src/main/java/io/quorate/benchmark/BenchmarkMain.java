@@ -171,17 +171,15 @@ public final class BenchmarkMain implements Callable<Integer> {
 
     private List<Workload> workloads() throws InvalidOption {
         List<Workload> all = Workloads.all();
-        List<Workload> usual =
-                all.stream().filter(workload -> !workload.onlyByName()).toList();
         if (only.isEmpty()) {
-            return list ? all : usual;
+            return all;
         }
         var chosen = new LinkedHashSet<Workload>();
         for (String name : only) {
             List<Workload> named = all.stream()
                     .filter(workload -> workload.name().equals(name))
                     .toList();
-            List<Workload> begun = usual.stream()
+            List<Workload> begun = all.stream()
                     .filter(workload -> workload.name().startsWith(name))
                     .toList();
             if (named.isEmpty() && begun.isEmpty()) {

@@ -30,7 +30,7 @@ final class Overview {
             new Line("just started", "memory-empty", MEMORY),
             new Line("busy: 5,000 writes/s", "memory-busy", MEMORY),
             new Line("right after 500,000 writes", "memory-burst", MEMORY),
-            new Line("three minutes later", "memory-quiet", MEMORY),
+            new Line("a minute later", "memory-quiet", MEMORY),
             new Line("10,000 sessions", "memory-sessions", MEMORY),
             new Line("500,000 watches", "memory-watches", MEMORY),
             new Line("1,000,000 znodes", "memory-filled-1000000", MEMORY),
@@ -38,7 +38,7 @@ final class Overview {
             new Line("three servers: just started", "ensemble-memory-empty", MEMORY),
             new Line("three servers: 5,000 writes/s", "ensemble-memory-busy", MEMORY),
             new Line("three servers: right after 500,000 writes", "ensemble-memory-burst", MEMORY),
-            new Line("three servers: three minutes later", "ensemble-memory-quiet", MEMORY),
+            new Line("three servers: a minute later", "ensemble-memory-quiet", MEMORY),
             new Line("three servers: 10,000 sessions", "ensemble-memory-sessions", MEMORY),
             new Line("three servers: 500,000 watches", "ensemble-memory-watches", MEMORY),
             new Line("three servers: 1,000,000 znodes", "ensemble-memory-filled-1000000", MEMORY));
@@ -60,6 +60,7 @@ final class Overview {
     private static final List<Line> OPERATION = List.of(
             new Line("failover: kill -9 of the leader to the first write, ms", "failover", List.of(Quantity.TIME)),
             new Line("restart with a million znodes, ms", "restart", List.of(Quantity.TIME)),
+            new Line("restart with ten million znodes, ms", "restart-10000000", List.of(Quantity.TIME)),
             new Line("heap per znode, bytes", "heap-znode", List.of(Quantity.HEAP)),
             new Line("heap per watch, bytes", "heap-watch", List.of(Quantity.HEAP)),
             new Line("heap per session, bytes", "heap-session", List.of(Quantity.HEAP)));
@@ -68,6 +69,35 @@ final class Overview {
             "three servers, two million znodes, 5,000 writes/s",
             "rolling-restart",
             List.of(Quantity.RETURNING, Quantity.MISSED)));
+
+    private static final List<Line> LARGE_TREES = List.of(
+            new Line("read 10,000 znodes", "get-50x20-of-10000", BUSY),
+            new Line("read 10,000 of ten million", "get-hot-50x20-of-10000000", BUSY),
+            new Line("read all of ten million", "get-50x20-of-10000000", BUSY),
+            new Line("write 10,000 znodes", "set-50x20-of-10000", BUSY),
+            new Line("write 10,000 of ten million", "set-hot-50x20-of-10000000", BUSY),
+            new Line("write all of ten million", "set-50x20-of-10000000", BUSY));
+
+    private static final List<Line> SNAPSHOTS = List.of(
+            new Line("a million znodes, 20,000 writes/s", "snapshots", List.of(Quantity.P999, Quantity.P999_TIMES)));
+
+    private static final List<Line> FAR_APART = Stream.of(1, 20, 80)
+            .flatMap(millis -> Stream.of(
+                    far(millis, "a write at the leader, ms", "set-1", Quantity.P50),
+                    far(millis, "a write at a follower, ms", "set-1-follower", Quantity.P50),
+                    far(millis, "a write at an observer, ms", "set-1-observer", Quantity.P50),
+                    far(millis, "600 writes in flight, ops/s", "set-30x20", Quantity.OPERATIONS),
+                    far(
+                            millis,
+                            "the same with 10 KB at 100 Mbit/s, ops/s",
+                            "100mbit-set-10k-30x20",
+                            Quantity.OPERATIONS),
+                    far(millis, "failover of five voters, ms", "failover", Quantity.TIME)))
+            .toList();
+
+    private static Line far(int millis, String text, String workload, Quantity quantity) {
+        return new Line(millis + " ms: " + text, "far-" + millis + "-" + workload, List.of(quantity));
+    }
 
     private final Summary summary;
     private final List<String> candidates;
@@ -137,7 +167,19 @@ final class Overview {
 
                         """,
                         List.of(", MB sent to a returning server", ", MB sent to another meanwhile"),
-                        RETURNING);
+                        RETURNING)
+                + table("Large trees", """
+                        One server; 50 clients with 20 requests in flight each choose znodes at random.
+
+                        """, List.of(", ops/s", ", CPU µs"), LARGE_TREES)
+                + table("Snapshots", """
+                        Latency of writes while a server takes snapshots, compared with the same server when it takes none.
+
+                        """, List.of(", p99.9 ms", ", times that without"), SNAPSHOTS)
+                + table("Servers far apart", """
+                        Three voters and two observers, with this round-trip time between any two. Latencies are medians.
+
+                        """, List.of(""), FAR_APART);
     }
 
     /// @param units of the quantities of each line
@@ -164,7 +206,8 @@ final class Overview {
         table.append('\n').append(rule).append('\n');
         for (Line line : measured) {
             cell(table.append('|'), line.text());
-            for (Quantity quantity : line.quantities()) {
+            for (int i = 0; i < units.size(); i++) {
+                Quantity quantity = line.quantities().get(i);
                 for (String candidate : candidates) {
                     cell(
                             table,
@@ -174,7 +217,7 @@ final class Overview {
                                     candidate,
                                     cell -> Summary.number(cell.value().median())));
                 }
-                for (String other : compared(quantity)) {
+                for (String other : compared(quantities.get(i))) {
                     cell(table, text(line, quantity, other, cell -> Summary.spread(cell.ratio())));
                 }
             }

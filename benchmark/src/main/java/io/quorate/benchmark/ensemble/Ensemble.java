@@ -82,12 +82,15 @@ public final class Ensemble {
         // Servers that are far apart have addresses of their own, and the same ports.
         List<Integer> common = stage.isFarApart() ? children.ports().free(2) : List.of();
         FarNetwork network = stage.isFarApart() ? FarNetwork.between(stage.servers(), stage.distance(), common) : null;
-        var members = new ArrayList<String>();
+        var lines = new ArrayList<String>();
         for (int id = 1; id <= stage.servers() && stage.servers() > 1; id++) {
             int first = portsOfServer * (id - 1);
             List<Integer> own = network == null ? ports.subList(first + 1, first + 3) : common;
-            members.add("server." + id + "=" + (network == null ? HOST : FarNetwork.host(id)) + ":" + own.getFirst()
-                    + ":" + own.getLast() + (id > stage.servers() - stage.observers() ? ":observer" : ""));
+            lines.add("server." + id + "=" + (network == null ? HOST : FarNetwork.host(id)) + ":" + own.getFirst() + ":"
+                    + own.getLast() + (id > stage.servers() - stage.observers() ? ":observer" : ""));
+        }
+        if (!stage.snapshots()) {
+            lines.add("snapCount=1000000000");
         }
         var servers = new ArrayList<Server>();
         for (int id = 1; id <= stage.servers(); id++) {
@@ -97,7 +100,7 @@ public final class Ensemble {
             OwnSettings own = OwnSettings.of(candidate.settings(), address, children.ports(), files.directory());
             files.write(
                     clientPort,
-                    Stream.concat(members.stream(), own.lines().stream()).toList());
+                    Stream.concat(lines.stream(), own.lines().stream()).toList());
             if (network != null) {
                 Files.writeString(files.hosts(), network.hosts(id));
             }

@@ -9,7 +9,8 @@ import io.quorate.benchmark.distance.Distance;
 /// @param heapMegabytes how large the heap of each may become
 /// @param znodes how many there are from the start
 /// @param distance between any two servers
-public record Stage(int servers, int observers, int heapMegabytes, int znodes, Distance distance) {
+/// @param snapshots whether they take any
+public record Stage(int servers, int observers, int heapMegabytes, int znodes, Distance distance, boolean snapshots) {
     /// What the start scripts of both kinds of servers set when nobody says anything.
     private static final int DEFAULT_HEAP_MEGABYTES = 1000;
 
@@ -23,12 +24,12 @@ public record Stage(int servers, int observers, int heapMegabytes, int znodes, D
     private static final int FAR_HEAP_MEGABYTES = 300;
 
     private static Stage together(int servers) {
-        return new Stage(servers, 0, DEFAULT_HEAP_MEGABYTES, 0, Distance.NONE);
+        return new Stage(servers, 0, DEFAULT_HEAP_MEGABYTES, 0, Distance.NONE, true);
     }
 
     /// Five servers.
     public static Stage farApart(int observers, Distance distance) {
-        return new Stage(5, observers, FAR_HEAP_MEGABYTES, 0, distance);
+        return new Stage(5, observers, FAR_HEAP_MEGABYTES, 0, distance, true);
     }
 
     public boolean isFarApart() {
@@ -47,12 +48,16 @@ public record Stage(int servers, int observers, int heapMegabytes, int znodes, D
     /// The same with so many znodes, and a heap that has room for them.
     public Stage with(int someZnodes) {
         int needed = (int) (((long) someZnodes * HEAP_BYTES_PER_ZNODE) >> 20);
-        return new Stage(servers, observers, DEFAULT_HEAP_MEGABYTES + needed, someZnodes, distance);
+        return new Stage(servers, observers, DEFAULT_HEAP_MEGABYTES + needed, someZnodes, distance, snapshots);
     }
 
     /// The same with so many znodes, and the same heap.
     public Stage withZnodes(int someZnodes) {
-        return new Stage(servers, observers, heapMegabytes, someZnodes, distance);
+        return new Stage(servers, observers, heapMegabytes, someZnodes, distance, snapshots);
+    }
+
+    public Stage withoutSnapshots() {
+        return new Stage(servers, observers, heapMegabytes, znodes, distance, false);
     }
 
     @Override

@@ -34,7 +34,7 @@ record Resident(State state, Stage stage) implements Workload {
     private static final int PATIENT_IN_FLIGHT = 1000;
     private static final Duration BUSY = Duration.ofSeconds(30);
     private static final Duration SETTLED = Duration.ofSeconds(10);
-    private static final Duration QUIET = Duration.ofMinutes(3);
+    private static final Duration QUIET = Duration.ofMinutes(1);
 
     private static final int SESSIONS = 10_000;
     private static final int WATCHED_ZNODES = 100_000;
@@ -44,7 +44,7 @@ record Resident(State state, Stage stage) implements Workload {
         EMPTY("empty", "10 s after the start"),
         BUSY("busy", String.format("at the end of 30 s with %,d writes/s", PER_SECOND)),
         BURST("burst", String.format("right after %,d writes at full speed", Resident.BURST)),
-        QUIET("quiet", String.format("3 minutes after %,d writes at full speed", Resident.BURST)),
+        QUIET("quiet", String.format("a minute after %,d writes at full speed", Resident.BURST)),
         FILLED("filled", "after creating them"),
         SESSIONS("sessions", String.format("with %,d sessions", Resident.SESSIONS)),
         WATCHES("watches", String.format("with %,d watches", WATCHED_ZNODES * WATCHES_PER_ZNODE));
@@ -79,12 +79,6 @@ record Resident(State state, Stage stage) implements Workload {
     @Override
     public int mostRounds() {
         return state == State.QUIET || stage.znodes() > 0 ? 1 : 3;
-    }
-
-    /// Takes long and much memory.
-    @Override
-    public boolean onlyByName() {
-        return stage.znodes() > 1_000_000;
     }
 
     @Override

@@ -9,23 +9,12 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 
-/// A server alone with a million znodes is killed and started again, until it has served a request.
-record Restart() implements Workload {
-    private static final Stage MILLION = Stage.ALONE.with(1_000_000);
-
-    @Override
-    public String name() {
-        return "restart";
-    }
-
+/// A server alone with a large tree is killed and started again, until it has served a request.
+record Restart(String name, Stage stage, Map<Quantity, Goal> goals) implements Workload {
     @Override
     public String about() {
-        return "restart with a million znodes after kill -9, until the server serves the first request";
-    }
-
-    @Override
-    public Map<Quantity, Goal> goals() {
-        return Map.of(Quantity.TIME, Goal.ofApache(1 / 6.0), Quantity.CPU, Goal.ofApache(1 / 6.0));
+        return String.format(
+                "restart with %,d znodes after kill -9, until the server serves the first request", stage.znodes());
     }
 
     @Override
@@ -35,12 +24,12 @@ record Restart() implements Workload {
 
     @Override
     public void warmUp(Site site, Duration duration) throws IOException, LoadFailure, EnsembleFailure {
-        site.servers(MILLION);
+        site.servers(stage);
     }
 
     @Override
     public Outcome measure(Site site, Duration duration) throws IOException, LoadFailure, EnsembleFailure {
-        Ensemble server = site.servers(MILLION);
+        Ensemble server = site.servers(stage);
         server.end();
         long begin = System.nanoTime();
         server.launch();

@@ -34,7 +34,7 @@ record RollingRestart(int znodes) implements Workload {
 
     private Stage stage() {
         Stage large = Stage.ENSEMBLE.with(znodes);
-        return new Stage(large.servers(), 0, large.heapMegabytes(), znodes, COUNTED);
+        return new Stage(large.servers(), 0, large.heapMegabytes(), znodes, COUNTED, true);
     }
 
     @Override

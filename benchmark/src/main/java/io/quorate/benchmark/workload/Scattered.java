@@ -5,10 +5,12 @@ import io.quorate.benchmark.load.Work;
 import java.util.List;
 
 /// getData or setData all over the znodes that are there from the start.
-record Scattered(boolean writes, int znodes) implements Traffic {
+///
+/// @param used how many of them are asked for: the first ones
+record Scattered(boolean writes, int znodes, int used) implements Traffic {
     @Override
     public String name() {
-        return writes ? "set" : "get";
+        return (writes ? "set" : "get") + (used < znodes ? "-hot" : "");
     }
 
     @Override
@@ -18,7 +20,7 @@ record Scattered(boolean writes, int znodes) implements Traffic {
 
     @Override
     public Work work(Place place) {
-        return writes ? LargeTree.set(znodes, place.client()) : LargeTree.get(znodes, place.client());
+        return writes ? LargeTree.set(used, place.client()) : LargeTree.get(used, place.client());
     }
 
     @Override

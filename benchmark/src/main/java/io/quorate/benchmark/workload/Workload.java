@@ -30,11 +30,6 @@ public interface Workload {
         return Integer.MAX_VALUE;
     }
 
-    /// Whether it runs only if `--only` has its whole name.
-    default boolean onlyByName() {
-        return false;
-    }
-
     /// Brings the servers to speed for about so long.
     void warmUp(Site site, Duration duration) throws IOException, LoadFailure, EnsembleFailure, WorkloadFailure;
 

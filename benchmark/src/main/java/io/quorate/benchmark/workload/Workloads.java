@@ -94,8 +94,11 @@ public final class Workloads {
                 new Idle(),
                 new Failover(Stage.ENSEMBLE, Map.of(TIME, Goal.figure(150))),
                 new Start(),
-                new Restart(),
-                new RollingRestart(100_000),
+                new Restart(
+                        "restart",
+                        Stage.ALONE.with(MANY),
+                        Map.of(TIME, ofApache(1 / 6.0), Quantity.CPU, ofApache(1 / 6.0))),
+                new RollingRestart(2 * MANY),
                 new Pings());
     }
 
@@ -108,7 +111,6 @@ public final class Workloads {
                 memory.add(new Resident(state, state == Resident.State.FILLED ? stage.withZnodes(MANY) : stage));
             }
         }
-        memory.add(new Resident(Resident.State.FILLED, Stage.ALONE.with(VERY_MANY)));
         return memory;
     }
 
@@ -118,14 +120,19 @@ public final class Workloads {
                 new Heap(Heap.Thing.WATCH),
                 new Heap(Heap.Thing.SESSION),
                 new Snapshots(),
-                among(false, FEW),
-                among(true, FEW),
-                among(false, VERY_MANY),
-                among(true, VERY_MANY));
+                among(false, FEW, FEW),
+                among(true, FEW, FEW),
+                // Fills the servers for all that follow.
+                new Resident(Resident.State.FILLED, Stage.ALONE.with(VERY_MANY)),
+                among(false, VERY_MANY, FEW),
+                among(false, VERY_MANY, VERY_MANY),
+                among(true, VERY_MANY, FEW),
+                among(true, VERY_MANY, VERY_MANY),
+                new Restart("restart-" + VERY_MANY, Stage.ALONE.with(VERY_MANY), Map.of(TIME, ofApache(1 / 3.0))));
     }
 
-    private static Workload among(boolean writes, int znodes) {
-        return new Steady(new Scattered(writes, znodes), alone(50, 20).among(znodes), Map.of());
+    private static Workload among(boolean writes, int znodes, int used) {
+        return new Steady(new Scattered(writes, znodes, used), alone(50, 20).among(znodes), Map.of());
     }
 
     private static Map<Quantity, Goal> goals(double operations, double serverCpu) {

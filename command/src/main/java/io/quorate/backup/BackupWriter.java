@@ -87,7 +87,7 @@ final class BackupWriter {
                         QUORUM,
                         security,
                         received,
-                        (link, zxid) -> new TreeReceiver(link, zxid, new TreeBuilder(TtlForms.MARKED)))) {
+                        zxid -> new TreeReceiver(zxid, new TreeBuilder(TtlForms.MARKED)))) {
             Tree before = directory.load(new TreeRecovery(TtlForms.MARKED)).state();
             BackupObserver observer =
                     new BackupObserver(port, received, new LinkId(-1), directory, before.zxid(), report);

@@ -10,6 +10,7 @@ import io.quorate.protocol.client.ServerMessage;
 import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.ServerState;
+import io.quorate.protocol.peer.SnapshotPart;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TxnResult;
@@ -60,7 +61,13 @@ public sealed interface Effect {
     record Send(LinkId link, PeerMessage message) implements Effect {}
 
     /// Stream the tree on the link, in its place among the messages; SNAP has been sent before.
-    record SendSnapshot(LinkId link, Tree tree) implements Effect {}
+    ///
+    /// @param held is left out, if the stream begins with it; otherwise the link is closed
+    record SendSnapshot(LinkId link, Tree tree, SnapshotPart held) implements Effect {
+        public SendSnapshot(LinkId link, Tree tree) {
+            this(link, tree, SnapshotPart.NONE);
+        }
+    }
 
     /// Find out whether the log files hold this server's history from `learners` on, where the learner's ends, up to
     /// `upTo`, which is applied: {@link Event.LogSurveyed} or {@link Event.LogUnproven} follows.

@@ -368,7 +368,7 @@ final class TestEnsemble {
                 case Effect.AcceptObservers(boolean open) -> server.acceptsObservers = open;
                 case Effect.AcceptLearners(boolean open) -> server.acceptsLearners = open;
                 case Effect.Send(LinkId link, PeerMessage message) -> sendOn(server, link, message);
-                case Effect.SendSnapshot(LinkId link, var tree) ->
+                case Effect.SendSnapshot(LinkId link, var tree, var _) ->
                     deliver(server, link, to -> new Event.SnapshotReceived(to, tree));
                 case Effect.SurveyLog order -> {
                     if (!stuckSurveys) {

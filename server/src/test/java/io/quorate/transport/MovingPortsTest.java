@@ -151,7 +151,7 @@ final class MovingPortsTest {
     // ----
 
     private QuorumPort quorum(SocketLoops loops, InetSocketAddress address, Mailbox mailbox) {
-        QuorumPort port = new QuorumPort(loops, QuorumSettings.listeningOn(address), mailbox, (_, _) -> {
+        QuorumPort port = new QuorumPort(loops, QuorumSettings.listeningOn(address), mailbox, _ -> {
             throw new IllegalStateException("nobody sends a snapshot");
         });
         opened.add(port);

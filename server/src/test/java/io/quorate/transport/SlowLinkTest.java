@@ -31,7 +31,7 @@ final class SlowLinkTest {
     private final Mailbox heard = new Mailbox();
     private final SocketLoops loops = new SocketLoops(1);
     private final QuorumPort port =
-            new QuorumPort(loops, QuorumSettings.listeningOn(ANYWHERE), heard, (link, zxid) -> new SnapshotReceiver() {
+            new QuorumPort(loops, QuorumSettings.listeningOn(ANYWHERE), heard, zxid -> new SnapshotReceiver() {
                 private final TreeBuilder builder = new TreeBuilder();
 
                 @Override
@@ -40,7 +40,7 @@ final class SlowLinkTest {
                 }
 
                 @Override
-                public Event complete() {
+                public Event complete(LinkId link) {
                     return new Event.SnapshotReceived(link, builder.build(zxid));
                 }
             });

@@ -19,7 +19,7 @@ import java.util.List;
 ///                                              or from LONG_COUNTERS on the epoch in which they began
 /// DIFF                last of the diff        -
 /// TRUNC               where to cut            -
-/// SNAP                of the snapshot         -, and the snapshot follows
+/// SNAP                of the snapshot         - or a SnapshotPart, and the snapshot or its rest follows
 /// NEWLEADER           start of the new epoch  the configuration's text
 /// UPTODATE            -1                      -
 /// PROPOSAL, INFORM    of the txn              the txn
@@ -43,7 +43,7 @@ final class LeaderPacketCodec {
             case Packet.LEADERINFO -> readLeaderInfo(zxid.epoch(), packet.someData());
             case Packet.DIFF -> new PeerMessage.Diff(zxid);
             case Packet.TRUNC -> new PeerMessage.Trunc(zxid);
-            case Packet.SNAP -> new PeerMessage.Snap(zxid);
+            case Packet.SNAP -> new PeerMessage.Snap(zxid, SnapshotPart.read(packet.data()));
             case Packet.NEWLEADER -> new PeerMessage.NewLeader(zxid, readConfig(packet));
             case Packet.UPTODATE -> new PeerMessage.UpToDate();
             case Packet.PROPOSAL -> new PeerMessage.Proposal(readTxn(packet));
@@ -63,7 +63,7 @@ final class LeaderPacketCodec {
             case PeerMessage.LeaderInfo info -> writeLeaderInfo(info, out);
             case PeerMessage.Diff(Zxid zxid) -> Packet.write(Packet.DIFF, zxid, out);
             case PeerMessage.Trunc(Zxid zxid) -> Packet.write(Packet.TRUNC, zxid, out);
-            case PeerMessage.Snap(Zxid zxid) -> Packet.write(Packet.SNAP, zxid, out);
+            case PeerMessage.Snap snap -> writeSnap(snap, out);
             case PeerMessage.NewLeader newLeader -> writeNewLeader(newLeader, out);
             case PeerMessage.UpToDate ignored -> Packet.write(Packet.UPTODATE, Packet.NO_ZXID, out);
             case PeerMessage.Proposal(LoggedTxn txn) -> writeTxn(Packet.PROPOSAL, txn, out);
@@ -106,6 +106,16 @@ final class LeaderPacketCodec {
         if (info.extensions()) {
             out.writeLong(EXTENSIONS);
         }
+        Packet.endData(begin, List.of(), out);
+    }
+
+    private static void writeSnap(PeerMessage.Snap snap, JuteWriter out) {
+        if (snap.held().isEmpty()) {
+            Packet.write(Packet.SNAP, snap.zxid(), out);
+            return;
+        }
+        int begin = Packet.beginData(Packet.SNAP, snap.zxid(), out);
+        snap.held().write(out);
         Packet.endData(begin, List.of(), out);
     }
 

@@ -20,7 +20,7 @@ import java.util.OptionalLong;
 /// ```
 /// type                        zxid                         data
 /// FOLLOWERINFO, OBSERVERINFO  start of the accepted epoch  long server, int protocolVersion, long configVersion
-/// ACKEPOCH                    last in the log              int currentEpoch, or -1
+/// ACKEPOCH                    last in the log              int currentEpoch, or -1; perhaps a SnapshotPart
 /// ACK                         of what is acknowledged      -
 /// PING                        that of the leader's ping    { long session, int timeoutMillis }...
 /// REVALIDATE                  -1                           long session, int timeoutMillis
@@ -51,9 +51,10 @@ final class LearnerPacketCodec {
     static void write(PeerMessage.FromLearner message, JuteWriter out) {
         switch (message) {
             case PeerMessage.LearnerInfo info -> writeLearnerInfo(info, out);
-            case PeerMessage.AckEpoch(Zxid lastZxid, OptionalLong currentEpoch) -> {
+            case PeerMessage.AckEpoch(Zxid lastZxid, OptionalLong currentEpoch, SnapshotPart held) -> {
                 int begin = Packet.beginData(Packet.ACKEPOCH, lastZxid, out);
                 out.writeInt((int) currentEpoch.orElse(ALREADY_ACKNOWLEDGED));
+                held.write(out);
                 Packet.endData(begin, List.of(), out);
             }
             case PeerMessage.Ack(Zxid zxid) -> Packet.write(Packet.ACK, zxid, out);
@@ -90,9 +91,12 @@ final class LearnerPacketCodec {
     }
 
     private static PeerMessage.FromLearner readAckEpoch(Packet packet) {
-        int epoch = packet.someData().readInt();
+        JuteReader data = packet.someData();
+        int epoch = data.readInt();
         return new PeerMessage.AckEpoch(
-                packet.zxid(), epoch == ALREADY_ACKNOWLEDGED ? OptionalLong.empty() : OptionalLong.of(epoch));
+                packet.zxid(),
+                epoch == ALREADY_ACKNOWLEDGED ? OptionalLong.empty() : OptionalLong.of(epoch),
+                SnapshotPart.read(data));
     }
 
     /// In the order of the packet.

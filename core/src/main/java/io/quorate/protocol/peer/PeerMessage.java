@@ -55,14 +55,26 @@ public sealed interface PeerMessage {
 
     /// ACKEPOCH. `currentEpoch` is empty (-1 on the wire) for a learner that had promised this epoch before and must
     /// not be counted again.
-    record AckEpoch(Zxid lastZxid, OptionalLong currentEpoch) implements FromLearner {}
+    ///
+    /// @param held what the learner has of a snapshot that broke off
+    record AckEpoch(Zxid lastZxid, OptionalLong currentEpoch, SnapshotPart held) implements FromLearner {
+        public AckEpoch(Zxid lastZxid, OptionalLong currentEpoch) {
+            this(lastZxid, currentEpoch, SnapshotPart.NONE);
+        }
+    }
 
     record Diff(Zxid zxid) implements FromLeader {}
 
     record Trunc(Zxid zxid) implements FromLeader {}
 
     /// SNAP; the raw snapshot stream follows on the connection.
-    record Snap(Zxid zxid) implements FromLeader {}
+    ///
+    /// @param held is left out of the stream
+    record Snap(Zxid zxid, SnapshotPart held) implements FromLeader {
+        public Snap(Zxid zxid) {
+            this(zxid, SnapshotPart.NONE);
+        }
+    }
 
     record Proposal(LoggedTxn txn) implements FromLeader {}
 

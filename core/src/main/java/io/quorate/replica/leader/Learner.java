@@ -4,6 +4,7 @@ import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.PeerCodec;
 import io.quorate.protocol.peer.PeerMessage;
+import io.quorate.protocol.peer.SnapshotPart;
 import io.quorate.replica.LinkId;
 import io.quorate.replica.state.ServerContext;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +42,7 @@ public final class Learner {
     private boolean saysWhatItReads;
     private Stage stage = Stage.ARRIVED;
     private Zxid lastZxid = Zxid.ZERO;
+    private SnapshotPart held = SnapshotPart.NONE;
     private Zxid base = Zxid.ZERO;
     private boolean sentSnapshot;
     private String how = "";
@@ -134,8 +136,14 @@ public final class Learner {
         return lastZxid;
     }
 
-    public void promised(Zxid lastZxid) {
-        this.lastZxid = lastZxid;
+    /// What it has of a snapshot that broke off.
+    SnapshotPart held() {
+        return held;
+    }
+
+    public void promised(PeerMessage.AckEpoch ack) {
+        lastZxid = ack.lastZxid();
+        held = ack.held();
         stage = Stage.PROMISED;
     }
 
@@ -159,10 +167,13 @@ public final class Learner {
         return stage == Stage.CATCHING_UP || stage == Stage.SYNCHRONISING;
     }
 
-    void synchronising(Zxid base, boolean bySnapshot) {
+    void synchronising(Zxid base) {
         this.base = base;
-        sentSnapshot = bySnapshot;
         stage = Stage.SYNCHRONISING;
+    }
+
+    void sendingSnapshot() {
+        sentSnapshot = true;
     }
 
     /// Whether it was sent the whole state and not only what it missed.

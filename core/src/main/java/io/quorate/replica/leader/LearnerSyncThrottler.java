@@ -37,8 +37,12 @@ final class LearnerSyncThrottler {
                 history.tree().zxid(),
                 history.pending(),
                 !learner.isZooKeepers());
-        boolean readsLog = limits.logFactor() >= 0 && learner.lastZxid().isAfter(unproven);
-        return plan instanceof SyncPlan.Survey && !readsLog ? new SyncPlan.Snap() : plan;
+        return plan instanceof SyncPlan.Survey && !readsLogAfter(learner.lastZxid()) ? new SyncPlan.Snap() : plan;
+    }
+
+    /// Whether the log files may be tried for the txns after `zxid`.
+    boolean readsLogAfter(Zxid zxid) {
+        return limits.logFactor() >= 0 && zxid.isAfter(unproven);
     }
 
     /// How much may be sent from the log files: a snapshot of `tree` would take more.

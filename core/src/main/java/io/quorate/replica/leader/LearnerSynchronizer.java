@@ -2,10 +2,10 @@ package io.quorate.replica.leader;
 
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.PeerMessage;
+import io.quorate.protocol.peer.SnapshotPart;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
-import io.quorate.replica.state.History;
 import io.quorate.replica.state.ServerContext;
 import io.quorate.tree.Tree;
 import io.quorate.zab.quorum.EnsembleConfig;
@@ -26,6 +26,7 @@ public final class LearnerSynchronizer {
     private final ServerContext self;
     private final Collection<Learner> learners;
     private final LearnerSyncThrottler turns;
+    private final UnfinishedSnapshots unfinished = new UnfinishedSnapshots();
     private final Consumer<Learner> brought;
     private final Consumer<Learner> again;
     private final Consumer<Learner> drop;
@@ -66,13 +67,13 @@ public final class LearnerSynchronizer {
                 send(learner, new PeerMessage.Diff(upTo));
                 sendCommitted(learner, missing);
                 learner.how("diff of %d txns".formatted(missing.size()));
-                bring(learner, upTo, false);
+                bring(learner, upTo);
             }
             case SyncPlan.Trunc(Zxid to, var missing) -> {
                 send(learner, new PeerMessage.Trunc(to));
                 sendCommitted(learner, missing);
                 learner.how("trunc to %s and %d txns".formatted(to, missing.size()));
-                bring(learner, last, false);
+                bring(learner, last);
             }
             case SyncPlan.Survey() -> {
                 learner.reading(Learner.Stage.SURVEYED, learner.lastZxid(), self.nowNanos());
@@ -86,16 +87,37 @@ public final class LearnerSynchronizer {
                 sendLog(learner, from, last);
             }
             case SyncPlan.Snap() -> {
-                send(learner, new PeerMessage.Snap(last));
-                self.emit(new Effect.SendSnapshot(learner.link(), wholeState()));
-                learner.how(learner.how().isEmpty() ? "snap" : "snap since " + learner.how());
-                bring(learner, last, true);
+                Tree begun = unfinished.begunFor(learner);
+                if (begun != null && (remembersAllAfter(begun.zxid()) || turns.readsLogAfter(begun.zxid()))) {
+                    resume(learner, begun);
+                } else {
+                    sendSnapshot(learner, wholeState(), SnapshotPart.NONE);
+                    learner.how(learner.how().isEmpty() ? "snap" : "snap since " + learner.how());
+                    bring(learner, last);
+                }
             }
         }
     }
 
-    private void bring(Learner learner, Zxid base, boolean bySnapshot) {
-        learner.synchronising(base, bySnapshot);
+    /// The older tree takes nothing from the learner that it has acknowledged: it drops its part as soon as anybody
+    /// sends it other history. So this is no different from a slow transfer.
+    private void resume(Learner learner, Tree begun) {
+        sendSnapshot(learner, begun, learner.held());
+        learner.how("snap, resumed after %d bytes".formatted(learner.held().bytes()));
+        sendAfter(learner, begun.zxid());
+    }
+
+    private void sendSnapshot(Learner learner, Tree tree, SnapshotPart held) {
+        send(learner, new PeerMessage.Snap(tree.zxid(), held));
+        self.emit(new Effect.SendSnapshot(learner.link(), tree, held));
+        learner.sendingSnapshot();
+        if (!learner.isZooKeepers()) {
+            unfinished.add(learner, tree, self.nowNanos());
+        }
+    }
+
+    private void bring(Learner learner, Zxid base) {
+        learner.synchronising(base);
         brought.accept(learner);
     }
 
@@ -145,7 +167,7 @@ public final class LearnerSynchronizer {
                         .formatted(learner.server(), why));
                 drop.accept(learner);
             }
-            case Event.LogSent ignored when catchesUp -> sent(learner);
+            case Event.LogSent ignored when catchesUp -> sendAfter(learner, learner.base());
             case Event.OfLog ignored -> {
                 // Too late: another way has been found.
             }
@@ -170,6 +192,7 @@ public final class LearnerSynchronizer {
 
     /// A learner waits `initLimit` for the first word. Who has not got it after half of that gets a snapshot.
     public void timePassed() {
+        unfinished.expire(learners, self.nowNanos());
         long late = self.nowNanos() - self.ticksNanos(self.settings().initLimitTicks()) / 2;
         for (Learner learner : List.copyOf(learners)) {
             if (learner.stage() == Learner.Stage.SURVEYED && learner.isSilentSince(late)) {
@@ -183,18 +206,21 @@ public final class LearnerSynchronizer {
         self.emit(new Effect.SendLog(learner.link(), from, upTo));
     }
 
-    /// A round is over.
-    private void sent(Learner learner) {
-        History history = self.history();
-        RecentTxns recent = history.recent();
-        Zxid sent = learner.base();
-        Zxid last = history.tree().zxid();
-        if (sent.equals(last) || (!recent.isEmpty() && recent.first().isAtMost(sent))) {
-            sendCommitted(learner, recent.after(sent));
-            bring(learner, last, false);
+    /// The next round, or the last one.
+    private void sendAfter(Learner learner, Zxid sent) {
+        Zxid last = self.history().tree().zxid();
+        if (remembersAllAfter(sent)) {
+            sendCommitted(learner, self.history().recent().after(sent));
+            bring(learner, last);
         } else {
             sendLog(learner, sent, last);
         }
+    }
+
+    private boolean remembersAllAfter(Zxid sent) {
+        RecentTxns recent = self.history().recent();
+        Zxid last = self.history().tree().zxid();
+        return sent.equals(last) || (!recent.isEmpty() && recent.first().isAtMost(sent));
     }
 
     private void send(Learner learner, PeerMessage.FromLeader message) {

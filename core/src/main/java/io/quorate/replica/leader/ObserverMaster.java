@@ -100,7 +100,7 @@ public final class ObserverMaster {
         observer.heard(self.nowNanos());
         switch (message) {
             case PeerMessage.LearnerInfo info -> introduced(observer, info);
-            case PeerMessage.AckEpoch(Zxid lastZxid, var ignored) -> promised(observer, lastZxid);
+            case PeerMessage.AckEpoch ack -> promised(observer, ack);
             case PeerMessage.Ack(Zxid zxid) -> acknowledged(observer, zxid);
             case PeerMessage.OfSessions ignored
             when !observer.isAtLeast(Learner.Stage.ACTIVE) ->
@@ -133,9 +133,9 @@ public final class ObserverMaster {
         send(observer, observer.invitation(epoch, leader.takesExtensions()));
     }
 
-    private void promised(Learner observer, Zxid lastZxid) {
+    private void promised(Learner observer, PeerMessage.AckEpoch ack) {
         if (observer.stage() == Learner.Stage.INVITED) {
-            observer.promised(lastZxid);
+            observer.promised(ack);
         } else {
             self.warn("Observer %s promised an epoch that it was not asked for".formatted(observer.server()));
             drop(observer);

@@ -273,7 +273,7 @@ public final class Leading implements Role {
             drop(learner);
             return;
         }
-        learner.promised(ack.lastZxid());
+        learner.promised(ack);
         if (phase == Phase.PROMISED) {
             beginEpochWithQuorum();
         } else if (phase.compareTo(Phase.SYNCHRONIZATION) >= 0) {

@@ -8,14 +8,14 @@ import io.quorate.transport.quorum.SnapshotReceiver;
 import io.quorate.tree.TreeBuilder;
 
 /// A snapshot on its way becomes a tree.
-public record TreeReceiver(LinkId link, Zxid zxid, TreeBuilder builder) implements SnapshotReceiver {
+public record TreeReceiver(Zxid zxid, TreeBuilder builder) implements SnapshotReceiver {
     @Override
     public SnapshotSink sink() {
         return builder;
     }
 
     @Override
-    public Event complete() {
+    public Event complete(LinkId link) {
         return new Event.SnapshotReceived(link, builder.build(zxid));
     }
 }

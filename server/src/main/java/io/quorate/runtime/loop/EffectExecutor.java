@@ -104,8 +104,8 @@ public final class EffectExecutor {
                 metrics.sent(message);
                 peers(effect).quorum().send(link, message);
             }
-            case Effect.SendSnapshot(var link, var tree) ->
-                peers(effect).quorum().sendSnapshot(link, tree);
+            case Effect.SendSnapshot(var link, var tree, var held) ->
+                peers(effect).quorum().sendSnapshot(link, tree, held);
             case Effect.SurveyLog survey -> peers(effect).survey(survey);
             case Effect.SendLog missed -> peers(effect).send(missed);
             case Effect.DropLink(var link) -> peers(effect).quorum().drop(link);

@@ -109,7 +109,7 @@ public final class Peers {
                         timing.betweenDialsMillis()),
                 security,
                 inbox,
-                (link, zxid) -> new TreeReceiver(link, zxid, new TreeBuilder(forms)));
+                zxid -> new TreeReceiver(zxid, new TreeBuilder(forms)));
     }
 
     private PeerSecurity security(ServerConfig config, LoginListener logins) {

@@ -5,7 +5,6 @@ import io.quorate.protocol.JuteReader;
 import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.peer.PeerCodec;
 import io.quorate.protocol.peer.PeerMessage;
-import io.quorate.protocol.snapshot.SnapshotDecoder;
 import io.quorate.replica.Event;
 import io.quorate.replica.LinkId;
 import java.util.ArrayList;
@@ -22,16 +21,13 @@ final class LinkReader {
     /// A packet may be this much longer than its data: header and identities.
     private static final int MAX_BESIDE_DATA_BYTES = 1 << 20;
 
-    /// A snapshot that is coming in.
-    private record Incoming(SnapshotDecoder decoder, SnapshotReceiver receiver) {}
-
     private final QuorumPort port;
     private final LinkId id;
     private final boolean toLeader;
     private final LinkTraffic traffic;
 
     private final ReceiveBuffer unread = new ReceiveBuffer();
-    private @Nullable Incoming incoming;
+    private IncomingSnapshots.@Nullable Transfer incoming;
 
     /// The last acknowledgement that was read, until something else follows. A learner acknowledges in order, so of
     /// many that come together one says it all.
@@ -69,6 +65,10 @@ final class LinkReader {
 
     /// The link is gone.
     void end() {
+        if (incoming != null) {
+            port.keep(incoming);
+            incoming = null;
+        }
         heard.add(new Event.LinkLost(id));
         passOn();
     }
@@ -110,12 +110,8 @@ final class LinkReader {
         if (toLeader) {
             PeerMessage.FromLeader message = PeerCodec.readFromLeader(packet);
             unread.take(size);
+            incoming = port.incomingSnapshots().heard(message);
             heard.add(new Event.FromLeader(id, message));
-            if (message instanceof PeerMessage.Snap(var zxid)) {
-                SnapshotReceiver receiver = port.reception().begin(id, zxid);
-                incoming = new Incoming(
-                        SnapshotDecoder.stream(receiver.sink(), port.settings().maxBufferBytes()), receiver);
-            }
         } else {
             PeerMessage.FromLearner message = PeerCodec.readFromLearner(packet);
             unread.take(size);
@@ -141,13 +137,13 @@ final class LinkReader {
     }
 
     /// Whether the snapshot has ended, so that a packet may follow.
-    private boolean understandSnapshot(Incoming from) {
-        unread.take(from.decoder().feed(unread.array(), unread.offset(), unread.length()));
-        if (!from.decoder().finished()) {
+    private boolean understandSnapshot(IncomingSnapshots.Transfer from) {
+        unread.take(from.feed(unread.array(), unread.offset(), unread.length()));
+        if (!from.isFinished()) {
             return false;
         }
         incoming = null;
-        heard.add(from.receiver().complete());
+        heard.add(from.complete(id));
         return true;
     }
 }

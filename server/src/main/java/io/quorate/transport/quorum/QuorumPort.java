@@ -6,6 +6,7 @@ import io.quorate.metrics.LearnerTimes;
 import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.peer.PeerCodec;
 import io.quorate.protocol.peer.PeerMessage;
+import io.quorate.protocol.peer.SnapshotPart;
 import io.quorate.protocol.snapshot.SnapshotSource;
 import io.quorate.replica.LinkId;
 import io.quorate.transport.Inbox;
@@ -19,7 +20,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -35,11 +38,13 @@ public final class QuorumPort implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(QuorumPort.class);
 
     private static final int KEPT_BYTES = 64 << 10;
+    private static final long SNAPSHOT_KEPT_MINUTES = 3;
 
     private final QuorumSettings settings;
     private final PeerSecurity security;
     private final Inbox inbox;
-    private final SnapshotReceiver.Reception reception;
+    private final IncomingSnapshots incomingSnapshots;
+    private final SnapshotReadings readings = new SnapshotReadings();
     private final EventLoop loop;
 
     private final Map<LinkId, Link> links = new ConcurrentHashMap<>();
@@ -54,6 +59,9 @@ public final class QuorumPort implements AutoCloseable {
     private final LimitedWarnings warnings = new LimitedWarnings(LOG);
     private List<PeerListener> doorsForLearners;
     private List<PeerListener> doorsForObservers;
+
+    /// Belongs to the event loop.
+    private @Nullable Future<?> snapshotExpiry;
 
     /// Those that are open; none if nobody is accepted.
     private volatile List<PeerListener> open = List.of();
@@ -73,7 +81,7 @@ public final class QuorumPort implements AutoCloseable {
         this.settings = settings;
         this.security = security;
         this.inbox = inbox;
-        this.reception = reception;
+        incomingSnapshots = new IncomingSnapshots(reception, settings.maxBufferBytes());
         doorsForLearners = listeners(settings.listen(), List.of());
         doorsForObservers = listeners(settings.listenForObservers(), List.of());
     }
@@ -99,7 +107,7 @@ public final class QuorumPort implements AutoCloseable {
     public void send(LinkId link, PeerMessage message) {
         Link known = links.get(link);
         if (known != null) {
-            encode(message);
+            encode(incomingSnapshots.offering(message));
             // Who has logged a proposal gains nothing by learning at once that it is committed, unless a client waits.
             known.packets().add(jute.buffer(), jute.size(), !(message instanceof PeerMessage.Commit));
             known.traffic().said(message);
@@ -118,8 +126,10 @@ public final class QuorumPort implements AutoCloseable {
 
     /// Streams `source` after everything sent before and before everything sent later. It is read
     /// by another thread for as long as the learner takes, so it must not change.
-    public void sendSnapshot(LinkId link, SnapshotSource source) {
-        send(link, new SnapshotMessage(source));
+    ///
+    /// @param held what the learner has of it already
+    public void sendSnapshot(LinkId link, SnapshotSource source, SnapshotPart held) {
+        send(link, new SnapshotMessage(readings, source, held));
     }
 
     /// Streams `message` after everything sent before and before everything sent later.
@@ -299,7 +309,16 @@ public final class QuorumPort implements AutoCloseable {
         return warnings;
     }
 
-    SnapshotReceiver.Reception reception() {
-        return reception;
+    IncomingSnapshots incomingSnapshots() {
+        return incomingSnapshots;
+    }
+
+    /// Keeps a snapshot that has broken off, for as long as a leader might resume it.
+    void keep(IncomingSnapshots.Transfer transfer) {
+        transfer.interrupt();
+        if (snapshotExpiry != null) {
+            snapshotExpiry.cancel(false);
+        }
+        snapshotExpiry = loop.schedule(incomingSnapshots::forget, SNAPSHOT_KEPT_MINUTES, TimeUnit.MINUTES);
     }
 }

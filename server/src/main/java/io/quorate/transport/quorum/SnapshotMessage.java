@@ -1,25 +1,52 @@
 package io.quorate.transport.quorum;
 
-import io.quorate.protocol.snapshot.SnapshotEncoder;
+import io.quorate.protocol.peer.SnapshotPart;
 import io.quorate.protocol.snapshot.SnapshotSource;
 import io.quorate.replica.Event;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/// A snapshot on its way to a learner.
-final class SnapshotMessage implements LongMessage {
+/// A snapshot on its way to a learner, without the part that the learner holds.
+public final class SnapshotMessage implements LongMessage {
+    private final SnapshotReadings readings;
     private final SnapshotSource source;
-    private @Nullable SnapshotEncoder chunks;
+    private final SnapshotPart held;
+    private SnapshotReadings.Reading.@Nullable Reader reader;
 
-    SnapshotMessage(SnapshotSource source) {
+    public SnapshotMessage(SnapshotReadings readings, SnapshotSource source, SnapshotPart held) {
+        this.readings = readings;
         this.source = source;
+        this.held = held;
     }
 
     @Override
-    public byte @Nullable [] next() {
-        if (chunks == null) {
-            chunks = SnapshotEncoder.stream(source);
+    public byte @Nullable [] next() throws IOException {
+        if (reader != null) {
+            return reader.next();
         }
-        return chunks.hasNext() ? chunks.next() : null;
+        reader = readings.open(source);
+        return firstAfterHeld(reader);
+    }
+
+    /// The learner may have its part from another server, whose tree has the same zxid and other bytes.
+    private byte[] firstAfterHeld(SnapshotReadings.Reading.Reader chunks) throws IOException {
+        var checksum = new CRC32C();
+        long left = held.bytes();
+        byte[] chunk = chunks.next();
+        while (chunk != null && chunk.length <= left) {
+            checksum.update(chunk);
+            left -= chunk.length;
+            chunk = chunks.next();
+        }
+        if (chunk != null) {
+            checksum.update(chunk, 0, (int) left);
+            if ((int) checksum.getValue() == held.checksum()) {
+                return Arrays.copyOfRange(chunk, (int) left, chunk.length);
+            }
+        }
+        throw new IOException("the learner holds the beginning of another snapshot; it gets a whole one next time");
     }
 
     @Override
@@ -33,5 +60,9 @@ final class SnapshotMessage implements LongMessage {
     }
 
     @Override
-    public void close() {}
+    public void close() {
+        if (reader != null) {
+            reader.close();
+        }
+    }
 }

@@ -12,6 +12,8 @@ import io.quorate.protocol.JuteReader;
 import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.peer.PeerCodec;
 import io.quorate.protocol.peer.PeerMessage;
+import io.quorate.protocol.peer.SnapshotPart;
+import io.quorate.protocol.snapshot.SnapshotEncoder;
 import io.quorate.protocol.snapshot.SnapshotSink;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnCodec;
@@ -421,7 +423,7 @@ final class QuorumPortTest {
         LinkId accepted = connect();
         leader.send(accepted, new PeerMessage.LeaderInfo(4, PeerCodec.PROTOCOL_VERSION));
         leader.send(accepted, new PeerMessage.Snap(tree.zxid()));
-        leader.sendSnapshot(accepted, tree);
+        leader.sendSnapshot(accepted, tree, SnapshotPart.NONE);
         leader.send(accepted, new PeerMessage.NewLeader(new Zxid(9), "config"));
         leader.flush();
         leader.send(accepted, new PeerMessage.UpToDate());
@@ -443,7 +445,7 @@ final class QuorumPortTest {
         LinkId accepted = connect();
         for (int i = 0; i < 3; i++) {
             leader.send(accepted, new PeerMessage.Snap(tree.zxid()));
-            leader.sendSnapshot(accepted, tree);
+            leader.sendSnapshot(accepted, tree, SnapshotPart.NONE);
         }
         leader.send(accepted, new PeerMessage.UpToDate());
         leader.flush();
@@ -452,6 +454,39 @@ final class QuorumPortTest {
             learners.next(Event.SnapshotReceived.class);
         }
         assertThat(learners.next(Event.FromLeader.class).message()).isInstanceOf(PeerMessage.UpToDate.class);
+    }
+
+    @Test
+    void snapshotThatBrokeOffIsResumedOnTheNextLink() throws Exception {
+        Tree tree = largeTree();
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            learner.dial(new LinkId(-99), List.of((InetSocketAddress) server.getLocalSocketAddress()), 5_000);
+            try (Socket socket = server.accept()) {
+                JuteWriter out = new JuteWriter();
+                PeerCodec.write(new PeerMessage.Snap(tree.zxid()), out);
+                int packetBytes = out.size();
+                SnapshotEncoder.stream(tree).forEachRemaining(out::writeBytes);
+                socket.getOutputStream().write(out.buffer(), 0, packetBytes + 3_000_001);
+            }
+        }
+        learners.next(Event.LeaderDialled.class);
+        learners.next(Event.FromLeader.class);
+        learners.next(Event.LinkLost.class);
+
+        LinkId accepted = connect();
+        learner.send(DIALLED, new PeerMessage.AckEpoch(Zxid.ZERO, OptionalLong.empty()));
+        learner.flush();
+        SnapshotPart held =
+                ((PeerMessage.AckEpoch) leaders.next(Event.FromLearner.class).message()).held();
+        assertThat(held.bytes()).isEqualTo(3_000_001);
+
+        leader.send(accepted, new PeerMessage.Snap(tree.zxid(), held));
+        leader.sendSnapshot(accepted, tree, held);
+        leader.flush();
+        learners.next(Event.FromLeader.class);
+        Event.SnapshotReceived received = learners.next(Event.SnapshotReceived.class);
+        assertThat(received.link()).isEqualTo(DIALLED);
+        assertThat(received.tree().sameAs(tree)).isTrue();
     }
 
     @Test
@@ -478,7 +513,7 @@ final class QuorumPortTest {
         try (Socket socket = socketToLeader()) {
             link = leaders.next(Event.LearnerArrived.class).link();
             leader.send(link, new PeerMessage.Snap(tree.zxid()));
-            leader.sendSnapshot(link, tree);
+            leader.sendSnapshot(link, tree, SnapshotPart.NONE);
             leader.send(link, new PeerMessage.UpToDate());
             leader.flush();
             new DataInputStream(socket.getInputStream()).readFully(new byte[100_000]);
@@ -487,7 +522,7 @@ final class QuorumPortTest {
     }
 
     /// Some megabytes of znodes.
-    private static Tree largeTree() {
+    static Tree largeTree() {
         Tree tree = Tree.fresh();
         for (int i = 1; i <= 8_000; i++) {
             TxnHeader header = new TxnHeader(new SessionId(1), i, new Zxid(i), 1_000L * i);
@@ -540,7 +575,7 @@ final class QuorumPortTest {
     }
 
     private QuorumPort port(Mailbox mailbox, QuorumSettings settings) {
-        return new QuorumPort(loops, settings, mailbox, (link, zxid) -> new SnapshotReceiver() {
+        return new QuorumPort(loops, settings, mailbox, zxid -> new SnapshotReceiver() {
             private final TreeBuilder builder = new TreeBuilder();
 
             @Override
@@ -549,7 +584,7 @@ final class QuorumPortTest {
             }
 
             @Override
-            public Event complete() {
+            public Event complete(LinkId link) {
                 return new Event.SnapshotReceived(link, builder.build(zxid));
             }
         });

@@ -57,7 +57,7 @@ final class LeaderTalk {
             }
             case PeerMessage.Proposal(LoggedTxn txn) -> sent = txn.zxid();
             case PeerMessage.Trunc(Zxid zxid) -> kept = zxid;
-            case PeerMessage.Snap(Zxid zxid) -> kept = zxid;
+            case PeerMessage.Snap(Zxid zxid, var _) -> kept = zxid;
             case PeerMessage.Diff _,
                     PeerMessage.Commit _,
                     PeerMessage.CommitAndActivate _,

@@ -84,9 +84,9 @@ final class LearnerTalk {
                 Past left = proposals.require(end, "is to be cut behind", learner);
                 begin("TRUNC", left, left, message);
             }
-            case PeerMessage.Snap(Zxid zxid) -> {
+            case PeerMessage.Snap(Zxid zxid, var held) -> {
                 Past received = proposals.require(zxid, "is to be given a snapshot at", learner);
-                begin("SNAP", received, received, message);
+                begin(held.isEmpty() ? "SNAP" : "resumed SNAP", received, received, message);
             }
             case PeerMessage.Proposal(LoggedTxn txn) -> proposed(txn, message);
             case PeerMessage.Commit(Zxid zxid) -> committed(zxid, message);

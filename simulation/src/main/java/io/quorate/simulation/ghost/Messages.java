@@ -141,7 +141,7 @@ final class Messages {
                 handedOver(leader, txn.zxid(), designated);
             case PeerMessage.Diff(Zxid zxid) -> checkOwn(leader, proposals.require(zxid, "offers", leader));
             case PeerMessage.Trunc(Zxid zxid) -> checkOwn(leader, proposals.require(zxid, "offers", leader));
-            case PeerMessage.Snap(Zxid zxid) -> checkOwn(leader, proposals.require(zxid, "offers", leader));
+            case PeerMessage.Snap(Zxid zxid, var _) -> checkOwn(leader, proposals.require(zxid, "offers", leader));
             case PeerMessage.UpToDate _,
                     PeerMessage.LeaderPing _,
                     PeerMessage.Synced _,
@@ -166,7 +166,7 @@ final class Messages {
             case PeerMessage.InformAndActivate(LoggedTxn txn, ServerId _) -> txn.zxid();
             case PeerMessage.Diff(Zxid end) -> end;
             case PeerMessage.Trunc(Zxid end) -> end;
-            case PeerMessage.Snap(Zxid end) -> end;
+            case PeerMessage.Snap(Zxid end, var _) -> end;
             case PeerMessage.LeaderInfo _,
                     PeerMessage.NewLeader _,
                     PeerMessage.UpToDate _,

@@ -52,7 +52,7 @@ final class SnapshotWitness implements Witness {
             if (effect instanceof Effect.TakeSnapshot(Tree tree)) {
                 check("server %s is about to write".formatted(server.id()), tree, true);
                 ordered.computeIfAbsent(server.id(), _ -> new HashSet<>()).add(tree.zxid());
-            } else if (effect instanceof Effect.SendSnapshot(var _, Tree tree)) {
+            } else if (effect instanceof Effect.SendSnapshot(var _, Tree tree, var _)) {
                 boolean committed = roles.before(server.id()).isLeading();
                 check("server %s sends".formatted(server.id()), tree, committed);
             } else if (effect instanceof Effect.InstallSnapshot(Tree tree)) {

@@ -4,15 +4,14 @@ import io.quorate.protocol.JuteReader;
 import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.peer.PeerCodec;
 import io.quorate.protocol.peer.PeerMessage;
-import io.quorate.protocol.snapshot.SnapshotDecoder;
-import io.quorate.protocol.snapshot.SnapshotEncoder;
+import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.LinkId;
 import io.quorate.runtime.disk.MissedTxns;
-import io.quorate.tree.Tree;
-import io.quorate.tree.TreeBuilder;
-import java.util.ArrayList;
-import java.util.List;
+import io.quorate.transport.quorum.IncomingSnapshots;
+import io.quorate.transport.quorum.SnapshotMessage;
+import io.quorate.transport.quorum.SnapshotReadings;
+import java.io.IOException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +24,8 @@ final class LinkEnd {
     private @Nullable LinkEnd far;
     private boolean closed;
     private @Nullable LogTransfer transfer;
+    private IncomingSnapshots.@Nullable Transfer incoming;
+    private byte[] snapshotInFlight = {};
 
     LinkEnd(ServerProcess owner, LinkId id, boolean atLearner, Channel out) {
         this.owner = owner;
@@ -105,10 +106,13 @@ final class LinkEnd {
         for (int at = 0; at < bytes.length && !closed; at += size) {
             size = PeerCodec.sizeOfPacket(bytes, at, bytes.length - at);
             JuteReader reader = new JuteReader(bytes, at, size);
-            owner.post(
-                    atLearner
-                            ? new Event.FromLeader(id, PeerCodec.readFromLeader(reader))
-                            : new Event.FromLearner(id, PeerCodec.readFromLearner(reader)));
+            if (atLearner) {
+                PeerMessage.FromLeader message = PeerCodec.readFromLeader(reader);
+                incoming = owner.wires().snapshots().heard(message);
+                owner.post(new Event.FromLeader(id, message));
+            } else {
+                owner.post(new Event.FromLearner(id, PeerCodec.readFromLearner(reader)));
+            }
         }
     }
 
@@ -125,32 +129,41 @@ final class LinkEnd {
                         taken.run();
                     }),
                     () -> transfer = null,
-                    () -> {
-                        close();
-                        owner.post(new Event.LinkLost(id));
-                    });
+                    this::fail);
             transfer.start();
         });
     }
 
-    void sendSnapshot(Tree tree) {
-        inTurn(() -> sendSnapshotNow(tree));
+    void sendSnapshot(Effect.SendSnapshot order) {
+        inTurn(() -> sendSnapshotNow(order));
     }
 
-    private void sendSnapshotNow(Tree tree) {
-        List<byte[]> chunks = new ArrayList<>();
-        SnapshotEncoder.stream(tree).forEachRemaining(chunks::add);
-        long bytes = chunks.stream().mapToLong(chunk -> chunk.length).sum();
-        out.send(bytes, () -> far().snapshotArrived(tree, chunks));
-    }
-
-    private void snapshotArrived(Tree sent, List<byte[]> chunks) {
-        if (!closed) {
-            TreeBuilder builder = new TreeBuilder();
-            SnapshotDecoder decoder = SnapshotDecoder.stream(builder);
-            chunks.forEach(chunk -> decoder.feed(chunk, 0, chunk.length));
-            owner.post(new Event.SnapshotReceived(id, builder.build(sent.zxid())));
+    private void sendSnapshotNow(Effect.SendSnapshot order) {
+        JuteWriter stream = new JuteWriter();
+        try (var message = new SnapshotMessage(new SnapshotReadings(), order.tree(), order.held())) {
+            for (byte[] piece = message.next(); piece != null; piece = message.next()) {
+                stream.writeBytes(piece);
+            }
+        } catch (IOException e) {
+            fail();
+            return;
         }
+        far().snapshotInFlight = stream.toByteArray();
+        out.send(stream.size(), () -> far().snapshotArrived());
+    }
+
+    private void snapshotArrived() {
+        if (!closed) {
+            IncomingSnapshots.Transfer whole = Objects.requireNonNull(incoming);
+            whole.feed(snapshotInFlight, 0, snapshotInFlight.length);
+            incoming = null;
+            owner.post(whole.complete(id));
+        }
+    }
+
+    private void fail() {
+        close();
+        owner.post(new Event.LinkLost(id));
     }
 
     // ---- ends
@@ -177,6 +190,12 @@ final class LinkEnd {
 
     private void end() {
         closed = true;
+        if (incoming != null) {
+            // A snapshot travels as one piece here. Of one that breaks off, half has arrived.
+            incoming.feed(snapshotInFlight, 0, snapshotInFlight.length / 2);
+            incoming.interrupt();
+            incoming = null;
+        }
         if (transfer != null) {
             transfer.stop();
         }

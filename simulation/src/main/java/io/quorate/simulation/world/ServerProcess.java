@@ -26,7 +26,6 @@ import io.quorate.simulation.disk.FaultyDisk.ProcessKilled;
 import io.quorate.storage.DataDirectory;
 import io.quorate.storage.StorageFailure;
 import io.quorate.storage.StorageSettings;
-import io.quorate.tree.Tree;
 import io.quorate.zab.quorum.Configurations;
 import io.quorate.zab.quorum.EnsembleConfig;
 import io.quorate.zab.quorum.Member;
@@ -394,7 +393,7 @@ final class ServerProcess {
             case Effect.DialObserverMaster dial -> world.links().dial(this, dial);
             case Effect.AcceptObservers(boolean open) -> wires.acceptObservers(open);
             case Effect.Send(var link, var message) -> wires.send(link, message);
-            case Effect.SendSnapshot(var link, Tree tree) -> wires.sendSnapshot(link, tree);
+            case Effect.SendSnapshot order -> wires.sendSnapshot(order);
             case Effect.SurveyLog order -> storekeeper.survey(order);
             case Effect.SendLog order -> wires.sendLog(order.link(), storekeeper.read(order));
             case Effect.DropLink(var link) -> wires.drop(link);

@@ -1,11 +1,15 @@
 package io.quorate.simulation.world;
 
+import io.quorate.protocol.JuteReader;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.replica.ConnectionId;
+import io.quorate.replica.Effect;
 import io.quorate.replica.LinkId;
 import io.quorate.runtime.disk.MissedTxns;
-import io.quorate.tree.Tree;
+import io.quorate.runtime.disk.TreeReceiver;
+import io.quorate.transport.quorum.IncomingSnapshots;
+import io.quorate.tree.TreeBuilder;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +27,8 @@ final class Wires {
     private final ServerProcess process;
     private final Map<LinkId, LinkEnd> links = new TreeMap<>(Comparator.comparingLong(LinkId::value));
     private final Map<ConnectionId, ClientWire> clients = new TreeMap<>(Comparator.comparingLong(ConnectionId::value));
+    private final IncomingSnapshots snapshots =
+            new IncomingSnapshots(zxid -> new TreeReceiver(zxid, new TreeBuilder()), JuteReader.MAX_BUFFER_BYTES);
     private boolean acceptsLearners;
     private boolean acceptsObservers;
     private long lastAccepted;
@@ -45,6 +51,10 @@ final class Wires {
     /// @param observers whether it is about the port on which a follower serves observers
     boolean accepts(boolean observers) {
         return observers ? acceptsObservers : acceptsLearners;
+    }
+
+    IncomingSnapshots snapshots() {
+        return snapshots;
     }
 
     LinkId nextAccepted() {
@@ -71,14 +81,14 @@ final class Wires {
     void send(LinkId link, PeerMessage message) {
         LinkEnd end = links.get(link);
         if (end != null) {
-            end.send(message);
+            end.send(snapshots.offering(message));
         }
     }
 
-    void sendSnapshot(LinkId link, Tree tree) {
-        LinkEnd end = links.get(link);
+    void sendSnapshot(Effect.SendSnapshot order) {
+        LinkEnd end = links.get(order.link());
         if (end != null) {
-            end.sendSnapshot(tree);
+            end.sendSnapshot(order);
         }
     }
 

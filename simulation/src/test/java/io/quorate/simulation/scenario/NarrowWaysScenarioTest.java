@@ -33,6 +33,49 @@ final class NarrowWaysScenarioTest {
     }
 
     @Test
+    void aStateThatBreaksOffIsResumedAndFollowedByWhatWasWrittenMeanwhile() {
+        int leader = beginTransfer();
+        for (int i = 1; i <= 2; i++) {
+            stage.guest(leader).create("/meanwhile" + i);
+            stage.fate().breakLinks(3, leader, 0);
+            stage.pass(10);
+        }
+        stage.awaitServing(3);
+
+        assertThat(stage.world().tally().of("synchronisation resumed SNAP+DIFF"))
+                .isEqualTo(1);
+        stage.allEndsWell();
+        stage.allHave("/large1", "/meanwhile1", "/meanwhile2");
+    }
+
+    @Test
+    void aLeaderKeepsNoStateForAServerThatStaysAway() {
+        int leader = beginTransfer();
+        stage.isolate(3);
+        stage.fate().breakLinks(3, leader, 0);
+        stage.pass(200);
+        stage.heal();
+        stage.awaitServing(3);
+
+        assertThat(stage.world().tally().of("synchronisation SNAP")).isEqualTo(1);
+        stage.allEndsWell();
+    }
+
+    /// @return the leader, which has been sending its state to server 3 for some seconds
+    private int beginTransfer() {
+        stage.start(1, 2);
+        int leader = stage.awaitLeader(1, 2);
+        Guest guest = writer(leader);
+        guest.set("/large1", LARGE);
+        guest.set("/large2", LARGE);
+        stage.launch(3);
+        stage.until(
+                "it is being sent the state", () -> stage.synchronisationOf(3).equals("snap"));
+        stage.pass(5);
+        return leader;
+    }
+
+    @Test
     void aFollowerStaysWhileItTakesInALongTxn() {
         stage.startAll();
         int leader = stage.leader();

@@ -257,7 +257,7 @@ final class ServerProcess {
             case Effect.DialLeader dial -> peers.dial(this, dial);
             case Effect.AcceptLearners(boolean open) -> acceptsLearners = open;
             case Effect.Send(var link, var message) -> peers.send(this, link, message);
-            case Effect.SendSnapshot(var link, var tree) -> peers.sendSnapshot(this, link, tree);
+            case Effect.SendSnapshot(var link, var tree, var ignored) -> peers.sendSnapshot(this, link, tree);
             case Effect.DropLink(var link) -> peers.drop(this, link);
             case Effect.Report ignored -> {
                 // For operators.

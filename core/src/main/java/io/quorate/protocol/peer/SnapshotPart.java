@@ -1,0 +1,47 @@
+package io.quorate.protocol.peer;
+
+import io.quorate.model.Zxid;
+import io.quorate.protocol.JuteReader;
+import io.quorate.protocol.JuteWriter;
+import io.quorate.protocol.MalformedException;
+import org.jspecify.annotations.Nullable;
+
+/// The beginning of a snapshot's stream, which a learner received before its link broke. The learner names it behind
+/// the last field of ACKEPOCH, and a leader that sends only the rest repeats it as the data of SNAP:
+///
+/// ```
+/// long MARK, long zxid, long bytes, int checksum
+/// ```
+///
+/// Other leaders do not read that far, and send a whole snapshot.
+///
+/// @param checksum the CRC-32C of those bytes
+public record SnapshotPart(Zxid zxid, long bytes, int checksum) {
+    public static final SnapshotPart NONE = new SnapshotPart(Zxid.UNKNOWN, 0, 0);
+
+    private static final long MARK = 0x51756f7261746533L;
+
+    public boolean isEmpty() {
+        return bytes == 0;
+    }
+
+    void write(JuteWriter out) {
+        if (!isEmpty()) {
+            out.writeLong(MARK);
+            out.writeLong(zxid.value());
+            out.writeLong(bytes);
+            out.writeInt(checksum);
+        }
+    }
+
+    static SnapshotPart read(@Nullable JuteReader in) {
+        if (in == null || in.remaining() < Long.BYTES || in.readLong() != MARK) {
+            return NONE;
+        }
+        var part = new SnapshotPart(new Zxid(in.readLong()), in.readLong(), in.readInt());
+        if (part.bytes <= 0) {
+            throw new MalformedException("part of a snapshot has " + part.bytes + " bytes; expected 1 or more");
+        }
+        return part;
+    }
+}

@@ -102,7 +102,10 @@ public final class Simulation {
             case PARTITION ->
                 fate.partition(action.arguments().stream().map(Long::intValue).toList());
             case SLOW_LINK -> fate.slowDown(first, action.number(1), action.number(2));
-            case BREAK -> fate.breakLinks(first, action.number(1), action.number(2));
+            case BREAK -> {
+                fate.breakLinks(first, action.number(1), action.number(2));
+                fate.breakNextSnapshots();
+            }
             case HEAL -> fate.heal();
             case CUT_CLIENT -> fate.cutClient(first, action.number(1));
             case BREAK_CLIENTS -> fate.breakClients(first);

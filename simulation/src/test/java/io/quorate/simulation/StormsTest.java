@@ -33,6 +33,7 @@ class StormsTest {
             "synchronisation TRUNC",
             "synchronisation SNAP",
             "synchronisation SNAP+DIFF",
+            "synchronisation resumed SNAP+DIFF",
             "ended while LOOKING election",
             "ended while FOLLOWING discovery",
             "ended while FOLLOWING synchronization",

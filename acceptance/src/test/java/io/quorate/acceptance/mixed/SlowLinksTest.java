@@ -5,10 +5,12 @@ import static io.quorate.acceptance.harness.Flavor.QUORATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.Eventually;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.Stage;
 import io.quorate.acceptance.harness.StockClient;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,7 +34,9 @@ final class SlowLinksTest {
     private static final long BYTES_PER_SECOND = 2_000_000;
 
     /// @param flavors the second leads, and the third joins
-    private void joins(List<Flavor> flavors) throws Exception {
+    /// @param breaks whether its link breaks once, in the middle of the snapshot
+    /// @return the leader
+    private Member joins(List<Flavor> flavors, boolean breaks) throws Exception {
         Ensemble ensemble = stage.cabled(new Ensemble.Plan(flavors, flavors.size(), Set.of()), SETTINGS);
         Member leader = ensemble.member(2);
         Member joining = ensemble.member(3);
@@ -49,21 +53,39 @@ final class SlowLinksTest {
 
         ensemble.cables().throttle(leader, joining, BYTES_PER_SECOND);
         joining.start();
+        if (breaks) {
+            Eventually.holds(
+                    "the snapshot has begun",
+                    () -> String.join("", joining.said()).contains("synchronization - snap"));
+            Eventually.stays(
+                    "it takes a while",
+                    Duration.ofSeconds(1),
+                    () -> joining.mode().isEmpty());
+            ensemble.cables().tear(leader, joining);
+        }
         ensemble.awaitServing();
 
         assertThat(ensemble.leader()).isEqualTo(leader);
         try (StockClient client = StockClient.connect(joining)) {
             assertThat(client.zk().getChildren("/", false)).hasSize(ZNODES + 1);
         }
+        return leader;
     }
 
     @Test
+    void quorateResumesASnapshotThatBreaksOff() throws Exception {
+        assertThat(joins(List.of(QUORATE, QUORATE, QUORATE), true).said())
+                .anyMatch(line -> line.contains("resumed after"));
+    }
+
+    /// ZooKeeper's leader ignores the offer to resume.
+    @Test
     void quorateJoinsApache() throws Exception {
-        joins(List.of(APACHE, APACHE, QUORATE));
+        joins(List.of(APACHE, APACHE, QUORATE), true);
     }
 
     @Test
     void apacheJoinsQuorate() throws Exception {
-        joins(List.of(QUORATE, QUORATE, APACHE));
+        joins(List.of(QUORATE, QUORATE, APACHE), false);
     }
 }

@@ -134,6 +134,11 @@ public final class Fate {
         world.path(machine(from), machine(to)).slowDown(times);
     }
 
+    /// The next two snapshots break off in the middle. A fault at a random time would hardly ever hit one.
+    public void breakNextSnapshots() {
+        world.links().breakSnapshots(2);
+    }
+
     /// The connections between two servers break in the middle of what they carry.
     ///
     /// @param whoNotices 0 for both, else the one server that does; to the other it looks as if nothing
@@ -257,6 +262,7 @@ public final class Fate {
     public void calm() {
         heal();
         crashes.disarm();
+        world.links().breakSnapshots(0);
         world.machines().forEach(Machine::calm);
         replaceDisks();
     }

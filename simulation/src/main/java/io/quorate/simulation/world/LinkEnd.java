@@ -134,11 +134,11 @@ final class LinkEnd {
         });
     }
 
-    void sendSnapshot(Effect.SendSnapshot order) {
-        inTurn(() -> sendSnapshotNow(order));
+    void sendSnapshot(Effect.SendSnapshot order, boolean breaksOff) {
+        inTurn(() -> sendSnapshotNow(order, breaksOff));
     }
 
-    private void sendSnapshotNow(Effect.SendSnapshot order) {
+    private void sendSnapshotNow(Effect.SendSnapshot order, boolean breaksOff) {
         JuteWriter stream = new JuteWriter();
         try (var message = new SnapshotMessage(new SnapshotReadings(), order.tree(), order.held())) {
             for (byte[] piece = message.next(); piece != null; piece = message.next()) {
@@ -149,7 +149,14 @@ final class LinkEnd {
             return;
         }
         far().snapshotInFlight = stream.toByteArray();
-        out.send(stream.size(), () -> far().snapshotArrived());
+        if (breaksOff) {
+            out.send(stream.size() / 2, () -> {
+                far().lost();
+                lost();
+            });
+        } else {
+            out.send(stream.size(), () -> far().snapshotArrived());
+        }
     }
 
     private void snapshotArrived() {

@@ -26,8 +26,24 @@ final class Links {
     /// matter.
     private final Set<Wish> cancelled = new HashSet<>();
 
+    private int snapshotsToBreak;
+
     Links(World world) {
         this.world = world;
+    }
+
+    void breakSnapshots(int count) {
+        snapshotsToBreak = count;
+    }
+
+    /// Whether the one that is sent now breaks off.
+    boolean breaksSnapshot() {
+        if (snapshotsToBreak == 0) {
+            return false;
+        }
+        snapshotsToBreak--;
+        world.count("fault: snapshot broken off");
+        return true;
     }
 
     void dial(ServerProcess learner, Effect.DialLeader dial) {

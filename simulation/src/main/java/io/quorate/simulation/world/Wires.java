@@ -88,7 +88,7 @@ final class Wires {
     void sendSnapshot(Effect.SendSnapshot order) {
         LinkEnd end = links.get(order.link());
         if (end != null) {
-            end.sendSnapshot(order);
+            end.sendSnapshot(order, world.links().breaksSnapshot());
         }
     }
 

@@ -36,7 +36,6 @@ import io.quorate.runtime.monitoring.ReplicaLog;
 import io.quorate.runtime.peers.ObserverLinks;
 import io.quorate.runtime.peers.OracleFile;
 import io.quorate.runtime.peers.Peers;
-import io.quorate.runtime.peers.TxnSizeLimits;
 import io.quorate.sasl.Login;
 import io.quorate.sasl.LoginFailure;
 import io.quorate.storage.DataDirectory;
@@ -200,27 +199,8 @@ final class Assembly {
     }
 
     private Replica replica(Recovered recovered, long startMillis) {
-        ServerConfig.Membership membership = config.membership();
-        ServerConfig.Timing timing = config.timing();
-        Settings settings = new Settings(
-                membership.self(),
-                membership.standalone(),
-                timing.tickMillis(),
-                timing.initLimitTicks(),
-                timing.syncLimitTicks(),
-                config.peers().limits(),
-                timing.minSessionTimeoutMillis(),
-                timing.maxSessionTimeoutMillis(),
-                config.storage().snapshotLimits(),
-                config.storage().recentTxns(),
-                TxnSizeLimits.of(config, System.getProperties()),
-                membership.service(),
-                config.auth(),
-                config.znodes().writes(),
-                config.znodes().cleaner(),
-                membership.settings(),
-                new SecureRandom().nextLong());
-        return new Replica(settings, membership.configurations(), recovered, startMillis);
+        Settings settings = ReplicaSettings.of(config, new SecureRandom().nextLong());
+        return new Replica(settings, config.membership().configurations(), recovered, startMillis);
     }
 
     private SaslExchanges saslExchanges(EventInbox inbox, @Nullable AuditLog audit) {

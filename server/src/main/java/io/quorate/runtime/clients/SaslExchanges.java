@@ -10,6 +10,7 @@ import io.quorate.sasl.ServerExchange;
 import io.quorate.sasl.Service;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.Executor;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -22,10 +23,18 @@ public final class SaslExchanges {
     private final @Nullable Login login;
     private final @Nullable ClientSasl settings;
     private final Consumer<Event> inbox;
+    private final Executor threads;
     private final Map<ConnectionId, Conversation> conversations = new HashMap<>();
 
     /// @param login null if there is no section for clients: then nobody can prove anything
     public SaslExchanges(@Nullable Login login, @Nullable ClientSasl settings, Consumer<Event> inbox) {
+        this(login, settings, inbox, work -> Thread.ofVirtual().name("sasl").start(work));
+    }
+
+    /// @param threads look at the tokens
+    public SaslExchanges(
+            @Nullable Login login, @Nullable ClientSasl settings, Consumer<Event> inbox, Executor threads) {
+        this.threads = threads;
         this.login = login;
         this.settings = settings;
         this.inbox = inbox;
@@ -33,16 +42,14 @@ public final class SaslExchanges {
 
     public void negotiate(Effect.Negotiate asked) {
         Conversation conversation = conversations.computeIfAbsent(asked.connection(), ignored -> new Conversation());
-        Thread.ofVirtual()
-                .name("sasl")
-                .start(() -> inbox.accept(
-                        new Event.Negotiated(asked.connection(), asked.xid(), conversation.judge(asked.token()))));
+        threads.execute(() ->
+                inbox.accept(new Event.Negotiated(asked.connection(), asked.xid(), conversation.judge(asked.token()))));
     }
 
     public void end(ConnectionId connection) {
         Conversation over = conversations.remove(connection);
         if (over != null) {
-            Thread.ofVirtual().name("sasl").start(over::end);
+            threads.execute(over::end);
         }
     }
 

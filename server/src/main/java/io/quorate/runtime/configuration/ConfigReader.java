@@ -2,6 +2,7 @@ package io.quorate.runtime.configuration;
 
 import io.quorate.admin.words.FourLetterAnswers;
 import io.quorate.auth.AuthSettings;
+import io.quorate.model.ServerId;
 import io.quorate.replica.ServiceSettings;
 import io.quorate.runtime.configuration.ServerConfig.Clients;
 import io.quorate.runtime.configuration.ServerConfig.Directories;
@@ -54,13 +55,19 @@ public final class ConfigReader {
         for (int i = 0; i < arguments.size(); i++) {
             entries.put(names.get(i), arguments.get(i).trim());
         }
-        return new ConfigReader(entries, system).config(null);
+        return new ConfigReader(entries, system).config(null, null);
+    }
+
+    /// For a server that has neither a zoo.cfg nor a myid file.
+    public static ServerConfig of(ServerId self, Map<String, String> entries, Properties system)
+            throws InvalidConfigException {
+        return new ConfigReader(new TreeMap<>(entries), system).config(null, self);
     }
 
     /// @param entries of `file`, or what is to count instead
     static ServerConfig read(SortedMap<String, String> entries, Path file, Properties system)
             throws InvalidConfigException {
-        return new ConfigReader(entries, system).config(file);
+        return new ConfigReader(entries, system).config(file, null);
     }
 
     /// How the servers of an ensemble speak with one another, for others than a server; null if in the open.
@@ -86,10 +93,11 @@ public final class ConfigReader {
                     + (KnownKeys.isSetting(key) ? ", " + text.entries().get(key) + "," : "") + " counts.");
         }
         text.remarks().forEach(reader.values::warn);
-        return reader.config(file);
+        return reader.config(file, null);
     }
 
-    private ServerConfig config(@Nullable Path file) throws InvalidConfigException {
+    /// @param self null if the myid file says it
+    private ServerConfig config(@Nullable Path file, @Nullable ServerId self) throws InvalidConfigException {
         Path dataDir = values.path("dataDir");
         if (dataDir == null) {
             String other = entries.keySet().stream()
@@ -103,10 +111,11 @@ public final class ConfigReader {
         EnsembleSection section = EnsembleSection.read(values, entries, file);
         Timing timing = timing(section.isEnsemble());
         ServiceSettings service = ServiceSection.read(values, section.isEnsemble());
-        Member own = section.own(dataDir);
+        ServerId id = self == null ? MyId.read(dataDir) : self;
+        Member own = section.own(id);
         ClientAddress secure = ClientAddress.readSecure(values, port("secureClientPort"), own);
         Clients clients = clients(ClientAddress.read(values, port("clientPort"), own), secure, service);
-        ServerConfig.Membership membership = section.membership(dataDir, service);
+        ServerConfig.Membership membership = section.membership(id, dataDir, service);
         Path logDir = values.path("dataLogDir");
         Directories directories = new Directories(
                 dataDir, logDir == null ? dataDir : logDir, values.propertyFlag("datadir.autocreate", true));

@@ -77,8 +77,7 @@ final class EnsembleSection {
 
     /// The line of this server, if myid and the list agree on one; in a single server's file it may say the port.
     @Nullable
-    Member own(Path dataDir) throws InvalidConfigException {
-        ServerId self = MyId.read(dataDir);
+    Member own(@Nullable ServerId self) {
         return self == null ? null : ensemble.member(self);
     }
 
@@ -100,7 +99,7 @@ final class EnsembleSection {
         return enabled;
     }
 
-    Membership membership(Path dataDir, ServiceSettings service) throws InvalidConfigException {
+    Membership membership(@Nullable ServerId id, Path dataDir, ServiceSettings service) throws InvalidConfigException {
         if (!isEnsemble()) {
             if (!ensemble.members().isEmpty()) {
                 values.warn("Only one server is named (server."
@@ -122,7 +121,7 @@ final class EnsembleSection {
                     null,
                     null);
         }
-        ServerId self = memberId(dataDir);
+        ServerId self = memberId(id, dataDir);
         checkPeerType(self);
         return new Membership(
                 self,
@@ -191,8 +190,7 @@ final class EnsembleSection {
         }
     }
 
-    private ServerId memberId(Path dataDir) throws InvalidConfigException {
-        ServerId self = MyId.read(dataDir);
+    private ServerId memberId(@Nullable ServerId self, Path dataDir) throws InvalidConfigException {
         if (self == null) {
             throw new InvalidConfigException(
                     "myid file is missing: expected " + dataDir.resolve("myid") + " with the number of this server");

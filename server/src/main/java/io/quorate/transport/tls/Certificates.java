@@ -1,9 +1,11 @@
 package io.quorate.transport.tls;
 
+import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.Security;
@@ -23,6 +25,8 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.CertPathTrustManagerParameters;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -69,8 +73,21 @@ public final class Certificates {
         return new Certificates(settings);
     }
 
-    TlsSettings settings() {
-        return settings;
+    /// For a connection that was accepted without Netty. Does not look whether the files have changed.
+    public SSLEngine engineFor(InetSocketAddress client) {
+        SSLEngine engine = current.server()
+                .newEngine(UnpooledByteBufAllocator.DEFAULT, client.getAddress().getHostAddress(), client.getPort());
+        checkNameOfClient(engine);
+        return engine;
+    }
+
+    /// If the settings ask for that.
+    void checkNameOfClient(SSLEngine engine) {
+        if (settings.names().ofClients()) {
+            SSLParameters parameters = engine.getSSLParameters();
+            parameters.setEndpointIdentificationAlgorithm("HTTPS");
+            engine.setSSLParameters(parameters);
+        }
     }
 
     SslContext forThoseWhoDial() {

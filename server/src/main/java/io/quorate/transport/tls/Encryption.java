@@ -12,8 +12,6 @@ import java.net.InetSocketAddress;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.util.concurrent.Executor;
-import javax.net.ssl.SSLEngine;
-import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
@@ -85,12 +83,7 @@ public final class Encryption {
         }
         SslHandler handler = shown.forThoseWhoDial()
                 .newHandler(channel.alloc(), remote.getAddress().getHostAddress(), remote.getPort(), PROOFS);
-        if (shown.settings().names().ofClients()) {
-            SSLEngine engine = handler.engine();
-            SSLParameters parameters = engine.getSSLParameters();
-            parameters.setEndpointIdentificationAlgorithm("HTTPS");
-            engine.setSSLParameters(parameters);
-        }
+        shown.checkNameOfClient(handler.engine());
         return handler;
     }
 

@@ -1,0 +1,33 @@
+package io.quorate.runtime;
+
+import io.quorate.replica.Settings;
+import io.quorate.runtime.configuration.ServerConfig;
+import io.quorate.runtime.peers.TxnSizeLimits;
+
+/// The part of a configuration that the core needs.
+public final class ReplicaSettings {
+    private ReplicaSettings() {}
+
+    public static Settings of(ServerConfig config, long seed) {
+        ServerConfig.Membership membership = config.membership();
+        ServerConfig.Timing timing = config.timing();
+        return new Settings(
+                membership.self(),
+                membership.standalone(),
+                timing.tickMillis(),
+                timing.initLimitTicks(),
+                timing.syncLimitTicks(),
+                config.peers().limits(),
+                timing.minSessionTimeoutMillis(),
+                timing.maxSessionTimeoutMillis(),
+                config.storage().snapshotLimits(),
+                config.storage().recentTxns(),
+                TxnSizeLimits.of(config, System.getProperties()),
+                membership.service(),
+                config.auth(),
+                config.znodes().writes(),
+                config.znodes().cleaner(),
+                membership.settings(),
+                seed);
+    }
+}

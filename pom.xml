@@ -29,6 +29,7 @@
     <module>zookeeper-mains</module>
     <module>test-server</module>
     <module>testkit</module>
+    <module>testkit-acceptance</module>
     <module>simulation</module>
     <module>dist</module>
     <module>acceptance</module>
@@ -70,6 +71,11 @@
     <commons-cli.version>1.9.0</commons-cli.version>
     <commons-io.version>2.17.0</commons-io.version>
     <curator.version>5.9.0</curator.version>
+    <spring.version>6.2.19</spring.version>
+    <spring-boot.version>3.5.16</spring-boot.version>
+    <!-- What Curator's own tests need. -->
+    <awaitility.version>4.3.0</awaitility.version>
+    <commons-math.version>2.2</commons-math.version>
     <opentelemetry-proto.version>1.9.0-alpha</opentelemetry-proto.version>
     <jmh.version>1.37</jmh.version>
     <kubernetes-model.version>7.9.0</kubernetes-model.version>
@@ -87,6 +93,7 @@
     <jar-plugin.version>3.5.1</jar-plugin.version>
     <assembly-plugin.version>3.8.0</assembly-plugin.version>
     <dependency-plugin.version>3.11.0</dependency-plugin.version>
+    <invoker-plugin.version>3.10.1</invoker-plugin.version>
     <clean-plugin.version>3.5.0</clean-plugin.version>
   </properties>
 
@@ -447,6 +454,7 @@
               <java>
                 <includes>
                   <include>src/*/java/**/*.java</include>
+                  <include>examples/*/src/**/*.java</include>
                 </includes>
                 <palantirJavaFormat>
                   <version>${palantir-java-format.version}</version>

@@ -24,6 +24,12 @@
       <groupId>io.quorate</groupId>
       <artifactId>zookeeper-mains</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>quorate-test-server</artifactId>
+      <version>${project.version}</version>
+      <classifier>plain</classifier>
+    </dependency>
   </dependencies>
 
   <build>

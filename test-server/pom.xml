@@ -26,21 +26,16 @@
       <artifactId>quorate-core</artifactId>
       <scope>provided</scope>
     </dependency>
-    <!-- For four-letter words. Nothing else of it is packaged. -->
+    <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <!-- For zoo.cfg, data directories, TLS, SASL and four-letter words. -->
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>quorate-server</artifactId>
       <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>quorate-client</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>quorate-apache</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
@@ -78,26 +73,35 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <id>core</id>
+            <id>libraries</id>
             <phase>prepare-package</phase>
             <goals>
               <goal>unpack-dependencies</goal>
             </goals>
             <configuration>
-              <includeArtifactIds>quorate-core</includeArtifactIds>
+              <includeArtifactIds>quorate-core,quorate-sasl,quorate-server,HdrHistogram,slf4j-api,netty-common,netty-buffer,netty-transport,netty-codec-base,netty-handler</includeArtifactIds>
+              <!-- Ours change without a new version. -->
+              <overWriteReleases>true</overWriteReleases>
               <excludes>META-INF/**</excludes>
               <outputDirectory>${shipped.classes}</outputDirectory>
             </configuration>
           </execution>
           <execution>
-            <id>four-letter-words</id>
+            <!-- Without a provider, SLF4J complains on standard error. -->
+            <id>no-logging</id>
             <phase>prepare-package</phase>
             <goals>
-              <goal>unpack-dependencies</goal>
+              <goal>unpack</goal>
             </goals>
             <configuration>
-              <includeArtifactIds>quorate-server,HdrHistogram</includeArtifactIds>
-              <includes>io/quorate/admin/**,io/quorate/metrics/**,io/quorate/runtime/Version.class,io/quorate/runtime/build.properties,org/HdrHistogram/**</includes>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.slf4j</groupId>
+                  <artifactId>slf4j-nop</artifactId>
+                  <version>${slf4j.version}</version>
+                </artifactItem>
+              </artifactItems>
+              <includes>org/**,META-INF/services/**,META-INF/LICENSE.txt</includes>
               <outputDirectory>${shipped.classes}</outputDirectory>
             </configuration>
           </execution>
@@ -109,6 +113,19 @@
         <configuration>
           <classesDirectory>${project.build.directory}/shipped</classesDirectory>
         </configuration>
+        <executions>
+          <!-- For `quorate test-server`: the distribution has the libraries already. -->
+          <execution>
+            <id>plain</id>
+            <goals>
+              <goal>jar</goal>
+            </goals>
+            <configuration>
+              <classifier>plain</classifier>
+              <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

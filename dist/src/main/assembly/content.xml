@@ -48,6 +48,8 @@
         <include>SECURITY.md</include>
         <include>docs/**</include>
         <include>examples/*</include>
+        <include>examples/*/pom.xml</include>
+        <include>examples/*/src/**</include>
         <include>packaging/Dockerfile</include>
         <include>packaging/quorate.service</include>
         <include>packaging/kubernetes/**</include>

@@ -1,14 +1,20 @@
 package io.quorate.test;
 
+import java.io.Closeable;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
-import java.lang.reflect.InvocationHandler;
+import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
+import java.net.JarURLConnection;
+import java.net.URISyntaxException;
 import java.net.URL;
+import java.net.URLConnection;
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Enumeration;
+import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// The classes of the server. They lie in a folder of their jar where no other class loader looks for classes, so they
@@ -18,12 +24,16 @@ final class ServerClasses extends ClassLoader {
         registerAsParallelCapable();
     }
 
-    private static final String ENSEMBLE = "io.quorate.test.server.Ensemble";
+    private static final String COMMANDS = "io.quorate.test.server.Commands";
+    private static final String MAIN = "io.quorate.test.server.TestServerMain";
     private static final String FOLDER = "META-INF/quorate-test-server/";
-    private static final int OLDEST_JAVA = 21;
+    private static final ClassLoader OWN = Zk.class.getClassLoader();
 
-    /// Loaded once, so that the second ensemble is faster than the first.
-    private static @Nullable Class<?> loaded;
+    /// Null in a checkout, where the server is compiled and not packaged: it is on the class path then.
+    private static final @Nullable URL PACKAGED = OWN.getResource(FOLDER + file(COMMANDS));
+
+    /// One for all, so that the second ensemble starts faster than the first.
+    private static final ClassLoader LOADER = PACKAGED == null ? OWN : new ServerClasses(OWN);
 
     private final ClassLoader jars;
 
@@ -32,58 +42,46 @@ final class ServerClasses extends ClassLoader {
         this.jars = jars;
     }
 
-    private static synchronized Class<?> ensemble() {
-        if (loaded == null) {
-            int java = Runtime.version().feature();
-            if (java < OLDEST_JAVA) {
-                throw new UnsupportedOperationException(
-                        "Zk needs Java " + OLDEST_JAVA + " or later, and this is Java " + java);
-            }
-            ClassLoader own = Zk.class.getClassLoader();
-            boolean packaged = own.getResource(FOLDER + file(ENSEMBLE)) != null;
-            try {
-                // In a checkout, where it was compiled and not packaged, it is a class like any other.
-                loaded = Class.forName(ENSEMBLE, true, packaged ? new ServerClasses(own) : own);
-            } catch (ClassNotFoundException e) {
-                throw new IllegalStateException(
-                        "quorate-test-server is not on the class path; add it in the version of quorate-test", e);
-            }
-        }
-        return loaded;
-    }
-
-    @SuppressWarnings("ReferenceEquality") // it is what equals stands for here
-    static Zk start(int servers, long seed) {
-        Object ensemble = call(null, method("start", int.class, long.class), servers, seed);
-        InvocationHandler forward = (proxy, method, arguments) -> {
-            if (method.getDeclaringClass() != Object.class) {
-                return call(ensemble, method(method.getName(), method.getParameterTypes()), arguments);
-            }
-            return method.getName().equals("equals") ? proxy == arguments[0] : method.invoke(ensemble, arguments);
-        };
-        return (Zk) Proxy.newProxyInstance(Zk.class.getClassLoader(), new Class<?>[] {Zk.class}, forward);
-    }
-
-    static Method method(String name, Class<?>... types) {
+    /// Starts servers in this process.
+    static Zk start(List<String> options) {
         try {
-            return ensemble().getMethod(name, types);
-        } catch (NoSuchMethodException e) {
-            throw new IllegalStateException("quorate-test-server is of another version than quorate-test", e);
-        }
-    }
-
-    private static @Nullable Object call(
-            @Nullable Object ensemble, Method method, @Nullable Object @Nullable ... arguments) {
-        try {
-            return method.invoke(ensemble, arguments);
+            Object started =
+                    LOADER.loadClass(COMMANDS).getConstructor(List.class).newInstance(options);
+            @SuppressWarnings("unchecked") // its declaration is in the other class loader
+            var commands = (UnaryOperator<String>) started;
+            return new CommandedZk(commands, () -> close((Closeable) started));
         } catch (InvocationTargetException e) {
-            if (e.getCause() instanceof RuntimeException) {
-                throw (RuntimeException) e.getCause();
-            }
-            throw new IllegalStateException(e.getCause());
-        } catch (IllegalAccessException e) {
-            throw new IllegalStateException(e);
+            Throwable cause = e.getCause();
+            throw cause instanceof RuntimeException ? (RuntimeException) cause : new IllegalStateException(cause);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(
+                    "quorate-test-server is not on the class path; add it in the version of quorate-test", e);
         }
+    }
+
+    private static void close(Closeable servers) {
+        try {
+            servers.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// Of a {@link ServerProcess}.
+    public static void main(String[] options) throws ReflectiveOperationException {
+        LOADER.loadClass(MAIN).getMethod("main", String[].class).invoke(null, (Object) options);
+    }
+
+    /// What {@link #main} needs. Build tools do not always have it in `java.class.path`.
+    static String classPath() throws IOException, URISyntaxException {
+        URLConnection packaged = PACKAGED == null ? null : PACKAGED.openConnection();
+        if (!(packaged instanceof JarURLConnection)) {
+            return System.getProperty("java.class.path");
+        }
+        URL own = Zk.class.getProtectionDomain().getCodeSource().getLocation();
+        return Path.of(own.toURI())
+                + File.pathSeparator
+                + Path.of(((JarURLConnection) packaged).getJarFileURL().toURI());
     }
 
     // ---- as a class loader

@@ -1,7 +1,6 @@
 package io.quorate.test;
 
 import java.time.Duration;
-import java.util.concurrent.ThreadLocalRandom;
 
 /// A running ensemble. Servers are numbered from 1.
 ///
@@ -15,12 +14,17 @@ public interface Zk extends AutoCloseable {
 
     /// Starts an ensemble of 1 to 7 servers.
     static Zk start(int servers) {
-        return start(servers, ThreadLocalRandom.current().nextLong());
+        return builder().servers(servers).start();
     }
 
     /// Starts an ensemble whose random faults are those of an earlier one with the same {@link #seed}.
     static Zk start(int servers, long seed) {
-        return ServerClasses.start(servers, seed);
+        return builder().servers(servers).seed(seed).start();
+    }
+
+    /// For an ensemble with keys of `zoo.cfg`, TLS, fixed ports or data directories.
+    static ZkBuilder builder() {
+        return new ZkBuilder();
     }
 
     /// The addresses of all servers, for a client: ports of loopback that were free.
@@ -28,6 +32,9 @@ public interface Zk extends AutoCloseable {
 
     /// The address of one server.
     String connectString(int server);
+
+    /// The addresses of all servers for clients with TLS. Needs the setting `secureClientPort=0` and a key store.
+    String secureConnectString();
 
     // ---- sessions
 
@@ -38,7 +45,10 @@ public interface Zk extends AutoCloseable {
     /// Closes the connection of a session's client. The client may go on with the session over another one.
     void drop(long sessionId);
 
-    // ---- the network between clients and servers
+    /// The number of the server to which a session's client is connected; 0 if it is not connected.
+    int serverOf(long sessionId);
+
+    // ---- the network between clients and servers, and the disks
 
     /// Clients hear everything so much later: replies and watch events.
     void delay(Duration delay);
@@ -47,11 +57,22 @@ public interface Zk extends AutoCloseable {
     /// happened nevertheless.
     void lose(double probability);
 
+    /// A client's connection is closed before its request arrives, with this probability from 0 to 1.
+    void loseRequests(double probability);
+
+    /// The next write that succeeds gets no reply: its connection is closed instead.
+    void loseNextWriteReply();
+
+    /// Each request arrives a random time late, at most `most`. Clients overtake each other; each keeps its own order.
+    void reorder(Duration most);
+
+    /// Each flush takes this long. Writes wait for it, and a server that is killed meanwhile loses them.
+    void slowDisk(Duration flush);
+
     /// Nothing passes between clients and servers, though connections stay open.
     void cut();
 
-    /// Ends {@link #delay}, {@link #lose}, {@link #cut}, {@link #partition} and {@link #freeze}. Returns when
-    /// the servers serve.
+    /// Ends the faults above, {@link #partition} and {@link #freeze}. Returns when the servers serve.
     void heal();
 
     // ---- servers
@@ -87,7 +108,7 @@ public interface Zk extends AutoCloseable {
     /// What random faults are made from; 0 if there were none.
     long seed();
 
-    /// Ends everything. When this returns, threads and ports are gone.
+    /// Ends everything. When this returns, threads, ports and processes are gone.
     @Override
     void close();
 }

@@ -1,52 +1,91 @@
 package io.quorate.test;
 
-import java.util.concurrent.ThreadLocalRandom;
+import java.lang.reflect.AnnotatedElement;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
-import org.junit.jupiter.api.extension.ExtensionContext.Store;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.platform.commons.support.AnnotationSupport;
 
-/// Starts an ensemble for the first who asks, and ends it after the test.
-final class ZkExtension implements ParameterResolver, AfterEachCallback {
+/// Starts an ensemble for the first who asks, and ends it after the test, or after the class if the class has asked.
+final class ZkExtension implements ParameterResolver, AfterEachCallback, AfterAllCallback {
     private static final Namespace OWN = Namespace.create(ZkExtension.class);
+
+    static Zk start(ZkTest wanted) {
+        ZkBuilder builder = Zk.builder().servers(wanted.servers());
+        for (String line : wanted.settings()) {
+            builder.add("--set", line);
+        }
+        return (wanted.seed() == 0 ? builder : builder.seed(wanted.seed())).start();
+    }
 
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext test) {
-        return parameter.getParameter().getType() == Zk.class
-                && test.getTestMethod().isPresent();
+        return parameter.getParameter().getType() == Zk.class;
     }
 
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext test) {
-        Store store = test.getStore(OWN);
-        Zk zk = store.get(Zk.class, Zk.class);
-        if (zk == null) {
-            ZkTest wanted = annotation(test);
-            long seed = wanted.seed() == 0 ? ThreadLocalRandom.current().nextLong() : wanted.seed();
-            zk = Zk.start(wanted.servers(), seed);
-            store.put(Zk.class, zk);
+        // Constructors of tests that run in parallel ask with the same context.
+        synchronized (test) {
+            Zk zk = running(test);
+            if (zk == null) {
+                AnnotatedElement annotated = annotated(test);
+                zk = start(AnnotationSupport.findAnnotation(annotated, ZkTest.class)
+                        .orElseThrow());
+                test.getStore(OWN).put(annotated, zk);
+            }
+            return zk;
         }
-        return zk;
     }
 
-    private static ZkTest annotation(ExtensionContext test) {
-        return AnnotationSupport.findAnnotation(test.getTestMethod(), ZkTest.class)
-                .or(() -> AnnotationSupport.findAnnotation(test.getTestClass(), ZkTest.class))
-                .orElseThrow();
+    /// A store also finds what the stores of enclosing classes hold.
+    private static @Nullable Zk running(ExtensionContext test) {
+        AnnotatedElement annotated = annotated(test);
+        Zk ofSpring = SpringEnsembles.running(annotated);
+        return ofSpring == null ? test.getStore(OWN).get(annotated, Zk.class) : ofSpring;
+    }
+
+    /// The nearest method or class with the annotation.
+    private static AnnotatedElement annotated(ExtensionContext test) {
+        return test.getElement()
+                .or(test::getTestMethod)
+                .filter(element -> AnnotationSupport.isAnnotated(element, ZkTest.class))
+                .orElseGet(() -> annotated(test.getParent().orElseThrow()));
     }
 
     @Override
     public void afterEach(ExtensionContext test) {
-        Zk zk = test.getStore(OWN).remove(Zk.class, Zk.class);
+        Zk zk = running(test);
         if (zk != null) {
-            long seed = zk.seed();
+            test.getExecutionException().ifPresent(failure -> addSeed(zk, failure));
+        }
+        closeOwn(test);
+    }
+
+    @Override
+    public void afterAll(ExtensionContext test) {
+        closeOwn(test);
+    }
+
+    private static void closeOwn(ExtensionContext test) {
+        Zk zk = test.getStore(OWN).remove(annotated(test), Zk.class);
+        if (zk != null) {
             zk.close();
+        }
+    }
+
+    private static void addSeed(Zk zk, Throwable failure) {
+        try {
+            long seed = zk.seed();
             if (seed != 0) {
-                test.getExecutionException().ifPresent(failure -> failure.addSuppressed(new Seed(seed)));
+                failure.addSuppressed(new Seed(seed));
             }
+        } catch (IllegalStateException e) {
+            failure.addSuppressed(e);
         }
     }
 

@@ -11,7 +11,8 @@
 /// ```
 ///
 /// Without JUnit, {@link io.quorate.test.Zk#start()} does the same. The servers run in the test's own process; their
-/// classes have a class loader of their own, so they clash with nothing on the class path.
+/// classes have a class loader of their own, so they clash with nothing on the class path. Before Java 21 they
+/// run in a process of their own.
 @NullMarked
 package io.quorate.test;
 

@@ -1,6 +1,7 @@
 package io.quorate.test.server;
 
 import io.quorate.admin.Connections;
+import io.quorate.model.ErrorCode;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
@@ -13,20 +14,21 @@ import io.quorate.replica.ConnectionId;
 import io.quorate.replica.Event;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
-import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
 /// One client's connection.
 ///
 /// Its session lives as long as the connection does: a client that has no processor to say that it is alive is still
 /// there. So the server hears from it what it would say on a machine with nothing else to do.
-final class ClientConnection implements ClientPort.Channel {
+final class ClientConnection implements EnsembleThread.Ready {
     private enum Phase {
         /// A handshake is awaited.
         GREETING,
@@ -36,11 +38,6 @@ final class ClientConnection implements ClientPort.Channel {
         /// What still comes in is thrown away.
         CLOSING
     }
-
-    /// ZooKeeper's `jute.maxbuffer`.
-    private static final int MAX_FRAME_BYTES = 0xfffff;
-
-    private static final int FIRST_BUFFER_BYTES = 4096;
 
     /// More requests wait in the socket.
     private static final int MOST_OUTSTANDING = 1000;
@@ -53,19 +50,16 @@ final class ClientConnection implements ClientPort.Channel {
 
     private final ConnectionId id;
     private final ServerProcess server;
-    private final SocketChannel channel;
+    private final ClientSocket socket;
     private final SelectionKey key;
     private final InetSocketAddress remote;
     private final long acceptedMillis;
     private final Timeline timeline;
-    private final ClientFaults faults;
+    private final Faults faults;
 
     private Phase phase = Phase.GREETING;
     private SessionId session = SessionId.NONE;
     private int timeoutMillis;
-    private ByteBuffer in = ByteBuffer.allocate(FIRST_BUFFER_BYTES);
-    private final ArrayDeque<ByteBuffer> out = new ArrayDeque<>();
-    private long unreadBytes;
     private boolean writeAwaited;
     private int outstanding;
     private long received;
@@ -74,10 +68,14 @@ final class ClientConnection implements ClientPort.Channel {
     /// For each ping that is not answered whether it was said for the client.
     private final ArrayDeque<Boolean> pings = new ArrayDeque<>();
 
-    /// Since when the client has heard all that was said before, and how much is still on its way.
-    private long heardNanos;
+    /// Xids without a reply yet: of writes, and of requests whose reply is to be lost.
+    private final Set<Integer> writes = new HashSet<>();
 
-    private int delayed;
+    private final Set<Integer> doomed = new HashSet<>();
+
+    private final DelayLine requests;
+    private final DelayLine replies;
+    private final SplittableRandom dice;
 
     /// Whether the last has been said.
     private boolean leaving;
@@ -85,21 +83,22 @@ final class ClientConnection implements ClientPort.Channel {
     ClientConnection(
             ConnectionId id,
             ServerProcess server,
-            SocketChannel channel,
+            ClientSocket socket,
             Selector selector,
             Timeline timeline,
-            ClientFaults faults)
+            Faults faults)
             throws IOException {
         this.id = id;
         this.server = server;
-        this.channel = channel;
+        this.socket = socket;
         this.timeline = timeline;
         this.faults = faults;
-        remote = (InetSocketAddress) channel.getRemoteAddress();
+        remote = socket.remote();
         acceptedMillis = timeline.wallMillis();
-        channel.configureBlocking(false);
-        channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
-        key = channel.register(selector, 0, this);
+        requests = new DelayLine(timeline);
+        replies = new DelayLine(timeline);
+        dice = faults.forConnection();
+        key = socket.register(selector, this);
         watchSocket();
     }
 
@@ -129,7 +128,7 @@ final class ClientConnection implements ClientPort.Channel {
                 0,
                 0,
                 new Connections.Latency(0, 0, 0),
-                false);
+                socket.isEncrypted());
     }
 
     // ---- the socket
@@ -152,30 +151,33 @@ final class ClientConnection implements ClientPort.Channel {
     private void watchSocket() {
         if (key.isValid()) {
             boolean reads = phase == Phase.CLOSING || mayPassOn();
-            int operations = (reads ? SelectionKey.OP_READ : 0) | (out.isEmpty() ? 0 : SelectionKey.OP_WRITE);
+            int operations =
+                    (reads ? SelectionKey.OP_READ : 0) | (socket.unwrittenBytes() == 0 ? 0 : SelectionKey.OP_WRITE);
             key.interestOps(faults.isCut() ? 0 : operations);
         }
     }
 
+    /// The network has been cut or healed.
     void faultsChanged() {
+        if (!faults.isCut()) {
+            requests.flush();
+            replies.flush();
+        }
         awaitWrite();
         watchSocket();
         if (phase == Phase.OPEN && !faults.isCut()) {
-            sayAlive();
+            ping(true);
         }
     }
 
     /// Ends the connection at once. Its session may go on over another one.
     void drop() {
-        if (channel.isOpen()) {
+        if (socket.isOpen()) {
             boolean known = phase != Phase.GREETING;
             phase = Phase.CLOSING;
-            out.clear();
-            try {
-                channel.close();
-            } catch (IOException ignored) {
-                // There is nothing left to end.
-            }
+            socket.close();
+            requests.discard();
+            replies.discard();
             server.clients().forget(id);
             if (known) {
                 server.post(new Event.ClientGone(id));
@@ -186,62 +188,54 @@ final class ClientConnection implements ClientPort.Channel {
     // ---- what the client says
 
     private void read() throws IOException {
-        if (phase == Phase.CLOSING) {
-            in.clear();
-        }
-        if (channel.read(in) < 0) {
+        if (!socket.read()) {
             drop();
+        } else if (phase == Phase.CLOSING) {
+            socket.in().limit(0);
         } else {
             passOn();
         }
     }
 
     private boolean mayPassOn() {
-        return (phase == Phase.GREETING || phase == Phase.OPEN) && out.isEmpty() && outstanding < MOST_OUTSTANDING;
+        return (phase == Phase.GREETING || phase == Phase.OPEN)
+                && socket.unwrittenBytes() == 0
+                && outstanding < MOST_OUTSTANDING;
     }
 
     private void passOn() {
-        in.flip();
-        int missing = 0;
-        while (missing == 0 && mayPassOn()) {
-            missing = passOnNext();
-        }
-        in.compact();
-        if (missing > in.remaining()) {
-            in = ByteBuffer.allocate(in.position() + missing).put(in.flip());
-        } else if (in.position() == 0 && in.capacity() > FIRST_BUFFER_BYTES) {
-            in = ByteBuffer.allocate(FIRST_BUFFER_BYTES);
+        boolean more = true;
+        while (more && mayPassOn()) {
+            more = passOnNext(socket.in());
         }
         watchSocket();
     }
 
-    /// @return how many bytes the next frame lacks, as far as is known
-    private int passOnNext() {
+    /// @return whether there was a whole frame
+    private boolean passOnNext(ByteBuffer in) {
         if (in.remaining() < Integer.BYTES) {
-            return Integer.BYTES - in.remaining();
+            return false;
         }
         int length = in.getInt(in.position());
         if (phase == Phase.GREETING && isWord(length)) {
             answerWord();
-            return 0;
+            return false;
         }
-        if (length < 0 || length > MAX_FRAME_BYTES) {
+        if (length < 0 || length > server.config().clients().maxFrameBytes()) {
             drop();
-            return 0;
+            return false;
         }
-        int missing = Integer.BYTES + length - in.remaining();
-        if (missing > 0) {
-            return missing;
+        if (in.remaining() < Integer.BYTES + length) {
+            return false;
         }
-        in.getInt();
-        byte[] frame = new byte[length];
+        byte[] frame = new byte[in.getInt()];
         in.get(frame);
         try {
             passOn(frame);
         } catch (MalformedException ignored) {
             drop();
         }
-        return 0;
+        return true;
     }
 
     /// Whether these bytes are four letters; no frame is as long as they are as a number.
@@ -257,7 +251,7 @@ final class ClientConnection implements ClientPort.Channel {
 
     private void answerWord() {
         byte[] letters = new byte[Integer.BYTES];
-        in.get(letters);
+        socket.in().get(letters);
         String answer = ServerFigures.answer(server, new String(letters, StandardCharsets.US_ASCII));
         if (answer == null) {
             drop();
@@ -271,32 +265,40 @@ final class ClientConnection implements ClientPort.Channel {
         if (phase == Phase.GREETING) {
             var handshake = ClientCodec.readConnectRequest(frame);
             phase = Phase.ADMISSION;
-            server.post(new Event.ClientHandshake(id, handshake, ClientPort.HOST));
+            server.post(new Event.ClientHandshake(id, handshake, ReservedPort.HOST, socket.subject()));
             return;
         }
         ClientCodec.RequestFrame said = ClientCodec.readRequest(frame);
-        if (said.request().op() == OpCode.PING) {
-            pings.add(false);
-        }
-        pass(said.xid(), said.request());
-    }
-
-    private void pass(int xid, Request request) {
-        outstanding++;
+        OpCode op = said.request().op();
         received++;
-        server.post(new Event.ClientRequest(id, xid, request));
+        if (op == OpCode.PING) {
+            // How many there are depends on the time, so they must not use up random numbers.
+            ping(false);
+            return;
+        }
+        Faults.Fate fate = faults.fateOfRequest(dice);
+        if (fate.losesReply()) {
+            doomed.add(said.xid());
+        }
+        if (op.kind() == OpCode.Kind.WRITE && op != OpCode.CLOSE_SESSION) {
+            writes.add(said.xid());
+        }
+        outstanding++;
+        var event = new Event.ClientRequest(id, said.xid(), said.request());
+        requests.after(fate.delayNanos(), fate.isLost() ? this::drop : () -> server.post(event));
     }
 
-    private void sayAlive() {
-        pings.add(true);
-        pass(ClientCodec.PING_XID, new Request.Bare(OpCode.PING));
+    private void ping(boolean forClient) {
+        pings.add(forClient);
+        outstanding++;
+        server.post(new Event.ClientRequest(id, ClientCodec.PING_XID, new Request.Bare(OpCode.PING)));
     }
 
     private void keepAlive() {
-        server.in(TimeUnit.MILLISECONDS.toNanos(timeoutMillis / 3), () -> {
+        server.in(TimeUnit.MILLISECONDS.toNanos(timeoutMillis) / 3, () -> {
             if (phase == Phase.OPEN) {
                 if (!faults.isCut()) {
-                    sayAlive();
+                    ping(true);
                 }
                 keepAlive();
             }
@@ -321,8 +323,9 @@ final class ClientConnection implements ClientPort.Channel {
             if (reply.xid() == ClientCodec.PING_XID && Boolean.TRUE.equals(pings.poll())) {
                 return;
             }
-            if (faults.losesNext()) {
-                drop();
+            boolean hasWritten = writes.remove(reply.xid()) && reply.error() == ErrorCode.OK;
+            if (doomed.remove(reply.xid()) || (hasWritten && faults.takesWriteReply())) {
+                hangUp();
                 return;
             }
         }
@@ -331,8 +334,11 @@ final class ClientConnection implements ClientPort.Channel {
     }
 
     private void add(ByteBuffer bytes) {
-        unreadBytes += bytes.remaining();
-        out.add(bytes);
+        try {
+            socket.add(bytes);
+        } catch (IOException ignored) {
+            drop();
+        }
     }
 
     /// Ends the connection after what has been said.
@@ -342,15 +348,7 @@ final class ClientConnection implements ClientPort.Channel {
     }
 
     private void tell(Runnable words) {
-        heardNanos = Math.max(heardNanos, timeline.nowNanos() + faults.delayNanos());
-        if (heardNanos == timeline.nowNanos() && delayed == 0) {
-            words.run();
-            awaitWrite();
-            return;
-        }
-        delayed++;
-        timeline.at(heardNanos, () -> {
-            delayed--;
+        replies.after(faults.delayNanos(), () -> {
             words.run();
             awaitWrite();
         });
@@ -380,18 +378,15 @@ final class ClientConnection implements ClientPort.Channel {
     }
 
     private void write() throws IOException {
-        if (faults.isCut() || !channel.isOpen()) {
+        if (faults.isCut() || !socket.isOpen()) {
             return;
         }
-        if (!out.isEmpty()) {
-            unreadBytes -= channel.write(out.toArray(ByteBuffer[]::new));
-            out.removeIf(frame -> !frame.hasRemaining());
-        }
-        if (unreadBytes > MOST_UNREAD_BYTES) {
+        socket.write();
+        if (socket.unwrittenBytes() > MOST_UNREAD_BYTES) {
             drop();
-        } else if (leaving && out.isEmpty()) {
+        } else if (leaving && socket.unwrittenBytes() == 0) {
             leaving = false;
-            channel.shutdownOutput();
+            socket.finish();
             timeline.in(FAREWELL_NANOS, this::drop);
         }
         // There may have been requests waiting for this.

@@ -3,72 +3,85 @@ package io.quorate.test.server;
 import io.quorate.model.SessionId;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.replica.ConnectionId;
+import io.quorate.runtime.configuration.ServerConfig;
+import io.quorate.transport.tls.Certificates;
+import io.quorate.transport.tls.UnusableKeysException;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.nio.channels.SelectionKey;
+import java.io.UncheckedIOException;
 import java.nio.channels.Selector;
-import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Where the clients of one server connect: a port of loopback that nobody else had, and that stays while the server is
-/// down. Who connects then is turned away at once.
+/// Where the clients of one server connect, with TLS or without, and their connections.
 final class ClientPort {
-    static final String HOST = "127.0.0.1";
-
-    private static final byte[] LOOPBACK = {127, 0, 0, 1};
-
-    static final int BACKLOG = 128;
-
     private final ServerProcess server;
     private final Timeline timeline;
-    private final ClientFaults faults;
+    private final Faults faults;
     private final Selector selector;
-    private final ServerSocketChannel listening;
+
+    /// The usual one, and perhaps one for TLS.
+    private final List<ReservedPort> ports = new ArrayList<>();
+
     private final Map<ConnectionId, ClientConnection> connections = new LinkedHashMap<>();
     private long accepted;
 
-    ClientPort(ServerProcess server, Timeline timeline, ClientFaults faults, Selector selector) throws IOException {
+    ClientPort(ServerProcess server, Timeline timeline, Faults faults, Selector selector) {
         this.server = server;
         this.timeline = timeline;
         this.faults = faults;
         this.selector = selector;
-        listening = ServerSocketChannel.open();
-        listening.bind(new InetSocketAddress(InetAddress.getByAddress(LOOPBACK), 0), BACKLOG);
-        listening.configureBlocking(false);
-        listening.register(selector, SelectionKey.OP_ACCEPT, (Channel) this::accept);
     }
 
-    /// What is attached to a key.
-    interface Channel {
-        /// The socket has something to say, or room for more.
-        void ready() throws IOException;
+    /// @param port 0 for a free one
+    void reserve(int port, boolean alsoSecure) throws IOException {
+        ports.add(new ReservedPort(port, selector));
+        if (alsoSecure) {
+            ports.add(new ReservedPort(0, selector));
+        }
     }
 
     int number() {
-        return listening.socket().getLocalPort();
+        return ports.getFirst().number();
     }
 
-    String address() {
-        return HOST + ":" + number();
+    /// -1 if there is none.
+    int secureNumber() {
+        return ports.size() > 1 ? ports.getLast().number() : -1;
     }
 
-    private void accept() throws IOException {
-        SocketChannel channel = listening.accept();
-        if (channel == null) {
-            return;
+    void open(ServerConfig.@Nullable ClientTls tls) throws UnusableKeysException {
+        Certificates certificates = tls == null ? null : Certificates.of(tls.settings());
+        Certificates optional = tls != null && tls.unified() ? certificates : null;
+        ports.getFirst().listen(channel -> accept(channel, optional, true));
+        if (ports.size() > 1) {
+            ports.getLast().listen(channel -> accept(channel, certificates, false));
         }
-        if (!server.isRunning()) {
-            channel.close();
+    }
+
+    private void accept(SocketChannel channel, @Nullable Certificates certificates, boolean allowsPlain) {
+        var socket = new ClientSocket(channel, certificates, allowsPlain);
+        // All clients have one address.
+        ServerConfig.Clients limits = server.config().clients();
+        if (isReached(limits.maxPerAddress()) || isReached(limits.maxConnections())) {
+            socket.close();
             return;
         }
         ConnectionId id = new ConnectionId(++accepted);
-        connections.put(id, new ClientConnection(id, server, channel, selector, timeline, faults));
+        try {
+            connections.put(id, new ClientConnection(id, server, socket, selector, timeline, faults));
+        } catch (IOException ignored) {
+            // The client has gone already.
+            socket.close();
+        }
+    }
+
+    private boolean isReached(int limit) {
+        return limit > 0 && connections.size() >= limit;
     }
 
     Collection<ClientConnection> connections() {
@@ -109,12 +122,21 @@ final class ClientPort {
         List.copyOf(connections.values()).forEach(ClientConnection::faultsChanged);
     }
 
-    void dropAll() {
+    /// Ends all connections and refuses new ones. The ports stay reserved.
+    void close() {
         List.copyOf(connections.values()).forEach(ClientConnection::drop);
+        try {
+            for (ReservedPort port : ports) {
+                port.stopListening();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
-    void close() throws IOException {
-        dropAll();
-        listening.close();
+    void release() throws IOException {
+        for (ReservedPort port : ports) {
+            port.release();
+        }
     }
 }

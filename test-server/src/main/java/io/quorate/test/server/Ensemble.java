@@ -6,113 +6,112 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.client.ConnectRequest;
 import io.quorate.replica.ConnectionId;
 import io.quorate.replica.Event;
-import io.quorate.zab.quorum.Configurations;
-import io.quorate.zab.quorum.EnsembleConfig;
-import io.quorate.zab.quorum.Member;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.channels.Selector;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// An ensemble in this process, for tests: real servers as far as clients can tell, but without disks, without ports
-/// between them, and with a clock of their own. Servers are numbered from 1.
+/// An ensemble in this process, for tests: real servers as far as clients can tell, but without ports between them,
+/// and with a clock of their own. Servers are numbered from 1.
 ///
 /// It may be used from any thread. Every method returns when what it says is done.
-///
-/// The types of its methods are those of the JDK alone: whoever calls them may have been loaded by another class
-/// loader.
-public final class Ensemble implements AutoCloseable {
-    /// ZooKeeper's election would not be slower with more, but nobody has them.
-    private static final int MOST_SERVERS = 7;
-
+final class Ensemble implements AutoCloseable {
     /// In the servers' time, of which this takes nothing of the caller's.
-    private static final long PATIENCE_NANOS = Duration.ofSeconds(30).toNanos();
+    private static final long PATIENCE_NANOS = Duration.ofMinutes(10).toNanos();
 
     /// Of a connection that there is not.
     private static final ConnectionId NOBODY = new ConnectionId(0);
 
     private final Timeline timeline = new Timeline(System.currentTimeMillis());
     private final PeerNetwork peers = new PeerNetwork(timeline);
-    private final ClientFaults faults;
+    private final Faults faults;
     private final List<ServerProcess> servers = new ArrayList<>();
-    private final Configurations configurations;
     private final EnsembleThread thread;
 
-    private Ensemble(int size, long seed) throws IOException {
-        faults = new ClientFaults(seed);
-        Selector selector = Selector.open();
+    private Ensemble(EnsembleOptions options, Selector selector) {
+        faults = new Faults(options.seed());
+        List<Path> directories = options.directories();
+        for (int id = 1; id <= options.servers(); id++) {
+            ServerDisk disk = directories.isEmpty() ? new MemoryDisk() : new FileDisk(directories.get(id - 1));
+            servers.add(
+                    new ServerProcess(new ServerId(id), options.seed() + id, disk, timeline, peers, faults, selector));
+        }
+        servers.forEach(peers::add);
+        thread = new EnsembleThread(timeline, selector, this::release);
+    }
+
+    /// Leaves nothing behind if it fails.
+    static Ensemble start(EnsembleOptions options) {
+        Ensemble ensemble;
         try {
-            for (int id = 1; id <= size; id++) {
-                ServerProcess server =
-                        new ServerProcess(new ServerId(id), seed + id, timeline, peers, faults, selector);
-                servers.add(server);
-                peers.add(server);
-            }
+            ensemble = new Ensemble(options, Selector.open());
         } catch (IOException e) {
-            closePorts();
-            selector.close();
+            throw new IllegalStateException("cannot open a selector: " + e.getMessage(), e);
+        }
+        ensemble.thread.start();
+        try {
+            ensemble.thread.run(() -> ensemble.setUp(options));
+        } catch (RuntimeException e) {
+            ensemble.close();
             throw e;
         }
-        configurations = Configurations.of(config());
-        thread = new EnsembleThread(timeline, selector, this::closePorts);
+        return ensemble;
     }
 
-    /// @param servers how many, from 1 to 7
-    /// @param seed of all that is random
-    public static Ensemble start(int servers, long seed) {
-        if (servers < 1 || servers > MOST_SERVERS) {
-            throw new IllegalArgumentException("an ensemble of " + servers + " servers; expected 1 to " + MOST_SERVERS);
-        }
+    private void setUp(EnsembleOptions options) {
         try {
-            Ensemble ensemble = new Ensemble(servers, seed);
-            ensemble.thread.start();
-            ensemble.thread.run(ensemble::startAll);
-            return ensemble;
+            for (int i = 0; i < servers.size(); i++) {
+                servers.get(i).clients().reserve(options.ports().get(i), options.hasSecurePorts());
+            }
         } catch (IOException e) {
-            throw new UncheckedIOException("no port of " + ClientPort.HOST + " for " + servers + " servers", e);
+            throw new IllegalStateException("no free port at " + ReservedPort.HOST + ": " + e.getMessage(), e);
         }
-    }
-
-    private EnsembleConfig config() {
-        if (servers.size() == 1) {
-            return EnsembleConfig.standalone(servers.getFirst().id());
+        servers.forEach(server -> server.configure(ServerConfigs.of(server, servers, options)));
+        if (!options.stopped()) {
+            startAll();
         }
-        SortedMap<ServerId, Member> members = new TreeMap<>();
-        for (ServerProcess server : servers) {
-            int number = (int) server.id().value();
-            String clients = server.clients().address();
-            // Nobody listens on the ports between servers.
-            Member member = new Member(
-                    server.id(), ClientPort.HOST, 2887 + number, 3887 + number, Member.Role.PARTICIPANT, clients);
-            members.put(server.id(), member);
-        }
-        return new EnsembleConfig(members, 0);
     }
 
     // ---- where clients connect
 
     /// Of all servers, as clients take it.
-    public String connectString() {
-        return servers.stream().map(server -> server.clients().address()).collect(Collectors.joining(","));
+    String connectString() {
+        return addresses(ClientPort::number);
     }
 
     /// Of one server.
-    public String connectString(int server) {
-        return server(server).clients().address();
+    String connectString(int server) {
+        return ReservedPort.address(server(server).clients().number());
+    }
+
+    /// For clients with TLS.
+    String secureConnectString() {
+        if (servers.getFirst().clients().secureNumber() < 0) {
+            throw new IllegalStateException(
+                    "there is no port for TLS; set secureClientPort=0 and ssl.keyStore.location");
+        }
+        return addresses(ClientPort::secureNumber);
+    }
+
+    private String addresses(ToIntFunction<ClientPort> port) {
+        return servers.stream()
+                .map(server -> ReservedPort.address(port.applyAsInt(server.clients())))
+                .collect(Collectors.joining(","));
     }
 
     // ---- sessions
 
     /// Ends a session as if its time had passed. Its client hears of it when it connects again.
-    public void expire(long session) {
+    void expire(long session) {
         thread.run(() -> expire(new SessionId(session)));
     }
 
@@ -122,23 +121,19 @@ public final class Ensemble implements AutoCloseable {
             throw new IllegalStateException("session " + session + " cannot expire: no server leads");
         }
         Integer timeoutMillis = leader.replica().tree().sessions().get(session);
-        if (timeoutMillis == null) {
-            throw new IllegalArgumentException("there is no session " + session);
-        }
-        ServerProcess connected = leader;
-        for (ServerProcess server : servers) {
-            if (server.isServing() && server.clients().connection(session) != null) {
-                connected = server;
+        ServerProcess connected = serverOf(session);
+        if (connected == null) {
+            if (timeoutMillis == null) {
+                throw new IllegalArgumentException("there is no session " + session);
             }
-        }
-        if (connected.clients().connection(session) == null) {
+            connected = leader;
             // Nobody can end a session but the server of its client.
             byte[] password = session.password();
             ConnectRequest resumed = new ConnectRequest(0, Zxid.ZERO, timeoutMillis, session, password, false, false);
-            connected.post(new Event.ClientHandshake(NOBODY, resumed, ClientPort.HOST));
+            connected.post(new Event.ClientHandshake(NOBODY, resumed, ReservedPort.HOST));
         }
         connected.post(new Event.SessionTerminated(session));
-        awaitThat("session " + session + " ends", () -> !isKnown(session));
+        awaitThat("session " + session + " ends", () -> !isKnown(session) && serverOf(session) == null);
     }
 
     private boolean isKnown(SessionId session) {
@@ -147,53 +142,47 @@ public final class Ensemble implements AutoCloseable {
                         server.isServing() && server.replica().tree().sessions().get(session) != null);
     }
 
+    /// The number of the server to which a session's client is connected; 0 if there is none.
+    int serverOf(long session) {
+        return thread.get(() -> number(serverOf(new SessionId(session))));
+    }
+
+    private @Nullable ServerProcess serverOf(SessionId session) {
+        return servers.stream()
+                .filter(server -> server.clients().connection(session) != null)
+                .findFirst()
+                .orElse(null);
+    }
+
     /// Ends the connection of a session's client, which may go on with the session over another one.
-    public void drop(long session) {
-        thread.run(() -> {
-            SessionId wanted = new SessionId(session);
-            for (ServerProcess server : servers) {
-                ClientConnection connection = server.clients().connection(wanted);
-                if (connection != null) {
-                    connection.drop();
-                    return;
-                }
-            }
-            throw new IllegalArgumentException("no client is connected with session " + wanted);
-        });
+    void drop(long session) {
+        SessionId wanted = new SessionId(session);
+        thread.run(() -> servers.stream()
+                .flatMap(server -> Stream.ofNullable(server.clients().connection(wanted)))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("no client is connected with session " + wanted))
+                .drop());
     }
 
-    // ---- the clients' network
+    // ---- faults
 
-    /// Whatever clients hear, they hear so much later. 0 ends it.
-    public void delay(Duration delay) {
-        if (delay.isNegative()) {
-            throw new IllegalArgumentException("a delay of " + delay + "; expected 0 or more");
-        }
-        thread.run(() -> faults.delay(delay.toNanos()));
-    }
-
-    /// Ends a client's connection instead of a reply, with this probability. 0 ends it.
-    public void lose(double probability) {
-        if (!(probability >= 0 && probability <= 1)) {
-            throw new IllegalArgumentException("a probability of " + probability + "; expected 0 to 1");
-        }
-        thread.run(() -> faults.lose(probability));
+    void change(Consumer<Faults> change) {
+        thread.run(() -> change.accept(faults));
     }
 
     /// From now on nothing passes between clients and servers, though their connections stand.
-    public void cut() {
+    void cut() {
         thread.run(() -> {
             faults.cut();
             servers.forEach(server -> server.clients().faultsChanged());
         });
     }
 
-    /// Ends all that {@link #delay}, {@link #lose}, {@link #cut}, {@link #partition} and {@link #freeze} do.
-    /// Returns when the servers serve again.
-    public void heal() {
+    /// Ends all faults and partitions, and lets the clock run. Returns when the servers serve again.
+    void heal() {
         thread.run(() -> {
             endFaults();
-            servers.forEach(server -> server.clients().faultsChanged());
+            servers.forEach(ServerProcess::healed);
             awaitService();
         });
     }
@@ -207,11 +196,12 @@ public final class Ensemble implements AutoCloseable {
     // ---- servers
 
     /// The number of the leader; 0 if there is none.
-    public int leader() {
-        return thread.get(() -> {
-            ServerProcess leader = leading();
-            return leader == null ? 0 : (int) leader.id().value();
-        });
+    int leader() {
+        return thread.get(() -> number(leading()));
+    }
+
+    private static int number(@Nullable ServerProcess server) {
+        return server == null ? 0 : (int) server.id().value();
     }
 
     /// Of two that believe it, the one that was elected last.
@@ -224,7 +214,7 @@ public final class Ensemble implements AutoCloseable {
     }
 
     /// Ends a server's process, as if it had crashed. Returns when the others serve, if they can.
-    public void kill(int server) {
+    void kill(int server) {
         ServerProcess killed = server(server);
         thread.run(() -> {
             killed.kill();
@@ -233,17 +223,17 @@ public final class Ensemble implements AutoCloseable {
     }
 
     /// Ends a server's process if it runs, and starts it again with what it had. Returns when it serves, if it can.
-    public void restart(int server) {
+    void restart(int server) {
         ServerProcess restarted = server(server);
         thread.run(() -> {
             restarted.kill();
-            restarted.start(configurations);
+            restarted.start();
             awaitService();
         });
     }
 
     /// The same with all servers at once.
-    public void restart() {
+    void restart() {
         thread.run(() -> {
             servers.forEach(ServerProcess::kill);
             startAll();
@@ -252,7 +242,7 @@ public final class Ensemble implements AutoCloseable {
 
     /// Separates these servers from all others. Clients still reach each of them. Returns when those serve that have a
     /// quorum on their side.
-    public void partition(int... apart) {
+    void partition(int... apart) {
         List<ServerProcess> side = new ArrayList<>();
         for (int server : apart) {
             side.add(server(server));
@@ -265,21 +255,21 @@ public final class Ensemble implements AutoCloseable {
 
     /// Begins anew, at the same ports: all sessions have ended, all znodes are gone, no fault is left and every server
     /// runs.
-    public void reset() {
+    void reset() {
         thread.run(() -> {
             servers.forEach(ServerProcess::kill);
             endFaults();
             Zxid last = servers.stream()
-                    .map(server -> server.disk().last())
+                    .map(ServerProcess::lastOnDisk)
                     .max(Comparator.naturalOrder())
                     .orElse(Zxid.ZERO);
-            servers.forEach(server -> server.disk().clear(last));
+            servers.forEach(server -> server.clear(last));
             startAll();
         });
     }
 
     private void startAll() {
-        servers.forEach(server -> server.start(configurations));
+        servers.forEach(ServerProcess::start);
         awaitService();
     }
 
@@ -293,21 +283,18 @@ public final class Ensemble implements AutoCloseable {
     // ---- time
 
     /// What random faults are made from; 0 if there were none.
-    public long seed() {
+    long seed() {
         return thread.get(faults::seed);
     }
 
     /// Lets this time pass for the servers, with all that happens in it: sessions whose clients are away expire, znodes
     /// with a TTL and empty containers go. Clients that are connected go on.
-    public void advance(Duration time) {
-        if (time.isNegative()) {
-            throw new IllegalArgumentException("time does not go back by " + time);
-        }
+    void advance(Duration time) {
         thread.run(() -> timeline.pass(time.toNanos()));
     }
 
     /// From now on time passes for the servers only by {@link #advance}.
-    public void freeze() {
+    void freeze() {
         thread.run(() -> timeline.freeze(true));
     }
 
@@ -322,15 +309,17 @@ public final class Ensemble implements AutoCloseable {
     }
 
     private boolean hasQuorum(ServerProcess server) {
-        return configurations.isQuorum(servers.stream()
-                .filter(other -> other.isRunning() && peers.reach(server, other))
-                .map(ServerProcess::id)
-                .toList());
+        return servers.size() == 1
+                || server.configurations()
+                        .isQuorum(servers.stream()
+                                .filter(other -> other.isRunning() && peers.reach(server, other))
+                                .map(ServerProcess::id)
+                                .toList());
     }
 
     private void awaitThat(String what, BooleanSupplier done) {
         if (!timeline.skipUntil(done, PATIENCE_NANOS)) {
-            throw new IllegalStateException("in vain it was awaited that " + what);
+            throw new IllegalStateException("the ensemble did not settle; expected that " + what);
         }
     }
 
@@ -340,9 +329,10 @@ public final class Ensemble implements AutoCloseable {
         thread.close();
     }
 
-    private void closePorts() throws IOException {
+    private void release() throws IOException {
         for (ServerProcess server : servers) {
-            server.clients().close();
+            server.kill();
+            server.clients().release();
         }
     }
 }

@@ -17,6 +17,12 @@ final class EnsembleThread {
     /// What the clock may gain at once: a machine that slept has not been working.
     private static final long MOST_AT_ONCE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    /// What is attached to a key.
+    interface Ready {
+        /// The socket has something to say, or room for more.
+        void ready() throws IOException;
+    }
+
     interface Cleanup {
         void run() throws IOException;
     }
@@ -133,16 +139,20 @@ final class EnsembleThread {
             long before = System.nanoTime();
             while (!closing) {
                 await();
+                // First, or a delay that begins now would be shorter by the time that was spent waiting.
+                long now = System.nanoTime();
+                timeline.follow(Math.min(now - before, MOST_AT_ONCE_NANOS));
+                before = now;
                 for (SelectionKey key : selector.selectedKeys()) {
-                    ((ClientPort.Channel) key.attachment()).ready();
+                    if (key.isValid()) {
+                        ((Ready) key.attachment()).ready();
+                    }
                 }
                 selector.selectedKeys().clear();
                 for (Runnable task = next(); task != null; task = next()) {
                     task.run();
                 }
-                long now = System.nanoTime();
-                timeline.follow(Math.min(now - before, MOST_AT_ONCE_NANOS));
-                before = now;
+                timeline.pass(0);
             }
         } finally {
             cleanup.run();

@@ -1,50 +1,51 @@
 package io.quorate.test.server;
 
+import io.quorate.model.Invariant;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.Recovered;
+import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.tree.Tree;
-import io.quorate.zab.quorum.Configurations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// What a server finds again when it is started again. An order is carried out when it is given.
-final class MemoryDisk {
+/// A snapshot, a log and epochs as objects.
+final class MemoryDisk implements ServerDisk {
     private Tree snapshot = Tree.fresh();
     private final List<LoggedTxn> log = new ArrayList<>();
     private long acceptedEpoch;
     private long currentEpoch;
-    private @Nullable Configurations configurations;
     private Map<ServerId, Integer> readers = Map.of();
 
-    /// @param initial for a server that has never saved any
-    Configurations configurations(Configurations initial) {
-        return configurations == null ? initial : configurations;
-    }
-
-    Recovered recover() {
+    @Override
+    public Recovered open(ServerConfig config) {
         return new Recovered(
                 tree(), List.copyOf(log), acceptedEpoch, currentEpoch, true, Recovered.Replayed.NOTHING, readers);
     }
 
-    Zxid last() {
-        return log.isEmpty() ? snapshot.zxid() : log.getLast().zxid();
+    @Override
+    public void carryOut(List<Effect.StorageOrder> orders, Consumer<Event> done) {
+        for (Effect.StorageOrder order : orders) {
+            Event answer = carryOut(order);
+            if (answer != null) {
+                done.accept(answer);
+            }
+        }
     }
 
-    /// Leaves nothing but the promises to other servers, and a zxid: clients take what is later for newer.
-    void clear(Zxid zxid) {
-        snapshot = Tree.fresh().as(zxid);
-        log.clear();
+    @Override
+    public void close() {
+        // Nothing is held but memory, which the next start needs.
     }
 
     /// @return the answer; null if nobody waits for one
-    @Nullable
-    Event carryOut(Effect.StorageOrder order) {
+    private @Nullable Event carryOut(Effect.StorageOrder order) {
         return switch (order) {
             case Effect.Append(LoggedTxn txn) -> {
                 log.add(txn);
@@ -55,10 +56,7 @@ final class MemoryDisk {
                 currentEpoch = current;
                 yield new Event.EpochsSaved(accepted, current);
             }
-            case Effect.SaveConfigurations(Configurations saved) -> {
-                configurations = saved;
-                yield null;
-            }
+            case Effect.SaveConfigurations ignored -> throw Invariant.broken("%s is not for the disk", order);
             case Effect.SaveReaders(var bytes) -> {
                 readers = bytes;
                 yield null;

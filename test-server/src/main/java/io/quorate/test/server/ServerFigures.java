@@ -10,6 +10,7 @@ import io.quorate.model.SessionId;
 import io.quorate.replica.Status;
 import io.quorate.replica.Survey;
 import io.quorate.runtime.Version;
+import io.quorate.runtime.configuration.ServerConfig;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -21,7 +22,7 @@ import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/// What four-letter words tell of a server here. It has no disk, measures nothing and serves no operators, so much of
+/// What four-letter words tell of a server here. It measures nothing and serves no operators, so much of
 /// it is empty.
 final class ServerFigures implements ServerStats {
     private static final String WITH_ARGUMENT = "stmk";
@@ -40,6 +41,9 @@ final class ServerFigures implements ServerStats {
     static @Nullable String answer(ServerProcess server, String word) {
         ServerFigures figures = new ServerFigures(server);
         Set<String> allowed = new HashSet<>(FourLetterAnswers.KNOWN);
+        if (!server.config().fourLetterWords().contains("*")) {
+            allowed.retainAll(server.config().fourLetterWords());
+        }
         allowed.remove(WITH_ARGUMENT);
         return new FourLetterAnswers(allowed, figures).answer(word, figures.connections());
     }
@@ -79,18 +83,19 @@ final class ServerFigures implements ServerStats {
     @Override
     public Configured configured() {
         boolean alone = status().standalone();
+        ServerConfig.Timing timing = server.config().timing();
         return new Configured(
                 server.clients().number(),
-                -1,
+                server.clients().secureNumber(),
                 NOWHERE,
                 NOWHERE,
-                ServerProcess.TICK_MILLIS,
-                0,
-                ServerProcess.MIN_SESSION_TIMEOUT_MILLIS,
-                ServerProcess.MAX_SESSION_TIMEOUT_MILLIS,
-                ClientPort.BACKLOG,
+                timing.tickMillis(),
+                server.config().clients().maxPerAddress(),
+                timing.minSessionTimeoutMillis(),
+                timing.maxSessionTimeoutMillis(),
+                ReservedPort.BACKLOG,
                 server.id().value(),
-                alone ? null : new Membership(ServerProcess.INIT_LIMIT_TICKS, ServerProcess.SYNC_LIMIT_TICKS, 0, 0));
+                alone ? null : new Membership(timing.initLimitTicks(), timing.syncLimitTicks(), 0, 0));
     }
 
     @Override

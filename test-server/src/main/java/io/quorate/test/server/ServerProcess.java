@@ -1,57 +1,33 @@
 package io.quorate.test.server;
 
-import io.quorate.auth.AuthSettings;
 import io.quorate.model.Invariant;
 import io.quorate.model.ServerId;
-import io.quorate.operation.WriteContext;
-import io.quorate.operation.WriteSettings;
+import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ServerState;
-import io.quorate.replica.CleanerSettings;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Effects;
 import io.quorate.replica.Event;
-import io.quorate.replica.MembershipSettings;
-import io.quorate.replica.PeerLimits;
+import io.quorate.replica.Recovered;
 import io.quorate.replica.Replica;
-import io.quorate.replica.ServiceSettings;
-import io.quorate.replica.Settings;
-import io.quorate.replica.SnapshotLimits;
-import io.quorate.replica.SyncLimits;
-import io.quorate.zab.election.TxnLimits;
+import io.quorate.runtime.ReplicaSettings;
+import io.quorate.runtime.clients.SaslExchanges;
+import io.quorate.runtime.configuration.ServerConfig;
+import io.quorate.sasl.Login;
+import io.quorate.sasl.LoginFailure;
+import io.quorate.storage.StorageFailure;
+import io.quorate.transport.tls.UnusableKeysException;
+import io.quorate.tree.Tree;
 import io.quorate.zab.quorum.Configurations;
-import java.io.IOException;
 import java.nio.channels.Selector;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// One server of the ensemble: a replica that comes and goes, and a disk that stays.
 final class ServerProcess {
-    /// As ZooKeeper without configuration.
-    static final int TICK_MILLIS = 2000;
-
-    static final int INIT_LIMIT_TICKS = 10;
-    static final int SYNC_LIMIT_TICKS = 5;
-    static final int MIN_SESSION_TIMEOUT_MILLIS = 2 * TICK_MILLIS;
-    static final int MAX_SESSION_TIMEOUT_MILLIS = 20 * TICK_MILLIS;
-
-    private static final int RECENT_TXNS = 500;
-
-    /// What a log in memory may hold.
-    private static final SnapshotLimits SNAPSHOTS = new SnapshotLimits(10_000, 32 << 20);
-
-    /// A server that has missed more than the others remember gets all: that takes no time here.
-    private static final PeerLimits PEERS = PeerLimits.DEFAULT.with(new SyncLimits(
-            false, SyncLimits.DEFAULT.snapshots(), SyncLimits.DEFAULT.differences(), SNAPSHOTS.bytes(), -1));
-
-    /// Znodes that go by themselves do so within a second, and as many as there are.
-    private static final CleanerSettings CLEANER = new CleanerSettings(1000, 100_000, 0);
-
-    /// Znodes may have a TTL.
-    private static final WriteSettings WRITES = new WriteSettings(true, false);
-
     /// A replica that wants to be woken at once is woken a little later: time has to pass.
     private static final long SHORTEST_SLEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
@@ -60,9 +36,15 @@ final class ServerProcess {
     private final Timeline timeline;
     private final PeerNetwork peers;
     private final ClientPort clients;
-    private final MemoryDisk disk = new MemoryDisk();
+    private final Faults faults;
+    private final ServerDisk disk;
+    private final DelayLine diskQueue;
     private final ArrayDeque<Event> inbox = new ArrayDeque<>();
     private final Effects effects = new Effects();
+    private @Nullable ServerConfig config;
+    private @Nullable Configurations savedConfigurations;
+    private @Nullable Login login;
+    private @Nullable SaslExchanges sasl;
     private @Nullable Replica replica;
     private boolean acceptsLearners;
     private boolean batchAwaited;
@@ -72,22 +54,40 @@ final class ServerProcess {
     /// Which of its processes this is: what an earlier one has left to do is not done.
     private int life;
 
-    /// @throws IOException if there is no port for its clients
-    ServerProcess(ServerId id, long seed, Timeline timeline, PeerNetwork peers, ClientFaults faults, Selector selector)
-            throws IOException {
+    ServerProcess(
+            ServerId id,
+            long seed,
+            ServerDisk disk,
+            Timeline timeline,
+            PeerNetwork peers,
+            Faults faults,
+            Selector selector) {
         this.id = id;
         this.seed = seed;
+        this.disk = disk;
         this.timeline = timeline;
         this.peers = peers;
-        this.clients = new ClientPort(this, timeline, faults, selector);
+        this.faults = faults;
+        clients = new ClientPort(this, timeline, faults, selector);
+        diskQueue = new DelayLine(timeline);
     }
 
     ServerId id() {
         return id;
     }
 
-    MemoryDisk disk() {
-        return disk;
+    /// Once the ports of all servers are known.
+    void configure(ServerConfig read) {
+        config = read;
+    }
+
+    ServerConfig config() {
+        return Objects.requireNonNull(config);
+    }
+
+    /// The members of the ensemble, as this server knows them.
+    Configurations configurations() {
+        return savedConfigurations == null ? config().membership().configurations() : savedConfigurations;
     }
 
     ClientPort clients() {
@@ -124,13 +124,19 @@ final class ServerProcess {
 
     // ---- its life
 
-    void start(Configurations configurations) {
+    /// @throws IllegalStateException if its port, directory, keys or login cannot be used
+    void start() {
+        Recovered recovered;
+        try {
+            clients.open(config().clientTls());
+            logIn(config().clientSasl());
+            recovered = disk.open(config());
+        } catch (UnusableKeysException | LoginFailure | StorageFailure | IllegalStateException e) {
+            kill();
+            throw new IllegalStateException("server " + id + " cannot start: " + e.getMessage(), e);
+        }
         startMillis = Math.max(timeline.wallMillis(), startMillis + 1);
-        Replica started = new Replica(
-                settings(configurations.current().members().size() == 1),
-                disk.configurations(configurations),
-                disk.recover(),
-                startMillis);
+        Replica started = new Replica(ReplicaSettings.of(config(), seed), configurations(), recovered, startMillis);
         replica = started;
         started.start(now(), effects);
         carryOut(effects.drain());
@@ -138,27 +144,12 @@ final class ServerProcess {
         peers.retry();
     }
 
-    private Settings settings(boolean standalone) {
-        return new Settings(
-                id,
-                standalone,
-                TICK_MILLIS,
-                INIT_LIMIT_TICKS,
-                SYNC_LIMIT_TICKS,
-                PEERS,
-                MIN_SESSION_TIMEOUT_MILLIS,
-                MAX_SESSION_TIMEOUT_MILLIS,
-                SNAPSHOTS,
-                RECENT_TXNS,
-                TxnLimits.everywhere(WriteContext.USUAL_MAX_TXN_BYTES),
-                ServiceSettings.DEFAULT,
-                AuthSettings.DEFAULT,
-                WRITES,
-                CLEANER,
-                MembershipSettings.DEFAULT,
-                seed);
+    private void logIn(ServerConfig.@Nullable ClientSasl settings) throws LoginFailure {
+        login = settings == null ? null : Login.of(settings.section(), settings.renewal(), sentence -> {});
+        sasl = new SaslExchanges(login, settings, this::post, Runnable::run);
     }
 
+    /// What a slow disk has not written yet is lost.
     void kill() {
         if (replica != null) {
             life++;
@@ -167,9 +158,39 @@ final class ServerProcess {
             batchAwaited = false;
             wakeAtNanos = Long.MAX_VALUE;
             inbox.clear();
-            clients.dropAll();
+            diskQueue.discard();
             peers.lose(this);
         }
+        clients.close();
+        disk.close();
+        if (login != null) {
+            login.close();
+        }
+    }
+
+    /// The end of the history of a server that is down.
+    Zxid lastOnDisk() {
+        try {
+            return disk.open(config()).tree().zxid();
+        } finally {
+            disk.close();
+        }
+    }
+
+    /// Leaves a server that is down nothing but its epochs and a zxid: clients refuse to go back to an earlier one.
+    void clear(Zxid zxid) {
+        try {
+            disk.open(config());
+            disk.carryOut(List.of(new Effect.InstallSnapshot(Tree.fresh().as(zxid))), this::post);
+        } finally {
+            disk.close();
+        }
+        savedConfigurations = null;
+    }
+
+    void healed() {
+        diskQueue.flush();
+        clients.faultsChanged();
     }
 
     /// Unless the process has ended by then.
@@ -230,23 +251,19 @@ final class ServerProcess {
     // ---- what it wants done
 
     private void carryOut(List<Effect> wanted) {
-        List<Event> answers = new ArrayList<>();
+        List<Effect.StorageOrder> orders = new ArrayList<>();
         for (Effect effect : wanted) {
-            if (effect instanceof Effect.StorageOrder order) {
-                Event answer = disk.carryOut(order);
-                if (answer instanceof Event.LogFlushed
-                        && !answers.isEmpty()
-                        && answers.getLast() instanceof Event.LogFlushed) {
-                    answers.removeLast();
-                }
-                if (answer != null) {
-                    answers.add(answer);
-                }
-            } else {
-                carryOut(effect);
+            switch (effect) {
+                case Effect.SaveConfigurations(Configurations saved) -> savedConfigurations = saved;
+                case Effect.StorageOrder order -> orders.add(order);
+                case Effect other -> carryOut(other);
             }
         }
-        answers.forEach(this::post);
+        if (!orders.isEmpty()) {
+            // Elections are not slowed down: whoever asks for one waits until it is over.
+            long nanos = faults.diskNanos() > 0 && isServing() ? faults.diskNanos() : 0;
+            diskQueue.after(nanos, () -> disk.carryOut(orders, this::post));
+        }
     }
 
     private void carryOut(Effect effect) {
@@ -263,8 +280,9 @@ final class ServerProcess {
                 // For operators.
             }
             case Effect.StorageOrder order -> throw Invariant.broken("%s is not for the disk", order);
-            case Effect.Negotiate ignored -> throw Invariant.broken("no server here takes SASL: %s", effect);
-            case Effect.EndNegotiation ignored -> throw Invariant.broken("no server here takes SASL: %s", effect);
+            case Effect.Negotiate token -> Objects.requireNonNull(sasl).negotiate(token);
+            case Effect.EndNegotiation(var connection) ->
+                Objects.requireNonNull(sasl).end(connection);
             case Effect.SurveyLog ignored -> throw Invariant.broken("nobody learns from a log here: %s", effect);
             case Effect.SendLog ignored -> throw Invariant.broken("nobody learns from a log here: %s", effect);
             case Effect.DialObserverMaster ignored -> throw Invariant.broken("nobody observes here: %s", effect);

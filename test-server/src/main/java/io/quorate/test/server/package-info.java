@@ -1,7 +1,7 @@
 /// A whole ensemble in the memory of one process, for tests of applications.
 ///
-/// {@link io.quorate.test.server.Ensemble} is all that others need. The servers are the core itself; what it wants done
-/// is done here without disks and without ports between servers, by one thread
+/// {@link io.quorate.test.server.Commands} is all that others need. The servers are the core itself; what it wants done
+/// is done here without ports between servers, by one thread
 /// ({@link io.quorate.test.server.EnsembleThread}). Only clients have real sockets.
 ///
 /// Promises that nothing but a fault that a test asked for ends a session or an epoch: the servers' clock

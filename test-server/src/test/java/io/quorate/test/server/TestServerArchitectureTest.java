@@ -16,18 +16,25 @@ final class TestServerArchitectureTest {
                     Ensemble.class.getProtectionDomain().getCodeSource().getLocation())));
 
     @Test
-    void itNeedsNothingButTheCoreAndFourLetterWords() {
+    void itNeedsNothingButWhatIsPackagedWithIt() {
         classes()
                 .should()
                 .onlyDependOnClassesThat()
                 .resideInAnyPackage(
                         "java..",
+                        "javax.net.ssl",
                         "org.jspecify.annotations",
                         "io.quorate.test.server",
                         "io.quorate.admin",
                         "io.quorate.admin.words",
                         "io.quorate.metrics",
                         "io.quorate.runtime",
+                        "io.quorate.runtime.clients",
+                        "io.quorate.runtime.configuration",
+                        "io.quorate.runtime.disk",
+                        "io.quorate.sasl",
+                        "io.quorate.storage..",
+                        "io.quorate.transport.tls",
                         "io.quorate.auth..",
                         "io.quorate.model..",
                         "io.quorate.operation..",

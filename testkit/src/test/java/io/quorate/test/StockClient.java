@@ -1,10 +1,14 @@
-package io.quorate.test.server;
+package io.quorate.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.CreateMode;
@@ -14,6 +18,8 @@ import org.apache.zookeeper.Watcher.Event.EventType;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.client.ZKClientConfig;
+import org.jspecify.annotations.Nullable;
 
 /// ZooKeeper's own client, and what it was told.
 final class StockClient implements AutoCloseable {
@@ -23,8 +29,36 @@ final class StockClient implements AutoCloseable {
     final ZooKeeper zooKeeper;
 
     StockClient(String connectString) throws IOException, InterruptedException {
-        zooKeeper = new ZooKeeper(connectString, TIMEOUT_MILLIS, events::add);
+        this(connectString, Map.of());
+    }
+
+    /// @param properties without the prefix `zookeeper.`
+    StockClient(String connectString, Map<String, String> properties) throws IOException, InterruptedException {
+        var config = new ZKClientConfig();
+        config.setProperty("zookeeper.sasl.client", "false");
+        properties.forEach((key, value) -> config.setProperty("zookeeper." + key, value));
+        zooKeeper = new ZooKeeper(connectString, TIMEOUT_MILLIS, events::add, config);
         awaitState(KeeperState.SyncConnected);
+    }
+
+    /// Sends a four-letter word.
+    static String ask(String address, String word) throws IOException {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port(address))) {
+            socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    static int port(String address) {
+        return Integer.parseInt(address.substring(address.indexOf(':') + 1));
+    }
+
+    /// Completes with the path that was created, or with null after an error.
+    CompletableFuture<@Nullable String> createLater(String path, CreateMode mode) {
+        var created = new CompletableFuture<@Nullable String>();
+        zooKeeper.create(
+                path, null, ZooDefs.Ids.OPEN_ACL_UNSAFE, mode, (_, _, _, name) -> created.complete(name), null);
+        return created;
     }
 
     void awaitState(KeeperState state) throws InterruptedException {

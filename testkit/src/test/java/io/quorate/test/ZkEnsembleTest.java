@@ -1,4 +1,4 @@
-package io.quorate.test.server;
+package io.quorate.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,28 +8,25 @@ import io.quorate.client.ClientSettings;
 import io.quorate.client.ConnectString;
 import io.quorate.model.Acl;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Watcher.Event.EventType;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooDefs;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /// What tests of applications do with it, with ZooKeeper's own client.
-final class EnsembleTest {
+@Timeout(60)
+final class ZkEnsembleTest {
     private static final long SEED = 1;
 
     @Test
     void servesWhenStartReturns() throws Exception {
-        try (Ensemble ensemble = Ensemble.start(1, SEED);
+        try (Zk ensemble = Zk.start(1, SEED);
                 StockClient client = new StockClient(ensemble.connectString())) {
             client.create("/a", CreateMode.PERSISTENT);
             assertThat(client.zooKeeper.getChildren("/", true)).containsExactlyInAnyOrder("a", "zookeeper");
@@ -41,7 +38,7 @@ final class EnsembleTest {
 
     @Test
     void servesQuoratesOwnClient() throws Exception {
-        try (Ensemble ensemble = Ensemble.start(3, SEED)) {
+        try (Zk ensemble = Zk.start(3, SEED)) {
             ClientSettings settings = ClientSettings.of(ConnectString.parse(ensemble.connectString()));
             try (Client client = Client.open(settings, event -> {})) {
                 Client.await(client.create("/a", null, Acl.OPEN, io.quorate.client.CreateMode.PERSISTENT, 0));
@@ -52,7 +49,7 @@ final class EnsembleTest {
 
     @Test
     void answersFourLetterWords() throws Exception {
-        try (Ensemble ensemble = Ensemble.start(3, SEED);
+        try (Zk ensemble = Zk.start(3, SEED);
                 StockClient client = new StockClient(ensemble.connectString(1))) {
             assertThat(ask(ensemble, "ruok")).isEqualTo("imok");
             assertThat(ask(ensemble, "srvr"))
@@ -68,20 +65,15 @@ final class EnsembleTest {
         }
     }
 
-    private static String ask(Ensemble ensemble, String word) throws IOException {
-        String address = ensemble.connectString(1);
-        int port = Integer.parseInt(address.substring(address.indexOf(':') + 1));
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
-            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        }
+    private static String ask(Zk ensemble, String word) throws IOException {
+        return StockClient.ask(ensemble.connectString(1), word);
     }
 
     @Test
     void largeRequestsAndRepliesArriveWhole() throws Exception {
         byte[] data = new byte[1_000_000];
         data[999_999] = 1;
-        try (Ensemble ensemble = Ensemble.start(1, SEED);
+        try (Zk ensemble = Zk.start(1, SEED);
                 StockClient client = new StockClient(ensemble.connectString())) {
             client.zooKeeper.create("/a", data, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             assertThat(client.zooKeeper.getData("/a", false, null)).isEqualTo(data);
@@ -90,7 +82,7 @@ final class EnsembleTest {
 
     @Test
     void anExpiredSessionEndsWithItsEphemeralZnodes() throws Exception {
-        try (Ensemble ensemble = Ensemble.start(3, SEED);
+        try (Zk ensemble = Zk.start(3, SEED);
                 StockClient owner = new StockClient(ensemble.connectString());
                 StockClient other = new StockClient(ensemble.connectString())) {
             owner.create("/lock", CreateMode.EPHEMERAL);
@@ -103,7 +95,7 @@ final class EnsembleTest {
 
     @Test
     void aSessionExpiresWhoseClientIsNotConnected() throws Exception {
-        try (Ensemble ensemble = Ensemble.start(3, SEED);
+        try (Zk ensemble = Zk.start(3, SEED);
                 StockClient client = new StockClient(ensemble.connectString())) {
             client.create("/lock", CreateMode.EPHEMERAL);
             long session = client.session();
@@ -117,7 +109,7 @@ final class EnsembleTest {
 
     @Test
     void aDroppedClientGoesOnWithItsSession() throws Exception {
-        try (Ensemble ensemble = Ensemble.start(1, SEED);
+        try (Zk ensemble = Zk.start(1, SEED);
                 StockClient client = new StockClient(ensemble.connectString())) {
             client.create("/lock", CreateMode.EPHEMERAL);
             long session = client.session();
@@ -131,7 +123,7 @@ final class EnsembleTest {
 
     @Test
     void anotherServerLeadsWhenTheLeaderIsKilled() throws Exception {
-        try (Ensemble ensemble = Ensemble.start(3, SEED);
+        try (Zk ensemble = Zk.start(3, SEED);
                 StockClient client = new StockClient(ensemble.connectString())) {
             client.create("/a", CreateMode.PERSISTENT);
             int leader = ensemble.leader();
@@ -146,7 +138,7 @@ final class EnsembleTest {
 
     @Test
     void aLeaderWithoutAQuorumLosesItsClients() throws Exception {
-        try (Ensemble ensemble = Ensemble.start(3, SEED)) {
+        try (Zk ensemble = Zk.start(3, SEED)) {
             int leader = ensemble.leader();
             try (StockClient client = new StockClient(ensemble.connectString(leader))) {
                 ensemble.partition(leader);
@@ -161,7 +153,7 @@ final class EnsembleTest {
 
     @Test
     void anEnsembleOfSevenServesWithFour() throws Exception {
-        try (Ensemble ensemble = Ensemble.start(7, SEED)) {
+        try (Zk ensemble = Zk.start(7, SEED)) {
             for (int server : List.of(1, 2, 3)) {
                 ensemble.kill(server);
             }
@@ -173,7 +165,7 @@ final class EnsembleTest {
 
     @Test
     void znodesSurviveARestartAtTheSamePorts() throws Exception {
-        try (Ensemble ensemble = Ensemble.start(3, SEED);
+        try (Zk ensemble = Zk.start(3, SEED);
                 StockClient client = new StockClient(ensemble.connectString())) {
             String address = ensemble.connectString();
             client.create("/a", CreateMode.PERSISTENT);
@@ -187,7 +179,7 @@ final class EnsembleTest {
 
     @Test
     void aResetLeavesNothing() throws Exception {
-        try (Ensemble ensemble = Ensemble.start(3, SEED);
+        try (Zk ensemble = Zk.start(3, SEED);
                 StockClient client = new StockClient(ensemble.connectString())) {
             client.create("/a", CreateMode.PERSISTENT);
             ensemble.kill(1);
@@ -202,7 +194,7 @@ final class EnsembleTest {
 
     @Test
     void timeEndsWhatHasOneAndLeavesWhoIsConnected() throws Exception {
-        try (Ensemble ensemble = Ensemble.start(3, SEED);
+        try (Zk ensemble = Zk.start(3, SEED);
                 StockClient client = new StockClient(ensemble.connectString())) {
             client.create("/mine", CreateMode.EPHEMERAL);
             client.zooKeeper.create(
@@ -221,7 +213,7 @@ final class EnsembleTest {
 
     @Test
     void timeEndsTheSessionOfAClientThatIsAway() throws Exception {
-        try (Ensemble ensemble = Ensemble.start(1, SEED);
+        try (Zk ensemble = Zk.start(1, SEED);
                 StockClient client = new StockClient(ensemble.connectString())) {
             ensemble.cut();
             ensemble.advance(Duration.ofSeconds(30));
@@ -232,7 +224,7 @@ final class EnsembleTest {
 
     @Test
     void serversElectAndServeWhileTheirClockStandsStill() throws Exception {
-        try (Ensemble ensemble = Ensemble.start(3, SEED)) {
+        try (Zk ensemble = Zk.start(3, SEED)) {
             ensemble.freeze();
             ensemble.kill(ensemble.leader());
             try (StockClient client = new StockClient(ensemble.connectString(ensemble.leader()))) {
@@ -243,7 +235,7 @@ final class EnsembleTest {
 
     @Test
     void whatIsLostMayHaveHappened() throws Exception {
-        try (Ensemble ensemble = Ensemble.start(1, SEED);
+        try (Zk ensemble = Zk.start(1, SEED);
                 StockClient client = new StockClient(ensemble.connectString())) {
             ensemble.lose(1);
             assertThatThrownBy(() -> client.create("/a", CreateMode.PERSISTENT))
@@ -256,7 +248,7 @@ final class EnsembleTest {
 
     @Test
     void repliesAreDelayedByTheServersClock() throws Exception {
-        try (Ensemble ensemble = Ensemble.start(1, SEED);
+        try (Zk ensemble = Zk.start(1, SEED);
                 StockClient client = new StockClient(ensemble.connectString())) {
             ensemble.delay(Duration.ofHours(1));
             var reply = new CompletableFuture<Integer>();
@@ -275,7 +267,7 @@ final class EnsembleTest {
 
     @Test
     void saysWhatIsWrongWithACall() {
-        try (Ensemble ensemble = Ensemble.start(3, SEED)) {
+        try (Zk ensemble = Zk.start(3, SEED)) {
             assertThatThrownBy(() -> ensemble.kill(4)).hasMessage("there is no server 4; expected 1 to 3");
             assertThatThrownBy(() -> ensemble.expire(5)).hasMessage("there is no session 0x5");
             assertThatThrownBy(() -> ensemble.drop(5)).hasMessage("no client is connected with session 0x5");
@@ -283,20 +275,6 @@ final class EnsembleTest {
             ensemble.kill(2);
             assertThatThrownBy(() -> ensemble.expire(5)).hasMessage("session 0x5 cannot expire: no server leads");
         }
-        assertThatThrownBy(() -> Ensemble.start(8, SEED)).hasMessage("an ensemble of 8 servers; expected 1 to 7");
-    }
-
-    @Test
-    void nothingIsLeftWhenCloseReturns() {
-        Ensemble ensemble = Ensemble.start(3, SEED);
-        assertThat(threads()).contains("quorate-test-ensemble");
-        ensemble.close();
-        ensemble.close();
-        assertThat(threads()).doesNotContain("quorate-test-ensemble");
-        assertThatThrownBy(ensemble::leader).hasMessage("the ensemble is closed");
-    }
-
-    private static Set<String> threads() {
-        return Thread.getAllStackTraces().keySet().stream().map(Thread::getName).collect(Collectors.toSet());
+        assertThatThrownBy(() -> Zk.start(8, SEED)).hasMessage("an ensemble of 8 servers; expected 1 to 7");
     }
 }

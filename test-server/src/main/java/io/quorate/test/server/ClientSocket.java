@@ -1,0 +1,140 @@
+package io.quorate.test.server;
+
+import io.quorate.transport.tls.Certificates;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.StandardSocketOptions;
+import java.nio.ByteBuffer;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
+import java.util.ArrayDeque;
+import org.jspecify.annotations.Nullable;
+
+/// The bytes of a client's connection, which are encrypted if the client begins with TLS.
+final class ClientSocket {
+    private static final int BUFFER_BYTES = 16 << 10;
+
+    /// The first byte of TLS. No frame and no four-letter word begins with it.
+    private static final int TLS_HANDSHAKE = 0x16;
+
+    private final SocketChannel channel;
+    private final @Nullable Certificates certificates;
+    private final boolean allowsPlain;
+    private final ArrayDeque<ByteBuffer> out = new ArrayDeque<>();
+    private final ByteBuffer arrived = ByteBuffer.allocate(BUFFER_BYTES);
+    private ByteBuffer in = ByteBuffer.allocate(0);
+    private @Nullable TlsLayer tls;
+    private boolean hasRead;
+    private long unwrittenBytes;
+
+    /// @param certificates null if the port has no TLS
+    ClientSocket(SocketChannel channel, @Nullable Certificates certificates, boolean allowsPlain) {
+        this.channel = channel;
+        this.certificates = certificates;
+        this.allowsPlain = allowsPlain;
+    }
+
+    SelectionKey register(Selector selector, EnsembleThread.Ready ready) throws IOException {
+        channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
+        return channel.configureBlocking(false).register(selector, 0, ready);
+    }
+
+    InetSocketAddress remote() {
+        return (InetSocketAddress) channel.socket().getRemoteSocketAddress();
+    }
+
+    boolean isEncrypted() {
+        return tls != null;
+    }
+
+    /// Of the client's certificate; null without one.
+    @Nullable
+    String subject() {
+        return tls == null ? null : tls.subject();
+    }
+
+    /// What has been read and not consumed.
+    ByteBuffer in() {
+        if (!in.hasRemaining() && in.capacity() > 0) {
+            in = ByteBuffer.allocate(0);
+        }
+        return in;
+    }
+
+    /// @return false if the client has closed the connection
+    boolean read() throws IOException {
+        int count = channel.read(arrived.clear());
+        arrived.flip();
+        if (count <= 0) {
+            return count == 0;
+        }
+        if (!hasRead && certificates != null && (!allowsPlain || arrived.get(0) == TLS_HANDSHAKE)) {
+            tls = new TlsLayer(certificates.engineFor(remote()), plain -> in = joined(in, plain), this::queue);
+        }
+        hasRead = true;
+        if (tls != null) {
+            return tls.decrypt(arrived);
+        }
+        in = joined(in, arrived);
+        return true;
+    }
+
+    /// What remains of both, in the first one if it has room.
+    static ByteBuffer joined(ByteBuffer first, ByteBuffer second) {
+        int bytes = first.remaining() + second.remaining();
+        ByteBuffer both = bytes <= first.capacity()
+                ? first.compact()
+                : ByteBuffer.allocate(Math.max(bytes, 2 * first.capacity())).put(first);
+        return both.put(second).flip();
+    }
+
+    /// Leaves with the next {@link #write}.
+    void add(ByteBuffer bytes) throws IOException {
+        if (tls == null) {
+            queue(bytes);
+        } else {
+            tls.encrypt(bytes);
+        }
+    }
+
+    private void queue(ByteBuffer bytes) {
+        unwrittenBytes += bytes.remaining();
+        out.add(bytes);
+    }
+
+    long unwrittenBytes() {
+        return unwrittenBytes;
+    }
+
+    /// As much as the system takes.
+    void write() throws IOException {
+        if (!out.isEmpty()) {
+            unwrittenBytes -= channel.write(out.toArray(ByteBuffer[]::new));
+            out.removeIf(bytes -> !bytes.hasRemaining());
+        }
+    }
+
+    /// Tells the client that nothing follows.
+    void finish() throws IOException {
+        if (tls != null) {
+            tls.finish();
+            write();
+        }
+        channel.shutdownOutput();
+    }
+
+    boolean isOpen() {
+        return channel.isOpen();
+    }
+
+    void close() {
+        out.clear();
+        unwrittenBytes = 0;
+        try {
+            channel.close();
+        } catch (IOException ignored) {
+            // There is nothing left to end.
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package io.quorate.test.server;
+
+import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
+
+/// Takes commands on a port of loopback, one per line, and answers each with a line of JSON.
+final class ControlPort implements AutoCloseable {
+    private static final int MOST_LINE_BYTES = 1024;
+
+    private final ServerSocket listening;
+    private final Commands commands;
+    private final Runnable stop;
+
+    /// @param stop carries out the command of that name
+    ControlPort(Commands commands, Runnable stop) throws IOException {
+        this.commands = commands;
+        this.stop = stop;
+        listening = new ServerSocket(0, 0, ReservedPort.loopback());
+        Thread.ofPlatform().daemon().name("control-port").start(this::accept);
+    }
+
+    int number() {
+        return listening.getLocalPort();
+    }
+
+    private void accept() {
+        try {
+            while (true) {
+                Socket socket = listening.accept();
+                Thread.ofPlatform().daemon().name("control").start(() -> serve(socket));
+            }
+        } catch (IOException e) {
+            stop.run();
+        }
+    }
+
+    private void serve(Socket socket) {
+        try (socket) {
+            var in = new BufferedInputStream(socket.getInputStream());
+            // A web page can have a browser send an HTTP request here, with commands as its body.
+            for (String line = readLine(in); line != null && !line.contains(" HTTP/"); line = readLine(in)) {
+                boolean stops = line.equals("stop");
+                if (stops) {
+                    commands.close();
+                }
+                try {
+                    String answer = stops ? JsonLine.of("ok", true) : answer(line);
+                    socket.getOutputStream().write(answer.getBytes(StandardCharsets.US_ASCII));
+                } finally {
+                    if (stops) {
+                        stop.run();
+                    }
+                }
+            }
+        } catch (IOException ignored) {
+            // The test has gone.
+        }
+    }
+
+    /// Null at the end, and if the line is too long for a command.
+    private static @Nullable String readLine(InputStream in) throws IOException {
+        var line = new ByteArrayOutputStream();
+        int next = in.read();
+        for (; next >= 0 && next != '\n'; next = in.read()) {
+            if (line.size() == MOST_LINE_BYTES) {
+                return null;
+            }
+            line.write(next);
+        }
+        return next < 0 && line.size() == 0
+                ? null
+                : line.toString(StandardCharsets.UTF_8).strip();
+    }
+
+    private String answer(String line) {
+        try {
+            Object result = commands.answer(line);
+            return result.equals("") ? JsonLine.of("ok", true) : JsonLine.of("ok", true, "result", result);
+        } catch (IllegalArgumentException | IllegalStateException e) {
+            return JsonLine.failure(e);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        listening.close();
+    }
+}

@@ -1,0 +1,39 @@
+package io.quorate.test.server;
+
+import java.util.ArrayDeque;
+
+/// Delays work and keeps its order, as a connection or a disk does.
+final class DelayLine {
+    private record Delayed(long dueNanos, Runnable work) {}
+
+    private final Timeline timeline;
+    private final ArrayDeque<Delayed> waiting = new ArrayDeque<>();
+
+    DelayLine(Timeline timeline) {
+        this.timeline = timeline;
+    }
+
+    void after(long nanos, Runnable work) {
+        if (nanos == 0 && waiting.isEmpty()) {
+            work.run();
+        } else {
+            waiting.add(new Delayed(timeline.nowNanos() + nanos, work));
+            timeline.in(nanos, () -> runUntil(timeline.nowNanos()));
+        }
+    }
+
+    private void runUntil(long nanos) {
+        while (!waiting.isEmpty() && waiting.element().dueNanos() <= nanos) {
+            waiting.remove().work().run();
+        }
+    }
+
+    /// Does now all that waits.
+    void flush() {
+        runUntil(Long.MAX_VALUE);
+    }
+
+    void discard() {
+        waiting.clear();
+    }
+}

@@ -1,0 +1,119 @@
+package io.quorate.test.server;
+
+import io.quorate.runtime.configuration.ConfigText;
+import io.quorate.runtime.configuration.InvalidConfigException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
+
+/// What a test wants of its ensemble.
+///
+/// @param settings keys of `zoo.cfg`
+/// @param ports for clients, one per server; 0 for a free one
+/// @param directories one per server; empty if the data stay in memory
+/// @param stopped whether the servers wait for a restart
+record EnsembleOptions(
+        int servers,
+        long seed,
+        Map<String, String> settings,
+        List<Integer> ports,
+        List<Path> directories,
+        boolean stopped) {
+    static final String HELP = """
+              --servers N        1 to 7 (default: 1)
+              --set KEY=VALUE    a key of zoo.cfg; can be repeated
+              --config FILE      the keys of a zoo.cfg, except its ports, directories and servers
+              --seed N           repeats the random faults of an earlier run
+              --port N           the client port, once per server (default: free ones)
+              --data DIR         the data directory, once per server (default: memory)
+              --stopped          servers start with the command restart
+            """;
+
+    /// ZooKeeper's election would not be slower with more, but nobody has them.
+    private static final int MOST_SERVERS = 7;
+
+    private static final int LAST_PORT = 65_535;
+
+    /// Without a library, which would take longer to load than the servers to start.
+    ///
+    /// @throws IllegalArgumentException with a sentence for the user
+    static EnsembleOptions parse(List<String> arguments) {
+        long servers = 1;
+        long seed = ThreadLocalRandom.current().nextLong();
+        boolean stopped = false;
+        var settings = new TreeMap<String, String>();
+        var ports = new ArrayList<Integer>();
+        var directories = new ArrayList<Path>();
+        for (Iterator<String> rest = arguments.iterator(); rest.hasNext(); ) {
+            String[] option = rest.next().split("=", 2);
+            Supplier<String> value = () -> option.length > 1 ? option[1] : next(option[0], rest);
+            switch (option[0]) {
+                case "--servers" -> servers = Words.number(value.get());
+                case "--seed" -> seed = Words.number(value.get());
+                case "--set" -> set(value.get(), settings);
+                case "--config" -> read(Path.of(value.get())).forEach(settings::putIfAbsent);
+                case "--port" -> ports.add(port(Words.number(value.get())));
+                case "--data" -> directories.add(Path.of(value.get()).toAbsolutePath());
+                case "--stopped" -> stopped = true;
+                default ->
+                    throw new IllegalArgumentException("there is no option " + option[0] + "; --help lists them");
+            }
+        }
+        if (servers < 1 || servers > MOST_SERVERS) {
+            throw new IllegalArgumentException("an ensemble of " + servers + " servers; expected 1 to " + MOST_SERVERS);
+        }
+        int size = (int) servers;
+        checkOnePerServer("ports", ports, size);
+        checkOnePerServer("directories", directories, size);
+        return new EnsembleOptions(
+                size, seed, settings, ports.isEmpty() ? Collections.nCopies(size, 0) : ports, directories, stopped);
+    }
+
+    private static String next(String option, Iterator<String> rest) {
+        if (!rest.hasNext()) {
+            throw new IllegalArgumentException(option + " needs a value");
+        }
+        return rest.next();
+    }
+
+    private static void set(String line, Map<String, String> settings) {
+        int equals = line.indexOf('=');
+        if (equals < 1) {
+            throw new IllegalArgumentException("the setting '" + line + "'; expected KEY=VALUE");
+        }
+        settings.put(
+                line.substring(0, equals).strip(), line.substring(equals + 1).strip());
+    }
+
+    private static Map<String, String> read(Path file) {
+        try {
+            return ConfigText.read(file).entries();
+        } catch (InvalidConfigException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    private static int port(long number) {
+        if (number < 0 || number > LAST_PORT) {
+            throw new IllegalArgumentException("the port " + number + "; expected 1 to 65535, or 0 for a free one");
+        }
+        return (int) number;
+    }
+
+    private static void checkOnePerServer(String what, List<?> given, int servers) {
+        if (!given.isEmpty() && given.size() != servers) {
+            throw new IllegalArgumentException(
+                    given.size() + " " + what + " for " + servers + " servers; expected one per server");
+        }
+    }
+
+    boolean hasSecurePorts() {
+        return settings.containsKey("secureClientPort");
+    }
+}

@@ -1,0 +1,108 @@
+package io.quorate.test.server;
+
+import java.io.IOException;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.StandardSocketOptions;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// A port of loopback that a server keeps while it is down. A socket that is bound and does not listen holds it then:
+/// connections are refused, and the system gives the port to nobody who asks for a free one.
+final class ReservedPort {
+    static final String HOST = "127.0.0.1";
+    static final int BACKLOG = 1024;
+
+    private final Selector selector;
+    private final int number;
+    private @Nullable SocketChannel reservation;
+    private @Nullable ServerSocketChannel listening;
+
+    /// @param wanted 0 for a free one; another one need not be free before the server starts
+    ReservedPort(int wanted, Selector selector) throws IOException {
+        this.selector = selector;
+        number = wanted == 0 ? reserve(0) : wanted;
+    }
+
+    static String address(int port) {
+        return HOST + ":" + port;
+    }
+
+    static InetAddress loopback() throws IOException {
+        return InetAddress.getAllByName(HOST)[0];
+    }
+
+    int number() {
+        return number;
+    }
+
+    private int reserve(int port) throws IOException {
+        SocketChannel socket = SocketChannel.open();
+        try {
+            socket.setOption(StandardSocketOptions.SO_REUSEADDR, true).bind(new InetSocketAddress(loopback(), port));
+        } catch (IOException e) {
+            socket.close();
+            throw e;
+        }
+        reservation = socket;
+        return socket.socket().getLocalPort();
+    }
+
+    /// @throws IllegalStateException if the port is in use
+    void listen(Consumer<SocketChannel> accepted) {
+        try {
+            ServerSocketChannel channel = ServerSocketChannel.open();
+            listening = channel;
+            bind(channel);
+            channel.configureBlocking(false).register(selector, SelectionKey.OP_ACCEPT, (EnsembleThread.Ready) () -> {
+                SocketChannel client = channel.accept();
+                if (client != null) {
+                    accepted.accept(client);
+                }
+            });
+        } catch (IOException e) {
+            throw new IllegalStateException("cannot listen at " + address(number) + ": " + e.getMessage(), e);
+        }
+    }
+
+    private void bind(ServerSocketChannel channel) throws IOException {
+        var address = new InetSocketAddress(loopback(), number);
+        channel.setOption(StandardSocketOptions.SO_REUSEADDR, true);
+        try {
+            channel.bind(address, BACKLOG);
+        } catch (BindException e) {
+            // Only Linux lets both sockets have the port at once.
+            release();
+            channel.bind(address, BACKLOG);
+        }
+    }
+
+    void stopListening() throws IOException {
+        if (listening == null) {
+            return;
+        }
+        listening.close();
+        listening = null;
+        // A registered channel is closed by the next selection.
+        selector.selectNow();
+        if (reservation == null) {
+            try {
+                reserve(number);
+            } catch (BindException ignored) {
+                // The next start reports it, if it is still in use.
+            }
+        }
+    }
+
+    void release() throws IOException {
+        if (reservation != null) {
+            reservation.close();
+            reservation = null;
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package io.quorate.test.server;
+
+import io.quorate.runtime.configuration.ConfigReader;
+import io.quorate.runtime.configuration.InvalidConfigException;
+import io.quorate.runtime.configuration.ServerConfig;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.regex.Pattern;
+
+/// Makes each server's configuration from a test's settings, with the reader that real servers use. So system
+/// properties count, too.
+final class ServerConfigs {
+    /// Keys about the ports, files and members of a real installation. Ignored, so that a test can use its zoo.cfg.
+    private static final Pattern OF_AN_INSTALLATION = Pattern.compile("(server|group|weight)\\.\\d+"
+            + "|(admin|metricsProvider|quorum\\.auth|ssl\\.quorum)\\..*|(secureC|c)lientPort(Address)?|data(Log)?Dir"
+            + "|dynamicConfigFile|peerType|observerMasterPort|oraclePath|sslQuorum|portUnification");
+
+    private static final Map<String, String> DEFAULTS = Map.of(
+            "tickTime", "2000",
+            "initLimit", "10",
+            "syncLimit", "5",
+            "maxClientCnxns", "0",
+            "4lw.commands.whitelist", "*",
+            "extendedTypesEnabled", "true",
+            "znode.container.checkIntervalMs", "1000",
+            "znode.container.maxPerMinute", "100000",
+            // What a log in memory may hold.
+            "snapCount", "10000",
+            "snapSizeLimitInKb", "32768");
+
+    /// Nobody listens on the ports between servers; the configuration needs some.
+    private static final int QUORUM_PORTS_FROM = 2887;
+
+    private static final int ELECTION_PORTS_FROM = 3887;
+
+    private ServerConfigs() {}
+
+    /// @throws IllegalArgumentException if a real server would not start with these settings
+    static ServerConfig of(ServerProcess server, List<ServerProcess> all, EnsembleOptions options) {
+        var entries = new HashMap<>(options.settings());
+        entries.keySet().removeIf(OF_AN_INSTALLATION.asMatchPredicate());
+        Properties system = System.getProperties();
+        DEFAULTS.forEach((key, value) -> {
+            if (!system.containsKey("zookeeper." + key) && !system.containsKey(key)) {
+                entries.putIfAbsent(key, value);
+            }
+        });
+        // Never opened.
+        entries.put("dataDir", "./");
+        // A server that has missed more than the others remember gets the whole tree: that takes no time here.
+        entries.put("snapshotSizeFactor", "-1");
+        entries.put("leaderServes", "yes");
+        entries.put("clientPort", String.valueOf(server.clients().number()));
+        if (options.hasSecurePorts()) {
+            entries.put("secureClientPort", String.valueOf(server.clients().secureNumber()));
+        }
+        if (all.size() > 1 || "false".equalsIgnoreCase(entries.get("standaloneEnabled"))) {
+            all.forEach(member -> entries.put("server." + member.id(), line(member)));
+        }
+        try {
+            ServerConfig config = ConfigReader.of(server.id(), entries, system);
+            if (server == all.getFirst() && !options.settings().isEmpty()) {
+                config.warnings().forEach(ServerConfigs::warn);
+            }
+            return config;
+        } catch (InvalidConfigException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    private static String line(ServerProcess member) {
+        long number = member.id().value();
+        return ReservedPort.HOST + ":" + (QUORUM_PORTS_FROM + number) + ":" + (ELECTION_PORTS_FROM + number) + ";"
+                + ReservedPort.address(member.clients().number());
+    }
+
+    private static void warn(String sentence) {
+        System.getLogger("io.quorate.test").log(System.Logger.Level.WARNING, sentence);
+    }
+}

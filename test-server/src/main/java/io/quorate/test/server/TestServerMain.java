@@ -1,0 +1,68 @@
+package io.quorate.test.server;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+
+/// `quorate test-server`. Exit codes: 0 after `stop`, 1 if the servers cannot start, 2 for invalid arguments.
+public final class TestServerMain {
+    private static final String HELP = """
+            Usage: quorate test-server [OPTION]...
+            Runs an ensemble for tests. When it serves, prints a line of JSON with connectString and controlPort.
+
+            """ + EnsembleOptions.HELP + """
+              --until-eof        end when standard input is closed, as when the test's process dies
+
+            The control port takes one command per line and answers each with a line of JSON:
+
+            """ + Commands.HELP + """
+              stop                     end this process
+            """;
+
+    private TestServerMain() {}
+
+    public static void main(String[] arguments) throws InterruptedException {
+        var options = new ArrayList<>(List.of(arguments));
+        if (options.contains("--help") || options.contains("-h")) {
+            System.out.print(HELP);
+            return;
+        }
+        var stopped = new CountDownLatch(1);
+        if (options.remove("--until-eof")) {
+            Thread.ofPlatform().daemon().name("input").start(() -> awaitEndOfInput(stopped));
+        }
+        try {
+            serve(EnsembleOptions.parse(options), stopped);
+        } catch (IllegalArgumentException | IllegalStateException | IOException e) {
+            // Where the test waits for its first line.
+            System.out.print(JsonLine.failure(e));
+            System.exit(e instanceof IllegalArgumentException ? 2 : 1);
+        }
+    }
+
+    private static void serve(EnsembleOptions options, CountDownLatch stopped)
+            throws IOException, InterruptedException {
+        try (var commands = new Commands(options);
+                var control = new ControlPort(commands, stopped::countDown)) {
+            var fields = new ArrayList<Object>(List.of("ok", true, "connectString", commands.apply("connect-string")));
+            if (options.hasSecurePorts()) {
+                fields.addAll(List.of("secureConnectString", commands.apply("secure-connect-string")));
+            }
+            fields.addAll(List.of("controlPort", control.number(), "seed", String.valueOf(options.seed())));
+            System.out.print(JsonLine.of(fields.toArray()));
+            System.out.flush();
+            stopped.await();
+        }
+    }
+
+    private static void awaitEndOfInput(CountDownLatch stopped) {
+        try {
+            System.in.transferTo(OutputStream.nullOutputStream());
+        } catch (IOException ignored) {
+            // An end, too.
+        }
+        stopped.countDown();
+    }
+}

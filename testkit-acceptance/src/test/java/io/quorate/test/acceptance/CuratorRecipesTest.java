@@ -1,0 +1,74 @@
+package io.quorate.test.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.File;
+import java.net.URL;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Curator's own tests of its recipes, from its published jar, on our `TestingServer` and `TestingCluster`.
+final class CuratorRecipesTest {
+    private static final String RECIPES = "org.apache.curator.framework.recipes.";
+
+    /// They mostly sleep. Each has a JVM of its own, as they change system properties.
+    private static final int AT_ONCE = 8;
+
+    /// Its faults come from a subclass of ZooKeeper's server.
+    private static final String NEEDS_ZOOKEEPER = RECIPES + "leader.TestLeaderSelectorEdges";
+
+    @Test
+    void someThatDependLittleOnTiming(@TempDir Path folder) throws Exception {
+        List<String> some = Stream.of(
+                        "locks.TestLockACLs",
+                        "cache.TestCuratorCache",
+                        "atomic.TestCachedAtomicCounter",
+                        "leader.TestLeaderSelectorCluster")
+                .map(RECIPES::concat)
+                .toList();
+        assertThat(passed(some, folder)).isGreaterThan(some.size());
+    }
+
+    @Test
+    @Tag("long")
+    void all(@TempDir Path folder) throws Exception {
+        URL tests = Class.forName(NEEDS_ZOOKEEPER)
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation();
+        try (var jar = new JarFile(new File(tests.toURI()))) {
+            List<String> all = jar.stream()
+                    .map(JarEntry::getName)
+                    .filter(file -> file.matches(".*/Test\\w+\\.class"))
+                    .map(file -> file.replace(".class", "").replace('/', '.'))
+                    .filter(name -> !name.equals(NEEDS_ZOOKEEPER))
+                    .toList();
+            assertThat(passed(all, folder)).isGreaterThan(250);
+        }
+    }
+
+    private static int passed(List<String> classes, Path folder) throws Exception {
+        try (var threads = Executors.newFixedThreadPool(AT_ONCE)) {
+            List<Future<String>> runs = classes.stream()
+                    .map(name -> threads.submit(() -> Programs.java(folder, ChangedImports.class, name)))
+                    .toList();
+            int passed = 0;
+            for (Future<String> run : runs) {
+                Matcher count = Pattern.compile("(\\d+) passed in").matcher(run.get());
+                assertThat(count.find()).isTrue();
+                passed += Integer.parseInt(count.group(1));
+            }
+            return passed;
+        }
+    }
+}

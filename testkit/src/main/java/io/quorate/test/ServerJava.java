@@ -1,0 +1,107 @@
+package io.quorate.test;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// Finds a Java for the servers, if that of the test is too old for them.
+final class ServerJava {
+    static final String PROPERTY = "quorate.test.java";
+
+    private static final String VARIABLE = "QUORATE_TEST_JAVA";
+    private static final int OLDEST = 21;
+    private static final Pattern VERSION = Pattern.compile("(?m)^JAVA_VERSION=\"?(\\d{1,4})");
+
+    /// Where installers put their Javas; relative to the user's home.
+    private static final List<String> FOLDERS = List.of(
+            "/usr/lib/jvm",
+            "/usr/lib64/jvm",
+            "/usr/java",
+            "/opt",
+            "/opt/java",
+            "/opt/homebrew/opt",
+            "/usr/local/opt",
+            "/Library/Java/JavaVirtualMachines",
+            "Library/Java/JavaVirtualMachines",
+            ".sdkman/candidates/java",
+            ".jdks",
+            ".gradle/jdks",
+            ".asdf/installs/java",
+            ".local/share/mise/installs/java");
+
+    private ServerJava() {}
+
+    /// The home of the Java for a process of their own; null if the servers run in this one.
+    static @Nullable Path find() {
+        String named = System.getProperty(PROPERTY, System.getenv(VARIABLE));
+        if (named == null || named.isBlank()) {
+            return Runtime.version().feature() >= OLDEST ? null : newest(installed());
+        }
+        if (release(Path.of(named)) < OLDEST) {
+            throw new IllegalStateException(PROPERTY + " or " + VARIABLE + " is " + named
+                    + "; expected the home of Java " + OLDEST + " or newer");
+        }
+        return Path.of(named);
+    }
+
+    static Path newest(List<Path> homes) {
+        return homes.stream()
+                .filter(home -> release(home) >= OLDEST)
+                .max(Comparator.comparingInt(ServerJava::release))
+                .orElseThrow(() -> new IllegalStateException("The servers need Java " + OLDEST
+                        + " or newer, and none was found: install one beside the Java of your tests"
+                        + " (https://adoptium.net), and set " + VARIABLE
+                        + " to its home if it is in an unusual place"));
+    }
+
+    private static List<Path> installed() {
+        var homes = new ArrayList<Path>();
+        // Build servers have variables such as JAVA_HOME_21_X64.
+        System.getenv().forEach((name, value) -> {
+            if (name.startsWith("JAVA_HOME") && new File(value).isDirectory()) {
+                homes.add(Path.of(value));
+            }
+        });
+        for (String bin : System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1)) {
+            if (new File(bin, "java").exists()) {
+                homes.add(Path.of(bin, ".."));
+            }
+        }
+        Path user = Path.of(System.getProperty("user.home"));
+        FOLDERS.forEach(folder -> addAllIn(user.resolve(folder), homes));
+        addAllIn(Path.of(System.getProperty("java.home"), ".."), homes);
+        return homes;
+    }
+
+    private static void addAllIn(Path folder, List<Path> homes) {
+        try (DirectoryStream<Path> children = Files.newDirectoryStream(folder)) {
+            for (Path child : children) {
+                homes.addAll(List.of(
+                        child, child.resolve("Contents/Home"), child.resolve("libexec/openjdk.jdk/Contents/Home")));
+            }
+        } catch (IOException ignored) {
+            // Most of these folders do not exist.
+        }
+    }
+
+    /// 0 if there is no Java.
+    private static int release(Path home) {
+        if (!Files.isExecutable(home.resolve("bin/java")) && !Files.exists(home.resolve("bin/java.exe"))) {
+            return 0;
+        }
+        try {
+            Matcher version = VERSION.matcher(Files.readString(home.resolve("release")));
+            return version.find() ? Integer.parseInt(version.group(1)) : 0;
+        } catch (IOException ignored) {
+            return 0;
+        }
+    }
+}

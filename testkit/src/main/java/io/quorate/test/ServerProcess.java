@@ -1,0 +1,137 @@
+package io.quorate.test;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// Servers in a process of their own. It ends when its input does, so also when the test's process is killed.
+final class ServerProcess {
+    /// The system properties that servers would read in the test's process.
+    private static final Pattern INHERITED =
+            Pattern.compile("(zookeeper|jute|znode|readonlymode|java\\.security\\.(auth|krb5))\\..*");
+
+    private static final Pattern ESCAPE = Pattern.compile("\\\\u(\\p{XDigit}{4})");
+
+    private final Process process;
+    private final int controlPort;
+    private volatile boolean closed;
+
+    private ServerProcess(Process process) throws IOException {
+        this.process = process;
+        var output = new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
+        var before = new StringBuilder();
+        String line = output.readLine();
+        // The JVM's own warnings may come first.
+        for (; line != null && !line.startsWith("{"); line = output.readLine()) {
+            before.append('\n').append(line);
+        }
+        if (line == null) {
+            throw new IOException("it has ended; see its error output" + before);
+        }
+        controlPort = Integer.parseInt(field(checked(line), "controlPort"));
+    }
+
+    static Zk start(Path javaHome, List<String> options) {
+        try {
+            var builder = new ProcessBuilder(command(javaHome, options)).redirectError(ProcessBuilder.Redirect.INHERIT);
+            // Agents and collectors that were chosen for another Java.
+            builder.environment().keySet().removeAll(Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"));
+            Process process = builder.start();
+            try {
+                var servers = new ServerProcess(process);
+                return new CommandedZk(servers::send, servers::close);
+            } catch (IOException | RuntimeException e) {
+                end(process);
+                throw e;
+            }
+        } catch (IOException | URISyntaxException e) {
+            throw new IllegalStateException(
+                    "cannot run the servers with the Java in " + javaHome + ": " + e.getMessage(), e);
+        }
+    }
+
+    private static List<String> command(Path javaHome, List<String> options) throws IOException, URISyntaxException {
+        // With performance data, a killed JVM leaves a file behind.
+        var command = new ArrayList<>(List.of(
+                javaHome.resolve("bin/java").toString(),
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:-UsePerfData"));
+        System.getProperties().stringPropertyNames().stream()
+                .filter(INHERITED.asMatchPredicate())
+                .forEach(name -> command.add("-D" + name + "=" + System.getProperty(name)));
+        command.addAll(List.of("-cp", ServerClasses.classPath(), ServerClasses.class.getName(), "--until-eof"));
+        command.addAll(options);
+        return command;
+    }
+
+    private String send(String command) {
+        // The port may be somebody else's by now.
+        if (closed || !process.isAlive()) {
+            throw new IllegalStateException("the ensemble " + (closed ? "is closed" : "has failed"));
+        }
+        try (var socket = new Socket(Proxy.NO_PROXY)) {
+            socket.connect(new InetSocketAddress(InetAddress.getAllByName("127.0.0.1")[0], controlPort));
+            socket.getOutputStream().write(command.getBytes(StandardCharsets.UTF_8));
+            socket.shutdownOutput();
+            return field(checked(new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8)), "result");
+        } catch (IOException e) {
+            throw new IllegalStateException("the ensemble has failed", e);
+        }
+    }
+
+    /// Throws what the servers would have thrown in this process.
+    private static String checked(String json) throws IOException {
+        if (field(json, "ok").equals("true")) {
+            return json;
+        }
+        String error = field(json, "error");
+        if (error.isEmpty()) {
+            throw new IOException("the servers' process did not answer");
+        }
+        throw field(json, "kind").equals("argument")
+                ? new IllegalArgumentException(error)
+                : new IllegalStateException(error);
+    }
+
+    /// Empty if there is none.
+    private static String field(String json, String name) {
+        Matcher field = Pattern.compile("\"" + name + "\":(\"[^\"]*\"|\\w+)").matcher(json);
+        String value = field.find() ? field.group(1).replace("\"", "") : "";
+        return ESCAPE.matcher(value)
+                .replaceAll(code -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(code.group(1), 16))));
+    }
+
+    private void close() {
+        closed = true;
+        end(process);
+    }
+
+    /// Also in a test that was interrupted.
+    private static void end(Process process) {
+        process.destroyForcibly();
+        boolean interrupted = false;
+        while (process.isAlive()) {
+            try {
+                process.waitFor();
+            } catch (InterruptedException e) {
+                interrupted = true;
+            }
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,76 @@
+package io.quorate.test.curator;
+
+import io.quorate.test.Zk;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.List;
+
+/// One server of a {@link TestingCluster}.
+public class TestingZooKeeperServer implements Closeable {
+    private final Zk zk;
+    private final int number;
+    private final List<InstanceSpec> specs;
+    private boolean running;
+    private boolean closed;
+
+    TestingZooKeeperServer(Zk zk, int number, List<InstanceSpec> specs) {
+        this.zk = zk;
+        this.number = number;
+        this.specs = specs;
+    }
+
+    public InstanceSpec getInstanceSpec() {
+        return specs.get(number - 1);
+    }
+
+    /// Of all servers of its ensemble.
+    public Collection<InstanceSpec> getInstanceSpecs() {
+        return specs;
+    }
+
+    public int getLocalPort() {
+        return getInstanceSpec().getPort();
+    }
+
+    /// Does nothing if it runs.
+    public synchronized void start() throws Exception {
+        if (!running) {
+            restart();
+        }
+    }
+
+    public synchronized void restart() throws Exception {
+        if (closed) {
+            throw new IllegalStateException("server " + number + " is closed; use stop() if you want to restart it");
+        }
+        zk.restart(number);
+        running = true;
+    }
+
+    public synchronized void kill() {
+        if (!closed) {
+            zk.kill(number);
+            running = false;
+        }
+    }
+
+    /// Its data stay.
+    public void stop() throws IOException {
+        kill();
+    }
+
+    /// Stops it for good, and deletes its directory if its {@link InstanceSpec} says so.
+    @Override
+    public synchronized void close() throws IOException {
+        kill();
+        ended();
+    }
+
+    synchronized void ended() throws IOException {
+        if (!closed) {
+            closed = true;
+            getInstanceSpec().cleanUp();
+        }
+    }
+}

@@ -1,0 +1,133 @@
+package io.quorate.test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.management.UnixOperatingSystemMXBean;
+import io.quorate.test.curator.TestingServer;
+import java.io.File;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.net.ConnectException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.Watcher.Event.KeeperState;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Ensembles come and go, in this process and in others, and leave nothing.
+@Timeout(300)
+final class LifecycleTest {
+    @AfterEach
+    void nothingIsLeft() {
+        System.clearProperty(ServerJava.PROPERTY);
+        assertThat(Thread.getAllStackTraces().keySet())
+                .noneMatch(thread -> thread.getName().startsWith("quorate"));
+        assertThat(ProcessHandle.current().children()).isEmpty();
+    }
+
+    @Test
+    void aThousandEnsemblesStartAndStopInParallel() throws Exception {
+        live(0);
+        live(1);
+        long descriptors = openDescriptors();
+        List<Callable<Boolean>> lives = IntStream.range(0, 1000)
+                .<Callable<Boolean>>mapToObj(i -> () -> live(i))
+                .toList();
+        try (var threads = Executors.newFixedThreadPool(16)) {
+            for (Future<Boolean> life : threads.invokeAll(lives)) {
+                assertThat(life.get()).isTrue();
+            }
+        }
+        assertThat(openDescriptors()).isLessThanOrEqualTo(descriptors);
+    }
+
+    /// @return whether it was this ensemble that answered, after its ports had been closed for a moment
+    private static boolean live(int number) throws IOException {
+        try (Zk zk = Zk.builder()
+                .servers(number % 2 == 0 ? 1 : 3)
+                .set("tickTime", 1000 + number)
+                .start()) {
+            zk.kill(1);
+            assertThatThrownBy(() -> StockClient.ask(zk.connectString(1), "ruok"))
+                    .isInstanceOf(ConnectException.class);
+            zk.restart();
+            return StockClient.ask(zk.connectString(1), "conf").contains("tickTime=" + (1000 + number) + "\n");
+        }
+    }
+
+    private static long openDescriptors() {
+        return ManagementFactory.getPlatformMXBean(UnixOperatingSystemMXBean.class)
+                .getOpenFileDescriptorCount();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anInterruptedTestClosesItsEnsemble(boolean inAProcess) throws Exception {
+        System.setProperty(ServerJava.PROPERTY, inAProcess ? System.getProperty("java.home") : "");
+        Zk zk = Zk.start(3);
+        assertThat(ProcessHandle.current().children()).hasSize(inAProcess ? 1 : 0);
+
+        Thread.currentThread().interrupt();
+        zk.kill(zk.leader());
+        zk.close();
+        zk.close();
+
+        assertThat(Thread.interrupted()).isTrue();
+        assertThatThrownBy(zk::leader).hasMessage("the ensemble is closed");
+    }
+
+    @Test
+    void aProcessOfItsOwnBehavesAlike() throws Exception {
+        System.setProperty(ServerJava.PROPERTY, System.getProperty("java.home"));
+        try (Zk zk = Zk.start(3);
+                var client = new StockClient(zk.connectString(2))) {
+            assertThat(zk.serverOf(client.session())).isEqualTo(2);
+            zk.expire(client.session());
+            client.awaitState(KeeperState.Expired);
+            assertThatThrownBy(() -> zk.kill(4))
+                    .isInstanceOf(IllegalArgumentException.class)
+                    .hasMessage("there is no server 4; expected 1 to 3");
+        }
+        assertThatThrownBy(Zk.builder().set("tickTime", "\"$1\\")::start).hasMessageContaining("\"$1\\");
+    }
+
+    @Test
+    void saysWhichJavaToInstall(@TempDir Path empty) {
+        Path own = Path.of(System.getProperty("java.home"));
+        assertThat(ServerJava.newest(List.of(empty, own))).isEqualTo(own);
+        assertThatThrownBy(() -> ServerJava.newest(List.of(empty)))
+                .hasMessageContainingAll("Java 21 or newer", "install");
+
+        System.setProperty(ServerJava.PROPERTY, empty.toString());
+        assertThatThrownBy(Zk::start).hasMessageContaining(empty + "; expected the home of Java 21");
+    }
+
+    @Test
+    void aStoppedTestingServerHandsOverItsPortAndData() throws Exception {
+        File directory;
+        try (var first = new TestingServer();
+                var client = new StockClient(first.getConnectString())) {
+            directory = first.getTempDirectory();
+            client.create("/mine", CreateMode.EPHEMERAL);
+            assertThatThrownBy(() -> new TestingServer(first.getPort(), directory))
+                    .hasMessageContaining("cannot listen");
+            first.stop();
+            try (var second = new TestingServer(first.getPort(), directory)) {
+                client.awaitState(KeeperState.SyncConnected);
+                assertThat(second.zk().serverOf(client.session())).isEqualTo(1);
+                assertThat(client.exists("/mine")).isTrue();
+            }
+        }
+        assertThat(directory).doesNotExist();
+    }
+}

@@ -1,0 +1,190 @@
+package io.quorate.test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import javax.security.auth.login.Configuration;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Watcher.Event.KeeperState;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.admin.ZooKeeperAdmin;
+import org.apache.zookeeper.data.Id;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Timeout(60)
+final class SettingsTest {
+    @Test
+    void takesAZooCfgWithoutItsPortsFilesAndServers(@TempDir Path folder) throws Exception {
+        Path file = Files.writeString(folder.resolve("zoo.cfg"), """
+                tickTime=100
+                maxSessionTimeout=3000
+                dataDir=%s/data
+                clientPort=2181
+                server.7=zk7.invalid:2888:3888
+                4lw.commands.whitelist=conf
+                """.formatted(folder));
+        try (Zk zk = Zk.builder()
+                        .set("maxSessionTimeout", 15_000)
+                        .config(file)
+                        .servers(3)
+                        .start();
+                var client = new StockClient(zk.connectString())) {
+            assertThat(client.zooKeeper.getSessionTimeout()).isEqualTo(15_000);
+            assertThat(StockClient.ask(zk.connectString(1), "conf"))
+                    .contains("tickTime=100\n")
+                    .doesNotContain("=2181\n", "zk7");
+            assertThat(StockClient.ask(zk.connectString(1), "ruok")).contains("not in the whitelist");
+            assertThat(folder.resolve("data")).doesNotExist();
+        }
+    }
+
+    @ZkTest(settings = "jute.maxbuffer=1000")
+    void limitsHold(Zk zk) throws Exception {
+        try (var client = new StockClient(zk.connectString())) {
+            assertThatThrownBy(() -> client.zooKeeper.setData("/", new byte[2000], -1))
+                    .isInstanceOf(KeeperException.ConnectionLossException.class);
+        }
+    }
+
+    @ZkTest(servers = 3, settings = "localSessionsEnabled=true")
+    void localSessionsExpireToo(Zk zk) throws Exception {
+        try (var client = new StockClient(zk.connectString())) {
+            zk.expire(client.session());
+            client.awaitState(KeeperState.Expired);
+        }
+    }
+
+    @ZkTest(
+            servers = 5,
+            settings = {"reconfigEnabled=true", "skipACL=yes"})
+    void aSmallerEnsembleNeedsFewerServers(Zk zk) throws Exception {
+        var admin = new ZooKeeperAdmin(zk.connectString(5), 20_000, _ -> {});
+        admin.reconfigure(null, "1,2", null, -1, null);
+        admin.close();
+        List.of(1, 2, 3).forEach(zk::kill);
+        assertThat(zk.leader()).isIn(4, 5);
+    }
+
+    @Test
+    void dataDirectoriesOutliveTheEnsemble(@TempDir Path folder) throws Exception {
+        ZkBuilder builder = Zk.builder().directories(folder);
+        try (Zk zk = builder.start();
+                var client = new StockClient(zk.connectString())) {
+            client.create("/kept", CreateMode.PERSISTENT);
+            assertThatThrownBy(builder::start).hasMessageContainingAll("server 1 cannot start", folder.toString());
+        }
+        try (Zk zk = builder.start()) {
+            try (var client = new StockClient(zk.connectString())) {
+                assertThat(client.exists("/kept")).isTrue();
+            }
+            zk.reset();
+            try (var client = new StockClient(zk.connectString())) {
+                client.create("/kept", CreateMode.PERSISTENT);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
+    void clientsWithTlsAreKnownByTheirCertificates(String protocol, @TempDir Path folder) throws Exception {
+        String keys = keys(folder).toString();
+        var tls = new HashMap<>(Map.of(
+                "ssl.keyStore.location", keys,
+                "ssl.keyStore.password", "secret",
+                "ssl.trustStore.location", keys,
+                "ssl.trustStore.password", "secret",
+                "ssl.enabledProtocols", protocol));
+        ZkBuilder builder = Zk.builder().set("secureClientPort", 0).set("client.portUnification", true);
+        tls.forEach(builder::set);
+        tls.putAll(Map.of("client.secure", "true", "clientCnxnSocket", "org.apache.zookeeper.ClientCnxnSocketNetty"));
+        byte[] large = new byte[500_000];
+        new SplittableRandom(1).nextBytes(large);
+        try (Zk zk = builder.start();
+                var secure = new StockClient(zk.secureConnectString(), tls);
+                var unified = new StockClient(zk.connectString(), tls);
+                var plain = new StockClient(zk.connectString())) {
+            secure.zooKeeper.create("/own", large, ZooDefs.Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
+
+            assertThat(secure.zooKeeper.getACL("/own", null).getFirst().getId()).isEqualTo(new Id("x509", "CN=test"));
+            assertThat(unified.zooKeeper.getData("/own", false, null)).isEqualTo(large);
+            assertThatThrownBy(() -> plain.zooKeeper.getData("/own", false, null))
+                    .isInstanceOf(KeeperException.NoAuthException.class);
+            assertThat(StockClient.ask(zk.secureConnectString(), "ruok\n")).isEmpty();
+        }
+    }
+
+    private static Path keys(Path folder) throws Exception {
+        var command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/keytool"));
+        Collections.addAll(
+                command, "-genkeypair -keyalg EC -dname CN=test -ext san=ip:127.0.0.1,dns:localhost".split(" ", -1));
+        Collections.addAll(command, "-storepass", "secret", "-keystore", "keys.p12");
+        assertThat(new ProcessBuilder(command)
+                        .directory(folder.toFile())
+                        .start()
+                        .waitFor())
+                .isZero();
+        Path file = folder.resolve("keys.p12");
+        KeyStore store = KeyStore.getInstance(file.toFile(), "secret".toCharArray());
+        store.setCertificateEntry("trusted", store.getCertificate("mykey"));
+        try (OutputStream out = Files.newOutputStream(file)) {
+            store.store(out, "secret".toCharArray());
+        }
+        return file;
+    }
+
+    @Test
+    void clientsLogInBySasl(@TempDir Path folder) throws Exception {
+        String property = "java.security.auth.login.config";
+        Path jaas = Files.writeString(
+                folder.resolve("jaas.conf"), """
+                Server { %1$s required user_bob="secret"; };
+                Client { %1$s required username="bob" password="secret"; };
+                Forgetful { %1$s required username="bob" password="wrong"; };
+                """.formatted("org.apache.zookeeper.server.auth.DigestLoginModule"));
+        System.setProperty(property, jaas.toString());
+        Configuration.setConfiguration(null);
+        try (Zk zk = Zk.start();
+                var bob = new StockClient(zk.connectString(), loginAs("Client"));
+                var forgetful = new StockClient(zk.connectString(), loginAs("Forgetful"))) {
+            bob.zooKeeper.create("/own", null, ZooDefs.Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
+            assertThat(bob.zooKeeper.getACL("/own", null).getFirst().getId()).isEqualTo(new Id("sasl", "bob"));
+            forgetful.awaitState(KeeperState.AuthFailed);
+        } finally {
+            System.clearProperty(property);
+            Configuration.setConfiguration(null);
+        }
+    }
+
+    private static Map<String, String> loginAs(String section) {
+        return Map.of("sasl.client", "true", "sasl.clientconfig", section, "fips-mode", "false");
+    }
+
+    @Test
+    void saysWhatIsWrongWithTheOptions() {
+        assertThatThrownBy(Zk.builder().set("tickTime", "soon")::start).hasMessageContainingAll("tickTime", "soon");
+        assertThatThrownBy(Zk.builder().set("secureClientPort", 0)::start)
+                .hasMessageContaining("ssl.keyStore.location");
+        assertThatThrownBy(Zk.builder().servers(3).ports(0, 0)::start)
+                .hasMessage("2 ports for 3 servers; expected one per server");
+        try (Zk zk = Zk.start()) {
+            assertThatThrownBy(zk::secureConnectString).hasMessageContaining("set secureClientPort=0");
+            assertThatThrownBy(Zk.builder().ports(StockClient.port(zk.connectString()))::start)
+                    .hasMessageContaining("cannot listen at " + zk.connectString());
+        }
+    }
+}

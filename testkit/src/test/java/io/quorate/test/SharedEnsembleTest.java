@@ -1,0 +1,66 @@
+package io.quorate.test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+
+/// A class that asks for the ensemble itself has one for all its tests.
+@ZkTest(servers = 3)
+final class SharedEnsembleTest {
+    private static @Nullable Zk shared;
+
+    @BeforeAll
+    static void takeIt(Zk zk) {
+        shared = zk;
+    }
+
+    @RepeatedTest(2)
+    void testsShareIt(Zk zk) {
+        assertThat(zk).isSameAs(shared);
+        assertThat(zk.leader()).isPositive();
+    }
+
+    @ZkTest
+    void aTestWithItsOwnAnnotationDoesNot(Zk zk) {
+        assertThat(zk.connectString()).doesNotContain(",");
+    }
+
+    @Nested
+    final class Inner {
+        @Test
+        void nestedTestsShareIt(Zk zk) {
+            assertThat(zk).isSameAs(shared);
+        }
+    }
+
+    @Test
+    void aFailureNamesItsSeed() {
+        var results = new SummaryGeneratingListener();
+        var request = LauncherDiscoveryRequestBuilder.request()
+                .selectors(DiscoverySelectors.selectClass(Failing.class))
+                .configurationParameter("junit.jupiter.conditions.deactivate", "*");
+        LauncherFactory.create().execute(request.build(), results);
+
+        assertThat(results.getSummary().getFailures().getFirst().getException())
+                .hasStackTraceContaining("@ZkTest(seed = 42L)");
+    }
+
+    /// Runs only where conditions are off.
+    @EnabledIfSystemProperty(named = "never", matches = "set")
+    static final class Failing {
+        @ZkTest(seed = 42)
+        void fails(Zk zk) {
+            zk.lose(0.5);
+            throw new AssertionError("on purpose");
+        }
+    }
+}

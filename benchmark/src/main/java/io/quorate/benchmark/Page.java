@@ -52,7 +52,7 @@ final class Page {
                 ```
                 %s```
 
-                In a checkout, `./quorate bench --page docs` measures everything and writes this page, in more than an hour;
+                In a checkout, `./quorate bench --page docs` measures everything and writes this page, in several hours;
                 `./quorate bench --only get,set` takes minutes. [What is measured, and how](benchmark.md).
                 """.formatted(
                         overview.answer(),

@@ -11,4 +11,12 @@ public interface Inbox {
     default void post(List<Event> events) {
         events.forEach(this::post);
     }
+
+    /// The last event of a connection.
+    ///
+    /// @param taken runs, on any thread, when none of the connection's requests waits here any more
+    default void postLast(Event.ClientGone gone, Runnable taken) {
+        taken.run();
+        post(gone);
+    }
 }

@@ -25,6 +25,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Arrays;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -330,6 +331,27 @@ final class ClientConversationTest {
             assertThat(mailbox.nextIfAny(20)).isNull();
             say(one, pong(1));
             assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void largeRequestsOfAClientThatHasLeftKeepTheirRoomWhileTheyWait() throws Exception {
+        start(TransportSettings.defaults().with(new TransportSettings.Memory(1 << 20, 1 << 20, 300_000)));
+        var taken = new CompletableFuture<Boolean>();
+        mailbox.holdUntil(taken);
+        byte[] large = RawClient.request(1, new Request.SetData("/a", new byte[200_000], -1));
+        try (RawClient first = new RawClient(port)) {
+            open(first);
+            first.send(large);
+            mailbox.next(Event.ClientRequest.class);
+        }
+        mailbox.nextOf(Event.ClientGone.class);
+        try (RawClient second = new RawClient(port)) {
+            open(second);
+            second.send(large);
+            assertThat(mailbox.nextIfAny(200)).isNull();
+            taken.complete(true);
+            mailbox.next(Event.ClientRequest.class);
         }
     }
 

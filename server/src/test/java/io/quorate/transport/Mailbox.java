@@ -3,6 +3,7 @@ package io.quorate.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.replica.Event;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -10,6 +11,19 @@ import org.jspecify.annotations.Nullable;
 /// An inbox that a test empties.
 public final class Mailbox implements Inbox {
     private final LinkedBlockingQueue<Event> events = new LinkedBlockingQueue<>();
+
+    private volatile CompletableFuture<?> taking = CompletableFuture.completedFuture(true);
+
+    /// What closed connections have asked counts as waiting until `done`.
+    public void holdUntil(CompletableFuture<?> done) {
+        taking = done;
+    }
+
+    @Override
+    public void postLast(Event.ClientGone gone, Runnable taken) {
+        var _ = taking.thenRun(taken);
+        post(gone);
+    }
 
     @Override
     public void post(Event event) {

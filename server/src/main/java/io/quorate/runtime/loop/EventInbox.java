@@ -44,6 +44,9 @@ public final class EventInbox implements Inbox {
     /// Lines that are not empty, in the order of their turns.
     private final ArrayDeque<PendingQueue<Event>> turns = new ArrayDeque<>();
 
+    /// What is to be done when the last event of a connection has been taken.
+    private final Map<ConnectionId, Runnable> afterLast = new HashMap<>();
+
     private int clientEvents;
     private boolean closed;
 
@@ -95,6 +98,21 @@ public final class EventInbox implements Inbox {
             awaitRoom();
             for (Event event : events) {
                 add(event);
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public void postLast(Event.ClientGone gone, Runnable taken) {
+        lock.lock();
+        try {
+            if (closed) {
+                taken.run();
+            } else {
+                afterLast.put(gone.connection(), taken);
+                add(gone);
             }
         } finally {
             lock.unlock();
@@ -174,6 +192,10 @@ public final class EventInbox implements Inbox {
             turns.add(line);
         } else if (taken.getLast() instanceof Event.ClientGone(ConnectionId connection)) {
             lines.remove(connection);
+            Runnable after = afterLast.remove(connection);
+            if (after != null) {
+                after.run();
+            }
         }
     }
 

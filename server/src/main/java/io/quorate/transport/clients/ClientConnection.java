@@ -430,14 +430,21 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         leaving = false;
         outbox.forget();
         int[] abandoned = traffic.outstandingBytes();
+        if (handshakePassedOn) {
+            // Behind what it asked in this very turn.
+            delivery.heard().passOn(listener.inbox());
+            // Its requests take memory until then: clients that send and leave would otherwise fill the heap.
+            listener.inbox().postLast(new Event.ClientGone(id), () -> giveRoomBack(abandoned));
+        } else {
+            giveRoomBack(abandoned);
+        }
+    }
+
+    /// From any thread, once the connection is closed.
+    private void giveRoomBack(int[] abandoned) {
         limits.giveUp(abandoned);
         listener.underWay().addAndGet(-abandoned.length);
         listener.requestThrottle().wake();
-        if (handshakePassedOn) {
-            // Behind what it asked in this very turn.
-            delivery.heard().add(new Event.ClientGone(id));
-            delivery.heard().passOn(listener.inbox());
-        }
     }
 
     private void cancelDeadline() {

@@ -64,6 +64,18 @@ final class EventInboxTest {
     }
 
     @Test
+    void aClosedConnectionKeepsItsRoomUntilItsRequestsAreTaken() {
+        List<String> returned = new ArrayList<>();
+        inbox.post(List.of(request(LOUD, 1), request(LOUD, 2)));
+        inbox.postLast(new Event.ClientGone(LOUD), () -> returned.add("room"));
+
+        assertThat(inbox.take(1)).hasSize(1);
+        assertThat(returned).isEmpty();
+        assertThat(inbox.take(2)).containsExactly(request(LOUD, 2), new Event.ClientGone(LOUD));
+        assertThat(returned).hasSize(1);
+    }
+
+    @Test
     void peersAndTheStorageNeedNotWaitForTheirTurn() {
         for (int xid = 1; xid <= 100; xid++) {
             inbox.post(request(LOUD, xid));

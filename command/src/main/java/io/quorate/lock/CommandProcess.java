@@ -12,28 +12,11 @@ import java.util.stream.Stream;
 /// A command and the processes that it starts. They end with this JVM, even if the JVM is killed: nobody else may get
 /// the lock while they run.
 final class CommandProcess {
-    /// Reads a line when the command has ended, and the end of the input when the JVM has. Then it stops the command
-    /// with its descendants, which `ps` shows.
-    private static final String WATCHDOG = """
-            trap '' HUP INT TERM
-            read -r ended && exit
-            below() {
-              for child in $(ps -A -o pid= -o ppid= | awk -v parent="$1" '$2 == parent { print $1 }'); do
-                below "$child"
-              done
-              echo "$1"
-            }
-            told=$(below "$1")
-            kill -TERM $told
-            sleep 5
-            kill -KILL $(for process in $told; do below "$process"; done)
-            """;
-
     private final Process process;
-    private final Process watchdog;
+    private final Watchdog watchdog;
     private List<ProcessHandle> told = List.of();
 
-    private CommandProcess(Process process, Process watchdog) {
+    private CommandProcess(Process process, Watchdog watchdog) {
         this.process = process;
         this.watchdog = watchdog;
     }
@@ -42,12 +25,15 @@ final class CommandProcess {
     static CommandProcess start(List<String> command, Map<String, String> variables) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
         builder.environment().putAll(variables);
-        Process process = builder.start();
-        Process watchdog = new ProcessBuilder("/bin/sh", "-c", WATCHDOG, "quorate-lock", Long.toString(process.pid()))
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
-                .start();
-        return new CommandProcess(process, watchdog);
+        Watchdog watchdog = Watchdog.start(builder.environment());
+        try {
+            Process process = builder.start();
+            watchdog.watch(process);
+            return new CommandProcess(process, watchdog);
+        } catch (IOException e) {
+            watchdog.dismiss();
+            throw e;
+        }
     }
 
     /// @return whether the command has ended
@@ -55,11 +41,7 @@ final class CommandProcess {
         if (!process.waitFor(nanos, TimeUnit.NANOSECONDS)) {
             return false;
         }
-        try (var input = watchdog.getOutputStream()) {
-            input.write('\n');
-        } catch (IOException ignored) {
-            // The watchdog was killed.
-        }
+        watchdog.dismiss();
         return true;
     }
 

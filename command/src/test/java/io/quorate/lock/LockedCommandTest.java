@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -127,6 +128,22 @@ final class LockedCommandTest {
         }
         try (ZnodeLock lock = ZnodeLock.open(settings, PATH, "test")) {
             assertThat(lock.acquire(0, ignored -> {})).isTrue();
+        }
+    }
+
+    @Test
+    void theCommandEndsWithAnOwnerThatIsKilledWhileItStartsTheCommand() throws Exception {
+        Path pid = directory.resolve("pid");
+        Process owner = lockInAProcess("echo $$ > '" + pid + "'; kill -KILL $PPID; exec sleep 1000");
+        assertThat(owner.waitFor()).isEqualTo(128 + 9);
+        Optional<ProcessHandle> command =
+                ProcessHandle.of(Long.parseLong(Files.readString(pid).strip()));
+        if (command.isPresent()) {
+            try {
+                assertThat(command.get().onExit()).succeedsWithin(Duration.ofMinutes(1));
+            } finally {
+                command.get().destroyForcibly();
+            }
         }
     }
 

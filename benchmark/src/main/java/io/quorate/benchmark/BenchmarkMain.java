@@ -255,7 +255,7 @@ public final class BenchmarkMain implements Callable<Integer> {
         try (var children = new Children(directory, ports.getFirst(), ports.getLast())) {
             // Ctrl-C ends this JVM without running what follows; nobody else would end the servers.
             Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(children::close));
-            Circumstances circumstances = Circumstances.now(directory, Candidate.userOptions());
+            Circumstances circumstances = Circumstances.now(directory, Candidate.userOptions(), pace.options());
             Instant started = Instant.now();
             List<Site> sites = plain(children).stream()
                     .flatMap(candidate -> Stream.concat(

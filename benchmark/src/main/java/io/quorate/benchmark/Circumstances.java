@@ -17,6 +17,7 @@ import java.util.concurrent.locks.LockSupport;
 ///
 /// @param loadBefore how many processors were at work in the second before; negative where unknown
 /// @param fileSystem of the servers' data: what a flush costs depends on it
+/// @param pace how long and how often the run measured, as its options; empty where unknown
 /// @param versions of the candidates, as they call them themselves
 record Circumstances(
         String system,
@@ -25,11 +26,12 @@ record Circumstances(
         String java,
         String fileSystem,
         List<String> jvmOptions,
+        String pace,
         Map<String, String> versions) {
     /// Above this share of the processors, others were at work.
     private static final double QUIET = 0.25;
 
-    static Circumstances now(Path data, List<String> jvmOptions) throws IOException {
+    static Circumstances now(Path data, List<String> jvmOptions, String pace) throws IOException {
         var system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
         // The first look begins what the second one measures.
         double _ = system.getCpuLoad();
@@ -41,11 +43,12 @@ record Circumstances(
                 System.getProperty("java.vm.name") + " " + Runtime.version(),
                 Files.getFileStore(data).type(),
                 List.copyOf(jvmOptions),
+                pace,
                 Map.of());
     }
 
     Circumstances withVersions(Map<String, String> found) {
-        return new Circumstances(system, processors, loadBefore, java, fileSystem, jvmOptions, found);
+        return new Circumstances(system, processors, loadBefore, java, fileSystem, jvmOptions, pace, found);
     }
 
     boolean noisy() {
@@ -69,6 +72,7 @@ record Circumstances(
         text.append("data on ").append(fileSystem).append("; JVM options besides those of the start scripts: ");
         text.append(jvmOptions.isEmpty() ? "none" : String.join(" ", jvmOptions))
                 .append('\n');
+        text.append(pace.isEmpty() ? "" : "measured with " + pace + "\n");
         if (noisy()) {
             text.append(String.format(
                     "Other programs were busy when this run began (load %.1f): do not quote its numbers.%n",
@@ -95,6 +99,7 @@ record Circumstances(
                 json.path("java").asText(),
                 json.path("fileSystem").asText(),
                 List.copyOf(options),
+                json.path("pace").asText(),
                 versions);
     }
 
@@ -106,6 +111,7 @@ record Circumstances(
         json.put("java", java);
         json.put("fileSystem", fileSystem);
         json.put("jvmOptions", jvmOptions);
+        json.put("pace", pace);
         json.put("versions", versions);
         return json;
     }

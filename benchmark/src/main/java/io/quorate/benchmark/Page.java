@@ -51,7 +51,7 @@ final class Page {
 
                 ```
                 %s```
-
+                %s
                 In a checkout, `./quorate bench --page docs` measures everything and writes this page, in several hours;
                 `./quorate bench --only get,set` takes minutes. [What is measured, and how](benchmark.md).
                 """.formatted(
@@ -60,7 +60,11 @@ final class Page {
                         ALL,
                         pictured ? "\n![Operations per second](pictures/" + PICTURE + ")\n" : "",
                         overview.tables(),
-                        runs.getFirst().circumstances().text());
+                        runs.getFirst().circumstances().text(),
+                        runs.size() == 1
+                                ? ""
+                                : "\nThe page joins " + runs.size()
+                                        + " runs, each with all servers: [their conditions](" + ALL + ").\n");
     }
 
     private String names() {

@@ -25,7 +25,12 @@ final class Run {
     /// @param rounds how often each candidate does each workload
     /// @param measured how long requests are sent in one measurement
     /// @param warmUp the same before the first round, where nothing counts
-    record Pace(int rounds, Duration measured, Duration warmUp) {}
+    record Pace(int rounds, Duration measured, Duration warmUp) {
+        /// As one types it.
+        String options() {
+            return "--rounds " + rounds + " --seconds " + measured.toSeconds() + " --warmup " + warmUp.toSeconds();
+        }
+    }
 
     Run(List<Site> sites, Pace pace, PrintStream progress) {
         this.sites = List.copyOf(sites);

@@ -28,7 +28,7 @@ final class PageTest {
     }
 
     private static RunResult run(Summary summary) {
-        return new RunResult("today", new Circumstances("any", 2, 0, "any", "ext4", List.of(), Map.of()), summary);
+        return new RunResult("today", new Circumstances("any", 2, 0, "any", "ext4", List.of(), "", Map.of()), summary);
     }
 
     private static Workload workload(String name) {
@@ -113,7 +113,8 @@ final class PageTest {
     }
 
     private static Path store(Path directory, List<String> candidates, List<Sample> samples) throws IOException {
-        var circumstances = new Circumstances("a machine", 2, 0, "any", "ext4", List.of("-Xint"), Map.of());
+        var circumstances =
+                new Circumstances("a machine", 2, 0, "any", "ext4", List.of("-Xint"), "--rounds 3", Map.of());
         return ResultFile.write(directory, Instant.EPOCH, circumstances, samples, Summary.of(candidates, samples));
     }
 
@@ -128,7 +129,10 @@ final class PageTest {
 
         Path again = Page.write(directory, List.of(stored), stored);
 
-        assertThat(again).content().contains("a machine", "-Xint", "| read | 200 |");
+        assertThat(again)
+                .content()
+                .contains("a machine", "-Xint", "--rounds 3", "| read | 200 |")
+                .doesNotContain("joins");
         assertThat(directory.resolve("performance-all.md"))
                 .content()
                 .contains("run of 1970-01-01T00:00:00Z", workload("disk").about() + " | | 100 |")
@@ -144,7 +148,7 @@ final class PageTest {
         Page.write(directory, List.of(run(Summary.of(candidates, first)), run(Summary.of(candidates, second))), null);
         assertThat(directory.resolve("performance.md"))
                 .content()
-                .contains("| read | 400 |", "| write | 300 |")
+                .contains("| read | 400 |", "| write | 300 |", "joins 2 runs")
                 .doesNotContain("| 200 |");
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.acceptance.secure;
 
 import io.netty.pkitesting.X509Bundle;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -30,6 +31,10 @@ record Caller(@Nullable X509Bundle own, Authority believed) {
             socket.startHandshake();
             socket.getOutputStream().write(text.getBytes(StandardCharsets.US_ASCII));
             String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
+            // With TLS 1.3 the caller's handshake is over before the server has judged its certificate.
+            if (answer.isEmpty()) {
+                throw new EOFException("port " + port + " closed the connection without an answer");
+            }
             return new Answer(answer, socket.getSession().getPeerCertificates()[0]);
         }
     }

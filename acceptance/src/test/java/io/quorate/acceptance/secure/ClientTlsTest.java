@@ -170,15 +170,14 @@ final class ClientTlsTest {
                             directory.resolve("trusted.pem").toString()));
 
             for (int port : List.of(securePort, server.adminPort())) {
+                String question = port == securePort ? "ruok" : "GET /live HTTP/1.0\r\n\r\n";
                 for (X509Bundle good : List.of(listed, known)) {
-                    assertThat(new Caller(good, authority)
-                                    .say("GET /live HTTP/1.0\r\n\r\n", port)
-                                    .text())
-                            .as("port %s", port)
-                            .isNotNull();
+                    assertThat(new Caller(good, authority).say(question, port).text())
+                            .endsWith(port == securePort ? "imok" : "alive\n");
                 }
                 for (X509Bundle bad : List.of(withdrawn, lost)) {
-                    assertThatThrownBy(() -> new Caller(bad, authority).say("GET /live HTTP/1.0\r\n\r\n", port))
+                    assertThatThrownBy(() -> new Caller(bad, authority).say(question, port))
+                            .as("%s at port %s", bad.getCertificate().getSubjectX500Principal(), port)
                             .isInstanceOf(IOException.class);
                 }
             }

@@ -256,10 +256,11 @@ public final class Machine implements ServerView {
                 && (!process.isHere(member) || hasLostTheOthers());
     }
 
-    /// It was down when others got new ports, and none of the members that it knows, and so asks, can be reached.
+    /// It was down when others got new ports, and none of the voters that it knows can be reached. It asks no
+    /// observers.
     private boolean hasLostTheOthers() {
         return world.machines().stream()
-                .filter(other -> other != this && configurations().member(other.id()) != null)
+                .filter(other -> other != this && configurations().isVoter(other.id()))
                 .noneMatch(other -> Elections.areInTouch(this, other));
     }
 

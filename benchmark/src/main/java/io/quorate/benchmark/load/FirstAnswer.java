@@ -17,7 +17,13 @@ public final class FirstAnswer {
     private static final Load.Terms IMPATIENT = new Load.Terms(10_000, 300);
 
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
-    private static final int AT_MOST_SECONDS = 120;
+
+    /// Pauses grow with the wait, to a hundredth of it. ZooKeeper logs a stack trace for each connection while it loads
+    /// its data, which would slow down the start that is measured.
+    private static final int PAUSES_PER_WAIT = 100;
+
+    /// ZooKeeper needs minutes for ten million znodes on a slow machine.
+    private static final int AT_MOST_SECONDS = 600;
 
     private FirstAnswer() {}
 
@@ -48,6 +54,7 @@ public final class FirstAnswer {
     /// Until it has succeeded, or the thread is interrupted, as another one has.
     private static boolean knock(Endpoint server, Request request) {
         var buffers = Connection.Buffers.small();
+        long begin = System.nanoTime();
         while (!Thread.interrupted()) {
             try (Load load = Load.connect(List.of(server), 1, IMPATIENT, buffers)) {
                 List<Script> once = List.of(Script.of(request));
@@ -57,7 +64,7 @@ public final class FirstAnswer {
             } catch (IOException | LoadFailure e) {
                 // Not yet.
             }
-            LockSupport.parkNanos(PAUSE_NANOS);
+            LockSupport.parkNanos(Math.max(PAUSE_NANOS, (System.nanoTime() - begin) / PAUSES_PER_WAIT));
         }
         return false;
     }

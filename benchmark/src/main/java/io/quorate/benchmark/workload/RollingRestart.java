@@ -103,6 +103,10 @@ record RollingRestart(int znodes) implements Workload {
                 Tally tally = clients.run(works, IN_FLIGHT, PER_SECOND, PIECE_NANOS);
                 tally.errors().forEach((error, count) -> errors.merge(error, count, Long::sum));
             }
+            if (together.state() == Future.State.FAILED) {
+                throw new LoadFailure(
+                        "a server has not returned: " + together.exceptionNow().getMessage());
+            }
             clients.leave();
         }
     }

@@ -87,12 +87,14 @@ final class Overview {
                     far(millis, "a write at a follower, ms", "set-1-follower", Quantity.P50),
                     far(millis, "a write at an observer, ms", "set-1-observer", Quantity.P50),
                     far(millis, "600 writes in flight, ops/s", "set-30x20", Quantity.OPERATIONS),
+                    far(millis, "the same at an observer, ops/s", "set-30x20-observer", Quantity.OPERATIONS),
                     far(
                             millis,
-                            "the same with 10 KB at 100 Mbit/s, ops/s",
+                            "600 writes of 10 KB at 100 Mbit/s, ops/s",
                             "100mbit-set-10k-30x20",
                             Quantity.OPERATIONS),
-                    far(millis, "failover of five voters, ms", "failover", Quantity.TIME)))
+                    far(millis, "failover of five voters, ms", "failover", Quantity.TIME),
+                    far(millis, "longest write while a follower restarts, ms", "rejoin", Quantity.LONGEST)))
             .toList();
 
     private static Line far(int millis, String text, String workload, Quantity quantity) {
@@ -100,10 +102,13 @@ final class Overview {
     }
 
     private final Summary summary;
+    private final Function<List<String>, String> origin;
     private final List<String> candidates;
 
-    Overview(Summary summary) {
+    /// @param origin what stands below a table, by the names of its workloads
+    Overview(Summary summary, Function<List<String>, String> origin) {
         this.summary = summary;
+        this.origin = origin;
         candidates = summary.candidates().stream()
                 .filter(candidate -> !candidate.equals(Candidate.Floor.NAME))
                 .toList();
@@ -223,12 +228,12 @@ final class Overview {
             }
             table.append('\n');
         }
-        return table.toString();
+        return table + origin.apply(measured.stream().map(Line::workload).toList());
     }
 
     /// Whose ratios are shown: of the first quantity alone, as more columns would not fit on a screen.
     private List<String> compared(Quantity quantity) {
-        return quantity == Quantity.OPERATIONS || quantity == Quantity.RESIDENT
+        return quantity == Quantity.OPERATIONS || quantity == Quantity.RESIDENT || quantity == Quantity.TIME
                 ? candidates.subList(1, candidates.size())
                 : List.of();
     }

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// What runs found as pages for people: `performance.md` has the figures by which they decide, and a picture;
@@ -31,7 +32,7 @@ final class Page {
     static Path write(Path directory, List<RunResult> runs, @Nullable RunResult earlier) throws IOException {
         var page = new Page(runs, earlier);
         Path pictures = Files.createDirectories(directory.resolve("pictures"));
-        var overview = new Overview(page.summary);
+        var overview = new Overview(page.summary, page::origin);
         String picture = Picture.svg(overview);
         if (!picture.isEmpty()) {
             Files.writeString(pictures.resolve(PICTURE), picture);
@@ -49,8 +50,6 @@ final class Page {
                 %s%s
                 ## Conditions, and how to repeat it
 
-                ```
-                %s```
                 %s
                 In a checkout, `./quorate bench --page docs` measures everything and writes this page, in several hours;
                 `./quorate bench --only get,set` takes minutes. [What is measured, and how](benchmark.md).
@@ -60,11 +59,41 @@ final class Page {
                         ALL,
                         pictured ? "\n![Operations per second](pictures/" + PICTURE + ")\n" : "",
                         overview.tables(),
-                        runs.getFirst().circumstances().text(),
-                        runs.size() == 1
-                                ? ""
-                                : "\nThe page joins " + runs.size()
-                                        + " runs, each with all servers: [their conditions](" + ALL + ").\n");
+                        conditions());
+    }
+
+    private String conditions() {
+        return runs.size() == 1
+                ? "```\n" + runs.getFirst().circumstances().text() + "```\n"
+                : """
+                The page joins %d runs, each with [its conditions](%s). Compare figures only within a run:
+                runs may be from [different machines](benchmark.md#limits).
+                """.formatted(runs.size(), ALL);
+    }
+
+    /// The runs that these workloads' figures are from; nothing if there is only one.
+    private String origin(List<String> workloads) {
+        if (runs.size() == 1) {
+            return "";
+        }
+        return workloads.stream()
+                .map(this::lastRunOf)
+                .distinct()
+                .sorted()
+                .map(index -> "run " + (index + 1) + apacheOf(runs.get(index)))
+                .collect(Collectors.joining(", ", "\nFrom ", ".\n"));
+    }
+
+    private int lastRunOf(String workload) {
+        return IntStream.range(0, runs.size())
+                .filter(index -> workloads(runs.get(index)).contains(workload))
+                .max()
+                .orElseThrow();
+    }
+
+    private static String apacheOf(RunResult run) {
+        String version = run.circumstances().versions().getOrDefault(Candidate.Apache.NAME, "");
+        return version.isEmpty() ? "" : " (ZooKeeper " + version.split("-", 2)[0] + ")";
     }
 
     private String names() {
@@ -87,9 +116,9 @@ final class Page {
                 """);
         for (int i = 0; i < runs.size(); i++) {
             RunResult run = runs.get(i);
-            text.append("\n```\nrun of ").append(run.started());
+            text.append("\n```\nrun ").append(i + 1).append(" of ").append(run.started());
             // The first is the one that the others add to.
-            text.append(i == 0 ? "" : ": " + workloads(run)).append('\n');
+            text.append(i == 0 ? "" : ": " + String.join(", ", workloads(run))).append('\n');
             text.append(run.circumstances().text()).append("```\n");
         }
         for (Quantity quantity : Quantity.values()) {
@@ -103,11 +132,11 @@ final class Page {
         return text.toString();
     }
 
-    private static String workloads(RunResult run) {
+    private static List<String> workloads(RunResult run) {
         return run.summary().rows().stream()
                 .map(row -> row.workload().name())
                 .distinct()
-                .collect(Collectors.joining(", "));
+                .toList();
     }
 
     /// Reads flush nothing, and a row of zeros tells nothing.

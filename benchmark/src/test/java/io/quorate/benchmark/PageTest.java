@@ -132,10 +132,10 @@ final class PageTest {
         assertThat(again)
                 .content()
                 .contains("a machine", "-Xint", "--rounds 3", "| read | 200 |")
-                .doesNotContain("joins");
+                .doesNotContain("From run", "joins");
         assertThat(directory.resolve("performance-all.md"))
                 .content()
-                .contains("run of 1970-01-01T00:00:00Z", workload("disk").about() + " | | 100 |")
+                .contains("run 1 of 1970-01-01T00:00:00Z", workload("disk").about() + " | | 100 |")
                 .doesNotContain("NaN", "Infinity");
     }
 
@@ -148,7 +148,7 @@ final class PageTest {
         Page.write(directory, List.of(run(Summary.of(candidates, first)), run(Summary.of(candidates, second))), null);
         assertThat(directory.resolve("performance.md"))
                 .content()
-                .contains("| read | 400 |", "| write | 300 |", "joins 2 runs")
+                .contains("| read | 400 |", "| write | 300 |", "From run 1, run 2.", "joins 2 runs")
                 .doesNotContain("| 200 |");
     }
 }

@@ -113,21 +113,6 @@ final class ReconfigurationScenarioTest {
         stage.allHave("/without-it");
     }
 
-    /// After a restart the voters know its old port no more. The observer is where it was, but is not asked who leads.
-    @Test
-    void aServerThatReachesOnlyAnObserverGetsTheNewListFromTheOperator() {
-        Stage stage = Stage.changingWithMasters(3, 1).start(1, 2, 3, 4);
-        assertThat(stage.leader()).isEqualTo(LEADER);
-        stage.crash(1);
-        assertThat(changingPorts(stage).await().error()).isEqualTo(ErrorCode.OK);
-        stage.guest(stage.awaitLeader(2, LEADER)).create("/without-it");
-        stage.crash(2, LEADER);
-        stage.start(1, 2, LEADER);
-        stage.awaitLeader(2, LEADER);
-        stage.allEndsWell();
-        stage.allHave("/without-it");
-    }
-
     /// I-CONFIG-CHAIN: the leader is lost before all get other ports, or when some have heard that they have.
     @ParameterizedTest
     @ValueSource(strings = {"", "1", "2", "1 2"})

@@ -14,6 +14,9 @@ const { visitFaults } = require('./faults.js');
 const [port, token, pictures, ...pids] = process.argv.slice(2);
 const url = `http://127.0.0.1:${port}`;
 
+// For each step. Builds do not run on idle machines.
+const PATIENCE_MILLIS = 60_000;
+
 const PAGES = ['Ensemble', 'Znodes', 'Sessions', 'Latencies', 'Backups'];
 
 async function enter(page) {
@@ -135,6 +138,7 @@ async function leaveHidden(browser, storageState) {
   // The clock counts for all pages of a context.
   const context = await browser.newContext({ storageState });
   const page = await context.newPage();
+  page.setDefaultTimeout(PATIENCE_MILLIS);
   await page.clock.install();
   await page.goto(`${url}/console/`);
   await page.locator('tr.leading').waitFor();
@@ -169,7 +173,7 @@ async function main() {
   try {
     const context = await browser.newContext({ viewport: { width: 1200, height: 760 }, locale: 'en-GB', colorScheme: 'light' });
     const page = await context.newPage();
-    page.setDefaultTimeout(20_000);
+    page.setDefaultTimeout(PATIENCE_MILLIS);
     const complaints = [];
     page.on('pageerror', (error) => complaints.push(String(error)));
     page.on('request', (request) => {

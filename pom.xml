@@ -43,6 +43,8 @@
     <!-- What builds and tests; and what a module's main code is compiled for, unless it runs on older ones, too. -->
     <java.build>25</java.build>
     <java.release>25</java.release>
+    <!-- Error Prone needs the -J options below. `./check` gives them to Maven itself, and compiles there. -->
+    <maven.compiler.fork>true</maven.compiler.fork>
     <!-- Tags of tests that only a longer profile runs. -->
     <tests.excluded>long</tests.excluded>
     <!-- For the JVMs of tests. They live for a minute: compiling again what they have compiled costs more than it
@@ -376,7 +378,6 @@
         <configuration>
           <release>${java.release}</release>
           <testRelease>${java.build}</testRelease>
-          <fork>true</fork>
           <parameters>true</parameters>
           <showWarnings>true</showWarnings>
           <compilerArgs>

@@ -425,7 +425,7 @@
       <id>long</id>
       <properties>
         <tests.excluded>none</tests.excluded>
-        <tests.jvm/>
+        <tests.jvm>-Dtests.long=true</tests.jvm>
       </properties>
       <!-- So that somebody notices when it no longer compiles. -->
       <modules>

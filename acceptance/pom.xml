@@ -270,7 +270,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- Servers that elect, expire and restart leave two processors idle half of the time. -->
-          <forkCount>4</forkCount>
+          <forkCount>3</forkCount>
           <!-- Storms and migrations first: one that begins last keeps a processor idle. -->
           <runOrder>reversealphabetical</runOrder>
           <systemPropertyVariables>

@@ -28,7 +28,7 @@ final class CrashTest {
 
     @Test
     void nothingAcknowledgedIsLostWhenServersAreKilledAgainAndAgain() throws Exception {
-        storm(6);
+        storm(Victim.values().length);
     }
 
     @Test

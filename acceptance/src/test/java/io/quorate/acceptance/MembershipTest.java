@@ -39,6 +39,7 @@ final class MembershipTest {
     final Stage stage = new Stage();
 
     @Test
+    @Tag("long")
     void growsFromOneToFiveAndShrinksToThree() throws Exception {
         growAndShrink(Collections.nCopies(5, QUORATE));
     }
@@ -49,6 +50,7 @@ final class MembershipTest {
     }
 
     @Test
+    @Tag("long")
     void joinsAnEnsembleThatApacheHasBegun() throws Exception {
         growAndShrink(List.of(APACHE, QUORATE, APACHE, QUORATE, APACHE));
     }

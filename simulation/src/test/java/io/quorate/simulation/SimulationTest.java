@@ -11,10 +11,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SimulationTest {
+    private static final int SEEDS = Boolean.getBoolean("tests.long") ? 5 : 2;
+
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 5, 7})
     void theSamePlanGivesTheSameRunToTheLastBit(int servers) {
-        for (long seed = 1; seed <= 5; seed++) {
+        for (long seed = 1; seed <= SEEDS; seed++) {
             Outcome first = Simulation.run(Storm.of(seed, servers));
             Outcome second = Simulation.run(Storm.of(seed, servers));
             assertThat(second.fingerprint()).as("seed %d", seed).isEqualTo(first.fingerprint());

@@ -14,6 +14,9 @@ import org.junit.jupiter.api.Test;
 class StormsTest {
     private static final int THREADS = Runtime.getRuntime().availableProcessors();
 
+    /// The long profile runs more seeds of each kind of storm.
+    private static final long TIMES = Boolean.getBoolean("tests.long") ? 3 : 1;
+
     /// What must have happened in a few hundred storms.
     private static final List<String> OFTEN = List.of(
             "role looking -> following - discovery",
@@ -71,43 +74,43 @@ class StormsTest {
 
     @Test
     void hundredsOfStormsBreakNothing() throws InterruptedException {
-        Census census = live(1, 300, List.of(3, 4, 5));
+        Census census = live(1, 200 * TIMES, List.of(3, 4, 5));
         assertThat(OFTEN)
                 .allSatisfy(what -> assertThat(census.of(what)).as(what).isPositive());
     }
 
     @Test
     void norDoStormsOverTheSmallestAndTheLargestEnsembles() throws InterruptedException {
-        live(1, 60, List.of(1, 2, 7));
+        live(1, 20 * TIMES, List.of(1, 2, 7));
     }
 
     @Test
     void norDoThoseWhoseLargeStatesTakeLongerThanTheLimits() throws InterruptedException {
-        Census census = live(Storms.of(1, 40, List.of(3, 4, 5)).in(Climate.USUAL.narrowed()), 40);
+        Census census = live(Climate.USUAL.narrowed(), 15 * TIMES);
         assertThat(census.of("synchronisation SNAP")).isPositive();
     }
 
     @Test
     void norDoThoseInCompanyOfServersOfAnotherMake() throws InterruptedException {
-        Census census = live(Storms.of(1, 60, List.of(3, 4, 5)).in(Climate.inCompany(2, false)), 60);
+        Census census = live(Climate.inCompany(2, false), 20 * TIMES);
         assertThat(census.of("epoch established")).isPositive();
         assertThat(census.of("epoch established by another make")).isPositive();
     }
 
     @Test
     void norDoServersOfAnotherMakeThatDoWrong() throws InterruptedException {
-        Census census = live(Storms.of(1, 60, List.of(3, 4, 5)).in(Climate.inCompany(2, true)), 60);
+        Census census = live(Climate.inCompany(2, true), 20 * TIMES);
         assertThat(census.of("another make was found out")).isPositive();
     }
 
     @Test
     void norDoThoseInWhichSomebodyChangesTheEnsembleWhileClientsAreBusy() throws InterruptedException {
         Census census = new Census();
-        Storms.until(20_000, 1, List.of(3, 4, 5))
+        Storms.until(7_000 * TIMES, 1, List.of(3, 4, 5))
                 .in(new Climate(0, false, true, 3, false))
                 .run(THREADS, census, () -> {});
         assertNothingFailed(census);
-        assertThat(census.of(Simulation.COMMITTED)).isGreaterThanOrEqualTo(20_000);
+        assertThat(census.of(Simulation.COMMITTED)).isGreaterThanOrEqualTo(7_000 * TIMES);
         assertThat(census.of("operation: reconfig ok")).isPositive();
     }
 
@@ -129,6 +132,10 @@ class StormsTest {
 
     private static Census live(long first, long count, List<Integer> sizes) throws InterruptedException {
         return live(Storms.of(first, count, sizes), count);
+    }
+
+    private static Census live(Climate climate, long count) throws InterruptedException {
+        return live(Storms.of(1, count, List.of(3, 4, 5)).in(climate), count);
     }
 
     private static Census live(Storms storms, long count) throws InterruptedException {

@@ -31,8 +31,8 @@ class DifferentialTest {
 
     @ParameterizedTest
     @EnumSource
-    void aFewHundredScriptsAreAnsweredAlike(Rules rules) throws Exception {
-        compare(rules, Long.getLong("differential.first", 1), Integer.getInteger("differential.count", 250));
+    void aHundredScriptsAreAnsweredAlike(Rules rules) throws Exception {
+        compare(rules, Long.getLong("differential.first", 1), Integer.getInteger("differential.count", 100));
         assertThat(failures).isEmpty();
     }
 

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -57,6 +58,7 @@ final class PackagesTest {
     }
 
     @Test
+    @Tag("long")
     void anArchiveMayBringItsOwnJava() throws Exception {
         Path archive = packaged("java");
         String _ = Command.of("tar", "-xzf", archive.toString())

@@ -16,6 +16,9 @@ final class SpringEnsembles {
     /// The annotated class of the test that a thread runs: Spring Boot does not tell its listeners.
     private static final ThreadLocal<@Nullable Class<?>> CURRENT = new ThreadLocal<>();
 
+    /// What ends the ensembles of classes that have replaced Spring's default listeners, and with them ours.
+    private static final Map<Class<?>, Runnable> ENDINGS = new ConcurrentHashMap<>();
+
     private SpringEnsembles() {}
 
     /// The class itself or the one that it is nested in; null if neither has the annotation.
@@ -53,6 +56,17 @@ final class SpringEnsembles {
 
     static @Nullable Zk remove(Class<?> annotated) {
         return RUNNING.remove(annotated);
+    }
+
+    static void endLater(Class<?> annotated, Runnable ending) {
+        ENDINGS.put(annotated, ending);
+    }
+
+    static void end(Class<?> test) {
+        Runnable ending = ENDINGS.remove(test);
+        if (ending != null) {
+            ending.run();
+        }
     }
 
     static void enter(Class<?> test) {

@@ -10,6 +10,7 @@ import org.springframework.test.context.ContextCustomizer;
 import org.springframework.test.context.ContextCustomizerFactory;
 import org.springframework.test.context.MergedContextConfiguration;
 import org.springframework.test.context.TestContext;
+import org.springframework.test.context.TestContextManager;
 import org.springframework.test.context.TestExecutionListener;
 
 /// Gives the application context of a class with {@link ZkTest} its connect string, and closes the context before the
@@ -39,6 +40,10 @@ final class SpringTestListener implements TestExecutionListener, ContextCustomiz
     @Override
     public void afterTestClass(TestContext test) {
         SpringEnsembles.leave();
+        close(test);
+    }
+
+    private static void close(TestContext test) {
         try (Zk zk = SpringEnsembles.remove(test.getTestClass())) {
             if (zk != null) {
                 // Beans unregister themselves when they are closed, and would wait for their timeouts.
@@ -65,6 +70,10 @@ final class SpringTestListener implements TestExecutionListener, ContextCustomiz
 
         @Override
         public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration merged) {
+            // The listener would have started it.
+            if (SpringEnsembles.running(annotated) == null) {
+                SpringEnsembles.endLater(annotated, () -> close(new TestContextManager(annotated).getTestContext()));
+            }
             context.getEnvironment()
                     .getPropertySources()
                     .addFirst(new MapPropertySource("quorate-test", SpringEnsembles.properties(annotated)));

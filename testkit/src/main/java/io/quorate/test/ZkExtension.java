@@ -69,6 +69,7 @@ final class ZkExtension implements ParameterResolver, AfterEachCallback, AfterAl
     @Override
     public void afterAll(ExtensionContext test) {
         closeOwn(test);
+        SpringEnsembles.end(test.getRequiredTestClass());
     }
 
     private static void closeOwn(ExtensionContext test) {

@@ -1,0 +1,81 @@
+package io.quorate.test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.test.context.TestExecutionListeners;
+import org.springframework.test.context.event.EventPublishingTestExecutionListener;
+import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
+import org.springframework.test.context.support.DependencyInjectionTestExecutionListener;
+
+/// After a test class of Spring, its context closes, and then its ensemble.
+final class SpringTestListenerTest {
+    /// Those that still served when their context closed.
+    private static final List<Zk> OUTLIVING = new ArrayList<>();
+
+    @ParameterizedTest
+    @ValueSource(classes = {WithDefaultListeners.class, WithOwnListeners.class, WithSpringFirst.class})
+    void nothingLingers(Class<?> tests) {
+        OUTLIVING.clear();
+        var results = new SummaryGeneratingListener();
+        var request = LauncherDiscoveryRequestBuilder.request()
+                .selectors(DiscoverySelectors.selectClass(tests))
+                .configurationParameter("junit.jupiter.conditions.deactivate", "*");
+        LauncherFactory.create().execute(request.build(), results);
+
+        assertThat(results.getSummary().getFailures())
+                .extracting(failure -> failure.getException().toString())
+                .isEmpty();
+        assertThat(OUTLIVING).hasSize(1);
+        assertThatThrownBy(OUTLIVING.getFirst()::leader).hasMessage("the ensemble is closed");
+    }
+
+    static final class NoBeans {}
+
+    abstract static class Application {
+        @Test
+        void knowsItsServers(Zk zk, ApplicationContext context) {
+            assertThat(context.getEnvironment().getProperty("quorate.test.connect-string"))
+                    .isEqualTo(zk.connectString());
+            ((ConfigurableApplicationContext) context)
+                    .addApplicationListener((ApplicationListener<ContextClosedEvent>) _ -> {
+                        assertThat(zk.leader()).isPositive();
+                        OUTLIVING.add(zk);
+                    });
+        }
+    }
+
+    /// These run only where conditions are off.
+    @EnabledIfSystemProperty(named = "never", matches = "set")
+    @ZkTest
+    @SpringJUnitConfig(NoBeans.class)
+    static final class WithDefaultListeners extends Application {}
+
+    @EnabledIfSystemProperty(named = "never", matches = "set")
+    @ZkTest
+    @SpringJUnitConfig(NoBeans.class)
+    @TestExecutionListeners(DependencyInjectionTestExecutionListener.class)
+    static final class WithOwnListeners extends Application {}
+
+    /// Spring's extension ends after ours, and has a listener that needs a context.
+    @EnabledIfSystemProperty(named = "never", matches = "set")
+    @SpringJUnitConfig(NoBeans.class)
+    @ZkTest
+    @TestExecutionListeners({DependencyInjectionTestExecutionListener.class, EventPublishingTestExecutionListener.class
+    })
+    static final class WithSpringFirst extends Application {}
+}

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// Reads the records of one log file, up to the first place where there is none. Whether that place
 /// is the end, the trace of a crash or damage is for {@link LogTail} to say.
 public final class LogReader implements Closeable {
+    private static final int LEAST_BUFFER_BYTES = 8 * 1024;
     private static final int BUFFER_BYTES = 256 * 1024;
     static final int TXN_HEADER_BYTES = 32;
     private static final int ZXID_AT = 12;
@@ -42,15 +43,17 @@ public final class LogReader implements Closeable {
     }
 
     public static LogReader open(Disk disk, LogFile file, int maxRecordBytes) throws IOException {
-        LogReader reader =
-                new LogReader(file, maxRecordBytes, new BufferedInputStream(disk.read(file.path(), 0), BUFFER_BYTES));
+        InputStream raw = disk.read(file.path(), 0);
         try {
+            // For the tiny files of simulations, clearing a whole buffer is a third of a recovery.
+            int bufferBytes = Math.clamp(raw.available(), LEAST_BUFFER_BYTES, BUFFER_BYTES);
+            LogReader reader = new LogReader(file, maxRecordBytes, new BufferedInputStream(raw, bufferBytes));
             reader.readHeader();
+            return reader;
         } catch (IOException failure) {
-            reader.close();
+            raw.close();
             throw failure;
         }
-        return reader;
     }
 
     LogFile file() {

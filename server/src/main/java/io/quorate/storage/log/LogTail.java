@@ -147,6 +147,10 @@ public enum LogTail {
     }
 
     private static boolean onlyZeros(InputStream in) throws IOException {
+        int first = in.read();
+        if (first != 0) {
+            return first < 0;
+        }
         byte[] zeros = new byte[SCAN_BYTES];
         byte[] chunk = new byte[SCAN_BYTES];
         for (int read = in.read(chunk); read > 0; read = in.read(chunk)) {

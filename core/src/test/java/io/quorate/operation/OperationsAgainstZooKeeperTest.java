@@ -26,10 +26,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// Random requests of one client, put to a stock server and to the operations here. Everything must agree:
 /// notifications and their order, zxid, error and body, except for what clocks say and for the order of
@@ -91,19 +92,23 @@ class OperationsAgainstZooKeeperTest {
     private Tree tree = Tree.fresh();
     private WriteSettings writes = WriteSettings.DEFAULT;
 
+    private static LongStream seeds() {
+        return LongStream.rangeClosed(1, Boolean.getBoolean("tests.long") ? 3 : 1);
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @MethodSource("seeds")
     void everyAnswerIsTheOneAStockServerGives(long seed, @TempDir Path directory) throws Exception {
         compare(seed, WriteSettings.DEFAULT, directory);
     }
 
     /// Apache reads the property with every request, so it is set for the whole of a test.
     @ParameterizedTest
-    @ValueSource(longs = {4, 5, 6})
+    @MethodSource("seeds")
     void everyAnswerIsTheSameWithExtendedTypes(long seed, @TempDir Path directory) throws Exception {
         System.setProperty(EXTENDED_TYPES, "true");
         try {
-            compare(seed, new WriteSettings(true, false), directory);
+            compare(seed + 3, new WriteSettings(true, false), directory);
         } finally {
             System.clearProperty(EXTENDED_TYPES);
         }

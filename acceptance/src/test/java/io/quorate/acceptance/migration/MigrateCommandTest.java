@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -48,18 +49,12 @@ final class MigrateCommandTest {
     }
 
     @Test
+    @Tag("long")
     void allServersAreReplacedAndComeBackWhileAClientGoesOn() throws Exception {
         Ensemble ensemble = threeOfApache();
         var orders = stage.closing(new Orders(ensemble, stage.directory()));
         Path plan = orders.plan(stage.directory().resolve("plan"));
         try (var writing = new Writing(ensemble)) {
-            assertThat(migrate(plan, "--check").succeeded())
-                    .doesNotContain("Nobody has looked")
-                    .endsWith("Ready.\n");
-            assertThat(migrate(plan, "--dry-run").succeeded())
-                    .contains("server 1 (")
-                    .contains("  stop:  bash ");
-            assertThat(isQuorate(ensemble.member(1))).isFalse();
             Member leader = ensemble.leader();
 
             String forth = migrate(plan, "--yes").succeeded();
@@ -86,6 +81,14 @@ final class MigrateCommandTest {
         Ensemble ensemble = threeOfApache();
         var orders = stage.closing(new Orders(ensemble, stage.directory()));
         Path plan = orders.plan(stage.directory().resolve("plan"));
+        assertThat(migrate(plan, "--check").succeeded())
+                .doesNotContain("Nobody has looked")
+                .endsWith("Ready.\n");
+        assertThat(migrate(plan, "--dry-run").succeeded())
+                .contains("server 1 (")
+                .contains("  stop:  bash ");
+        assertThat(isQuorate(ensemble.member(1))).isFalse();
+
         // The second that is replaced does not start.
         int second = ensemble.followers().get(1).id();
         Files.writeString(plan, "server." + second + ".quorate.start=true\n", java.nio.file.StandardOpenOption.APPEND);

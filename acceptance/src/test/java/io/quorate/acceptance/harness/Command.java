@@ -15,8 +15,7 @@ import java.util.concurrent.TimeUnit;
 /// A command that a person would type: it runs to its end, and what it said is looked at.
 public final class Command {
     /// Only against hangs. A migration or a tour of the console has dozens of steps, each with a timeout of its own,
-    /// and
-    /// takes over two minutes on a busy machine.
+    /// and can take over two minutes on a busy machine.
     private static final Duration PATIENCE = Duration.ofMinutes(10);
 
     private final List<String> words;

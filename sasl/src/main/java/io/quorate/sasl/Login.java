@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import javax.security.auth.Subject;
 import javax.security.auth.kerberos.KerberosPrincipal;
 import javax.security.auth.kerberos.KerberosTicket;
@@ -66,6 +67,15 @@ public final class Login implements AutoCloseable {
 
     private static Mechanism mechanismOf(AppConfigurationEntry entry) {
         return entry.getLoginModuleName().endsWith(DIGEST_MODULE) ? Mechanism.DIGEST_MD5 : Mechanism.GSSAPI;
+    }
+
+    /// Logs in, as in release 0.1.0.
+    ///
+    /// @param news receives a sentence for the log after each renewal of a ticket
+    /// @throws LoginFailure if the section is missing or the login fails
+    public static Login of(String section, Renewal renewal, Consumer<String> news) throws LoginFailure {
+        LoginListener listener = news instanceof LoginListener full ? full : news::accept;
+        return of(section, renewal, listener);
     }
 
     /// Logs in.

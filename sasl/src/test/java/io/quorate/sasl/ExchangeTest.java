@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import javax.security.sasl.Sasl;
 import javax.security.sasl.SaslClient;
@@ -142,6 +143,14 @@ final class ExchangeTest {
         assertThatThrownBy(() -> Login.of("Broken", Login.Renewal.USUAL, listener));
 
         assertThat(heard).containsExactly("LOGIN alice true", "LOGIN null true", "LOGIN a@B false");
+    }
+
+    @Test
+    void aProgramForTheFirstReleaseLogsIn() throws Exception {
+        Consumer<String> news = _ -> {};
+        try (Login login = Login.of("Alice", Login.Renewal.USUAL, news)) {
+            assertThat(login.user()).isEqualTo("alice");
+        }
     }
 
     @Test

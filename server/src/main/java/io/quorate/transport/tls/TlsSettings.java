@@ -26,6 +26,28 @@ public record TlsSettings(
         ciphers = List.copyOf(ciphers);
     }
 
+    /// With the same stores for both directions, as in release 0.1.0.
+    public TlsSettings(
+            KeyFile keys,
+            @Nullable KeyFile trusted,
+            Proof proof,
+            List<String> protocols,
+            List<String> ciphers,
+            Names names,
+            Revocation revocation) {
+        this(new Stores(keys, trusted), new Stores(keys, trusted), proof, protocols, ciphers, names, revocation);
+    }
+
+    /// The file of `keyStore.location`, which this server shows when it accepts a connection.
+    public KeyFile keys() {
+        return accepting.keys();
+    }
+
+    /// The file of `trustStore.location`; null for the authorities that this Java knows.
+    public @Nullable KeyFile trusted() {
+        return connecting.trusted();
+    }
+
     public TlsSettings with(Proof other) {
         return new TlsSettings(accepting, connecting, other, protocols, ciphers, names, revocation);
     }

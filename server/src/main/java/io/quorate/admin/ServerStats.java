@@ -80,6 +80,11 @@ public interface ServerStats {
     /// What the disk has left for the log.
     long freeLogBytes();
 
+    /// Never waits for the disk.
+    default DiskCondition diskCondition() {
+        return DiskCondition.healthy();
+    }
+
     long logBytes();
 
     /// ZooKeeper's bits for what is traced. Tools read and set them; nothing here is switched by them.

@@ -1,0 +1,73 @@
+package io.quorate.admin;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.LongSupplier;
+
+/// What a server knows about its disk without accessing it. For any thread.
+public final class DiskCondition {
+    /// Background work whose failure does not end the server.
+    public enum Housekeeping {
+        SNAPSHOT,
+        PURGE
+    }
+
+    private static final long NOT_FLUSHING = Long.MIN_VALUE;
+
+    private final long limitNanos;
+    private final LongSupplier nanoClock;
+    private final Map<Housekeeping, String> failures = new ConcurrentSkipListMap<>();
+    private volatile boolean stalled;
+    private volatile long flushBeganNanos = NOT_FLUSHING;
+
+    /// @param limit a flush that takes longer counts as a stall
+    public DiskCondition(Duration limit, LongSupplier nanoClock) {
+        this.limitNanos = limit.toNanos();
+        this.nanoClock = nanoClock;
+    }
+
+    /// Of a disk about which nothing is reported.
+    public static DiskCondition healthy() {
+        return new DiskCondition(Duration.ZERO, () -> 0);
+    }
+
+    /// Publishes what the replica has found.
+    public void setStalled(boolean now) {
+        stalled = now;
+    }
+
+    /// Runs a flush on the replica's own thread, which cannot report a stall meanwhile.
+    public void flushOnLoop(Runnable flush) {
+        flushBeganNanos = nanoClock.getAsLong();
+        try {
+            flush.run();
+        } finally {
+            flushBeganNanos = NOT_FLUSHING;
+        }
+    }
+
+    public boolean isLoopFlushing() {
+        return flushBeganNanos != NOT_FLUSHING;
+    }
+
+    /// Whether a write has been waiting for `syncLimit` without any progress of the disk.
+    public boolean isStalled() {
+        long began = flushBeganNanos;
+        return stalled || (began != NOT_FLUSHING && nanoClock.getAsLong() - began >= limitNanos);
+    }
+
+    /// @param sentence for the operator; shown until the same work succeeds
+    public void failed(Housekeeping work, String sentence) {
+        failures.put(work, sentence);
+    }
+
+    public void succeeded(Housekeeping work) {
+        failures.remove(work);
+    }
+
+    public List<String> failures() {
+        return List.copyOf(failures.values());
+    }
+}

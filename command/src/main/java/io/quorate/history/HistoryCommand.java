@@ -113,12 +113,14 @@ public final class HistoryCommand implements Callable<Integer> {
         return text.toString();
     }
 
-    /// As text if possible, else in Base64 under a name that says so.
+    /// As text if possible, else in Base64 under a name that says so. Text with tabs or line ends is in both forms:
+    /// programs for 0.1.0 expect Base64, those for 0.2.0 text.
     private static void data(JsonGenerator generator, String name, byte @Nullable [] data) throws IOException {
         String text = data == null ? null : ZnodeChangeText.text(data);
         if (data == null || text != null) {
             generator.writeStringField(name, text);
-        } else {
+        }
+        if (data != null && (text == null || text.chars().anyMatch(Character::isISOControl))) {
             generator.writeBinaryField(name + "_base64", data);
         }
     }

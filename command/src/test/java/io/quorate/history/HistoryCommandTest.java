@@ -122,6 +122,23 @@ final class HistoryCommandTest {
                 .contains("\"zxid\":\"0x100000003\"", "\"before\":\"one\"", "\"after_base64\":\"AQI=\"");
     }
 
+    private void log(Txn txn) {
+        try (DataDirectory directory = DataDirectory.open(new RealDisk(), data, data, StorageSettings.defaults())) {
+            StorageWork.recover(directory);
+            directory.log().append(TxnCodec.seal(header(), txn, null));
+            directory.log().flush();
+        }
+    }
+
+    /// 0.1.0 has only the one field, 0.2.0 only the other.
+    @Test
+    void textOfSeveralLinesIsInJsonAsTextAndInBase64() {
+        log(create("/lines", "a\nb", false));
+        assertThat(run(new HistoryCommand(), "/lines", "--json", "--data", data.toString()))
+                .isZero();
+        assertThat(out.toString()).contains("\"after\":\"a\\nb\"", "\"after_base64\":\"YQpi\"");
+    }
+
     @Test
     void whatTheLogDoesNotTellIsSaid() {
         assertThat(run(new HistoryCommand(), "/b", "--data", data.toString())).isEqualTo(1);

@@ -190,10 +190,11 @@ final class OwnCommandsTest {
     @Test
     void anAclTakesAHashAndNotAPassword() throws Exception {
         out("create", "/a");
-        assertThat(error(1, "setAcl", "/a", "digest:user:password:cdrwa"))
+        assertThat(run("setAcl", "/a", "digest:user:password:cdrwa,world:anyone:cdrwa")
+                        .err())
                 .contains("digest:user:tpUq/4Pn5A64fVZyQ0gOJ8ZWqkY=:cdrwa");
         assertThat(error(1, "setAcl", "/a", "world:anyone:rx")).contains("world:anyone:cdrwa");
-        assertThat(error(1, "addauth", "digest", "user")).contains("USER:PASSWORD");
+        assertThat(error(1, "addauth", "digest")).contains("USER:PASSWORD");
         out("setAcl", "-R", "/a", "world:anyone:ra", "ip:127.0.0.1:cdrwa");
         assertThat(out("getAcl", "/a")).isEqualTo("world:anyone:ra\nip:127.0.0.1:cdrwa\n");
     }
@@ -240,6 +241,9 @@ final class OwnCommandsTest {
             assertThat(out.toString(StandardCharsets.UTF_8)).endsWith("\\x1b[31mred\n");
             assertThat(Commands.type("rm -r /a", shell)).isZero();
             assertThat(questions).containsExactly("Delete /a and 1 znode below it? [y/N] ");
+            assertThat(Commands.type("setAcl /a/b digest:user:password:cdrwa", shell))
+                    .isEqualTo(1);
+            assertThat(questions).endsWith("Use the entry as you typed it? [y/N] ");
             assertThat(Commands.type("stat /a/b", shell)).isZero();
 
             Thread person = Thread.currentThread();

@@ -50,9 +50,9 @@ final class AccessCommands {
                                 "setAcl /app ip:10.0.0.0/8:cdrwa"),
                 new Command(
                                 "addauth",
-                                "scheme credentials",
+                                "scheme [credentials]",
                                 "log this session in",
-                                2,
+                                1,
                                 List.of(),
                                 AccessCommands::addAuth)
                         .with(2, "addauth digest alice:secret"));
@@ -88,7 +88,7 @@ final class AccessCommands {
 
     private static void setAcl(Arguments arguments, ShellSession shell) throws InterruptedException {
         String path = arguments.path(0);
-        List<Acl> acl = AclArgument.parse(String.join(",", arguments.from(1)));
+        List<Acl> acl = AclArgument.parse(String.join(",", arguments.from(1)), shell);
         Client client = shell.client();
         Output output = new Output(shell);
         if (arguments.has("R")) {
@@ -137,13 +137,13 @@ final class AccessCommands {
 
     private static void addAuth(Arguments arguments, ShellSession shell) throws InterruptedException {
         String scheme = arguments.word(0);
-        String credentials = arguments.word(1);
-        // Servers close the session when they reject credentials.
-        if (scheme.equals("digest") && credentials.indexOf(':') < 1) {
-            throw arguments.wrong("Credentials for digest have the form USER:PASSWORD.");
+        String credentials = arguments.count() > 1 ? arguments.word(1) : "";
+        // The schemes ip and x509 take the identity from the connection.
+        if (scheme.equals("digest") && credentials.isEmpty()) {
+            throw arguments.wrong("The credentials are missing. For digest they have the form USER:PASSWORD.");
         }
-        if (credentials.isEmpty()) {
-            throw arguments.wrong("The credentials are missing.");
+        if (scheme.equals("digest") && credentials.indexOf(':') < 1) {
+            new Output(shell).warning("Credentials for digest usually have the form USER:PASSWORD.");
         }
         Client client = shell.client();
         try {

@@ -3,6 +3,7 @@ package io.quorate.shell.commands;
 import io.quorate.model.Acl;
 import io.quorate.model.Identity;
 import io.quorate.shell.session.CommandFailedException;
+import io.quorate.shell.session.ShellSession;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -14,48 +15,57 @@ import java.util.regex.Pattern;
 
 /// An ACL in the arguments of a command. Unlike `zkCli.sh`, an invalid part fails the command.
 final class AclArgument {
-    /// A SHA-1 in base64.
-    private static final Pattern HASH = Pattern.compile("[A-Za-z0-9+/]{27}=");
+    /// A hash in base64: SHA-1, or a longer one of `DigestAuthenticationProvider.digestAlg`.
+    private static final Pattern HASH = Pattern.compile("[A-Za-z0-9+/]{27,}={0,2}");
 
     private AclArgument() {}
 
     /// Whether `word` has the form of an ACL; its parts may be invalid.
     static boolean looksLikeAcl(String word) {
-        return Arrays.stream(word.split(",", -1)).allMatch(entry -> entry.indexOf(':') != entry.lastIndexOf(':'));
+        return Arrays.stream(word.split(",", 0)).allMatch(entry -> entry.indexOf(':') != entry.lastIndexOf(':'));
     }
 
-    /// @throws CommandFailedException with the first invalid entry
-    static List<Acl> parse(String text) {
+    /// @throws CommandFailedException with the first invalid entry, or if the user declines a doubtful one
+    static List<Acl> parse(String text, ShellSession shell) {
         List<Acl> list = new ArrayList<>();
-        for (String entry : text.split(",", -1)) {
+        for (String entry : text.split(",", 0)) {
             int first = entry.indexOf(':');
             int last = entry.lastIndexOf(':');
             String letters = entry.substring(last + 1);
-            if (first <= 0 || first == last || !letters.matches("[cdrwa]+")) {
+            if (first <= 0 || first == last || !letters.matches("[cdrwa]*")) {
                 throw new CommandFailedException(
                         "\"" + entry + "\" is no entry of an ACL; expected SCHEME:ID:PERMISSIONS,"
                                 + " for example world:anyone:cdrwa (create, delete, read, write, admin)");
             }
-            list.add(withHash(entry.substring(0, first), entry.substring(first + 1, last), letters));
+            Identity identity = new Identity(entry.substring(0, first), entry.substring(first + 1, last));
+            if (identity.scheme().equals("digest")) {
+                checkHash(identity.id(), letters, shell);
+            }
+            int permissions = 0;
+            for (int i = 0; i < letters.length(); i++) {
+                permissions |= Acl.permission(letters.charAt(i));
+            }
+            list.add(new Acl(permissions, identity));
         }
         return list;
     }
 
-    /// Servers compare the hash of a password. They accept any text there, and nobody has access.
-    private static Acl withHash(String scheme, String id, String letters) {
+    /// Servers compare the hash of a password. They accept any text in its place, and then no user has access.
+    private static void checkHash(String id, String letters, ShellSession shell) {
         int colon = id.indexOf(':');
-        if (scheme.equals("digest")
-                && (colon < 0 || !HASH.matcher(id.substring(colon + 1)).matches())) {
+        if (colon < 0) {
             throw new CommandFailedException(
-                    colon < 0
-                            ? "\"digest:" + id + "\" has no password; expected digest:USER:HASH:PERMISSIONS"
-                            : "An ACL needs the hash of the password: digest:" + hashed(id) + ":" + letters);
+                    "\"digest:" + id + "\" has no password; expected digest:USER:HASH:PERMISSIONS");
         }
-        int permissions = 0;
-        for (int i = 0; i < letters.length(); i++) {
-            permissions |= Acl.permission(letters.charAt(i));
+        if (HASH.matcher(id.substring(colon + 1)).matches()) {
+            return;
         }
-        return new Acl(permissions, new Identity(scheme, id));
+        new Output(shell)
+                .warning("No password matches the entry for " + id.substring(0, colon)
+                        + ". An ACL needs the hash of the password: digest:" + hashed(id) + ":" + letters);
+        if (!shell.confirms("Use the entry as you typed it?")) {
+            throw new CommandFailedException("Nothing was changed.");
+        }
     }
 
     /// The id of the scheme `digest` for `USER:PASSWORD`.

@@ -97,7 +97,7 @@ final class ChangeCommands {
                     ? arguments.wrong("Too many words: the data come from a file.")
                     : DataArgument.unquoted("create", arguments, 1);
         }
-        List<Acl> list = acl == null ? Acl.OPEN : AclArgument.parse(acl);
+        List<Acl> list = acl == null ? Acl.OPEN : AclArgument.parse(acl, shell);
         String ttl = arguments.value("t");
         Znode znode = new Znode(
                 path, DataArgument.read(arguments, 1, shell), list, mode, ttl == null ? 0 : CreateModes.ttlMillis(ttl));

@@ -114,7 +114,8 @@ public final class Commands {
                     usages() + System.lineSeparator() + "Command not found: Command not found " + name,
                     ExitCode.UNKNOWN_COMMAND);
         }
-        command.action().run(Arguments.parse(command, words.subList(1, words.size()), shell.currentZnode()), shell);
+        Arguments arguments = Arguments.parse(command, words.subList(1, words.size()), shell.currentZnode());
+        command.action().run(OlderForms.translate(name, arguments, shell), shell);
     }
 
     static CommandFailedException unknown(String name) {

@@ -91,7 +91,9 @@ final class ListCommands {
 
     private static void listAll(String top, Arguments arguments, ShellSession shell) throws InterruptedException {
         Omissions omissions = new Omissions();
-        SubtreeWalk walk = new SubtreeWalk(shell.client(), top, SubtreeWalk.ALL, omissions);
+        SubtreeWalk walk = arguments.has("l")
+                ? new SubtreeWalk(shell.client(), top, SubtreeWalk.ALL, omissions)
+                : SubtreeWalk.forListing(shell, top, SubtreeWalk.ALL, omissions);
         Output output = new Output(shell);
         if (arguments.has("l") && !shell.printsJson()) {
             output.line(ROW.formatted("children", "bytes", "changed", "owner", "path"));

@@ -38,6 +38,11 @@ record Output(ShellSession shell) {
         shell.err().println(TerminalText.of(text));
     }
 
+    /// On stderr, like an error.
+    void warning(String text) {
+        note(shell.printsJson() ? JsonLine.line(json -> json.text("warning", text)) : text);
+    }
+
     /// Data as stored. On a terminal control characters are shown as text, and a line end follows.
     ///
     /// @param ends whether a line end always follows, unless the shell prints raw data

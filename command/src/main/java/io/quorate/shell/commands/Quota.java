@@ -122,7 +122,11 @@ final class Quota {
         QuotaLimits limits = read(limits(rooted));
         QuotaLimits usage = read(ROOT + rooted + USAGE);
         if (limits == null || usage == null) {
-            throw new CommandFailedException("There is no quota for " + path + ". `setquota` sets one.");
+            new Output(shell)
+                    .done(
+                            "There is no quota for " + path + ". `setquota` sets one.",
+                            json -> json.text("path", path).text("quota", null));
+            return;
         }
         new Output(shell)
                 .result(

@@ -4,6 +4,7 @@ import io.quorate.client.Client;
 import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
 import io.quorate.model.Stat;
+import io.quorate.shell.session.ShellSession;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -57,6 +58,21 @@ final class SubtreeWalk {
             var unused = Client.await(client.getData(top, false));
         }
         levels.push(new Siblings("", List.of(top), 0));
+    }
+
+    /// A walk for a command that prints every path. The top is printed even if it may not be read.
+    ///
+    /// @throws RequestException if there is no znode `top`, or after printing it if it may not be read
+    static SubtreeWalk forListing(ShellSession shell, String top, int deepest, Omissions omissions)
+            throws InterruptedException {
+        try {
+            return new SubtreeWalk(shell.client(), top, deepest, omissions);
+        } catch (RequestException e) {
+            if (e.is(Failure.NO_AUTH)) {
+                new Output(shell).result(top, json -> json.text("path", top));
+            }
+            throw e;
+        }
     }
 
     /// The next znode; null at the end.

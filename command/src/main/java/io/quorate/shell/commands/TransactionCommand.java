@@ -105,20 +105,20 @@ final class TransactionCommand {
                         "`" + line.strip() + "` cannot be part of a transaction; expected create, set, rm or check"));
         Arguments arguments = Arguments.parse(operation, words.subList(1, words.size()), shell.currentZnode());
         return switch (name) {
-            case "create" -> creation(arguments);
+            case "create" -> creation(arguments, shell);
             case "set" -> new Request.SetData(arguments.path(0), bytes(arguments.word(1)), arguments.version());
             case "check" -> new Request.Check(arguments.path(0), arguments.version());
             default -> new Request.Delete(arguments.path(0), arguments.version());
         };
     }
 
-    private static Request creation(Arguments arguments) {
+    private static Request creation(Arguments arguments, ShellSession shell) {
         CreateMode mode = CreateModes.of(arguments);
         String path = mode.isSequential() ? arguments.pathPrefix(0) : arguments.path(0);
         String data = arguments.wordOrNull(1);
         String acl = arguments.wordOrNull(2);
         String ttl = arguments.value("t");
-        List<Acl> list = acl == null ? Acl.OPEN : AclArgument.parse(acl);
+        List<Acl> list = acl == null ? Acl.OPEN : AclArgument.parse(acl, shell);
         return new Request.Create(
                 mode.op(),
                 path,

@@ -60,7 +60,7 @@ final class TreeCommands {
         String depth = arguments.value("d");
         int levels = depth == null ? SubtreeWalk.ALL : Arguments.number(depth, "-d argument must be an int value");
         Omissions omissions = new Omissions();
-        SubtreeWalk walk = new SubtreeWalk(shell.client(), arguments.path(0), levels, omissions);
+        SubtreeWalk walk = SubtreeWalk.forListing(shell, arguments.path(0), levels, omissions);
         Output output = new Output(shell);
         // What is left of the branches: one entry of four characters for each level.
         StringBuilder indent = new StringBuilder();

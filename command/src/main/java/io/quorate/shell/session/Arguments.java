@@ -37,6 +37,26 @@ public final class Arguments {
         return arguments;
     }
 
+    public Arguments withoutLastWord() {
+        Arguments shorter = copy();
+        shorter.words.removeLast();
+        return shorter;
+    }
+
+    /// @param value empty for a flag that has none
+    public Arguments with(String flag, String value) {
+        Arguments more = copy();
+        more.flags.put(flag, value);
+        return more;
+    }
+
+    private Arguments copy() {
+        Arguments copy = new Arguments(command, currentZnode);
+        copy.flags.putAll(flags);
+        copy.words.addAll(words);
+        return copy;
+    }
+
     public boolean has(String flag) {
         return flags.containsKey(flag);
     }

@@ -98,6 +98,19 @@ public final class ConfigReader {
 
     /// @param self null if the myid file says it
     private ServerConfig config(@Nullable Path file, @Nullable ServerId self) throws InvalidConfigException {
+        try {
+            return sections(file, self);
+        } catch (InvalidConfigException e) {
+            if (values.prefixedKeys().isEmpty()) {
+                throw e;
+            }
+            // The message may name a key that the file has only with the prefix.
+            throw new InvalidConfigException(e.getMessage() + " (in force despite the prefix: " + KnownKeys.PREFIX
+                    + String.join(", " + KnownKeys.PREFIX, values.prefixedKeys()) + ")");
+        }
+    }
+
+    private ServerConfig sections(@Nullable Path file, @Nullable ServerId self) throws InvalidConfigException {
         Path dataDir = values.path("dataDir");
         if (dataDir == null) {
             String other = entries.keySet().stream()

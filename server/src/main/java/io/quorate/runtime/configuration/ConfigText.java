@@ -45,6 +45,13 @@ public record ConfigText(
         }
     }
 
+    /// The entries, and under their plain names those that take effect although they have the prefix `zookeeper.`.
+    public SortedMap<String, String> inForce() {
+        SortedMap<String, String> all = new TreeMap<>(entries);
+        all.putAll(PrefixedKeys.inForce(entries, new Properties()));
+        return all;
+    }
+
     /// A part of a file as it is meant.
     ///
     /// @param bytes the part's, each as one character

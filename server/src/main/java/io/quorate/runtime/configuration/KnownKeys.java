@@ -143,6 +143,11 @@ final class KnownKeys {
         return key.startsWith(PREFIX) ? key.substring(PREFIX.length()) : key;
     }
 
+    /// Without the families.
+    static Set<String> honoured() {
+        return Set.copyOf(HONOURED);
+    }
+
     static boolean hasNoPrefix(String key) {
         return NO_PREFIX.contains(key);
     }

@@ -43,8 +43,7 @@ final class Remarks {
         Remarks remarks = new Remarks(values);
         entries.forEach((key, value) -> {
             if (key.startsWith(KnownKeys.PREFIX)) {
-                // ZooKeeper puts the prefix in front once more.
-                values.warn(key + " has no effect in the file: there the key is " + KnownKeys.plain(key) + ".");
+                remarks.prefixed(key, KnownKeys.plain(key));
             } else {
                 remarks.remark(key, key, value);
             }
@@ -58,6 +57,16 @@ final class Remarks {
         if (!remarks.without.isEmpty()) {
             values.warn("Without effect here, since what they tune is built differently: "
                     + String.join(", ", remarks.without) + ".");
+        }
+    }
+
+    /// ZooKeeper puts the prefix in front once more.
+    private void prefixed(String name, String key) {
+        if (values.prefixedKeys().contains(key)) {
+            values.warn(name + " takes effect because it restricts access, but ZooKeeper ignores it: remove the prefix"
+                    + " and write " + key + ".");
+        } else {
+            values.warn(name + " has no effect in the file: there the key is " + key + ".");
         }
     }
 

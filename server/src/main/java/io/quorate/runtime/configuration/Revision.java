@@ -11,6 +11,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// What a running server makes of its configuration file when that has changed.
@@ -63,7 +64,11 @@ public record Revision(
         SortedMap<String, String> present = ConfigText.parse(now).located().entries();
         List<String> warnings = ConfigReader.read(present, file, system).warnings();
         SortedMap<String, String> inForce = new TreeMap<>(former);
-        inForce.keySet().removeAll(AT_ONCE);
+        Set<String> prefixed =
+                new HashSet<>(PrefixedKeys.inForce(former, system).keySet());
+        prefixed.addAll(PrefixedKeys.inForce(present, system).keySet());
+        UnaryOperator<String> meant = key -> prefixed.contains(KnownKeys.plain(key)) ? KnownKeys.plain(key) : key;
+        inForce.keySet().removeIf(key -> AT_ONCE.contains(meant.apply(key)));
         SortedMap<String, String> changed = new TreeMap<>();
         SortedSet<String> later = new TreeSet<>();
         Set<String> altered = new HashSet<>();
@@ -71,15 +76,16 @@ public record Revision(
         keys.addAll(present.keySet());
         for (String key : keys) {
             String value = present.get(key);
-            if (AT_ONCE.contains(key) && value != null) {
+            boolean atOnce = AT_ONCE.contains(meant.apply(key));
+            if (atOnce && value != null) {
                 inForce.put(key, value);
             }
             if (Objects.equals(value, former.get(key)) || isOfMembership(key, value)) {
                 continue;
             }
-            if (AT_ONCE.contains(key)) {
+            if (atOnce) {
                 changed.put(key, value == null ? "(not set)" : value);
-            } else if (KnownKeys.isSupported(key)) {
+            } else if (KnownKeys.isSupported(meant.apply(key))) {
                 later.add(key);
             }
             altered.add(key);

@@ -13,16 +13,19 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Typed access to what the operator set. Settings come from the file alone; properties from the file or, second,
-/// from a system property with the prefix `zookeeper.` (a few have none).
+/// from a system property with the prefix `zookeeper.` (a few have none). In the file, that prefix counts only for
+/// {@link PrefixedKeys some keys}.
 final class Values {
     private static final int HEXADECIMAL = 16;
 
     private final Map<String, String> file;
+    private final SortedMap<String, String> prefixed;
     private final Properties system;
     private final Set<String> warnings = new LinkedHashSet<>();
 
     Values(Map<String, String> file, Properties system) {
         this.file = file;
+        this.prefixed = PrefixedKeys.inForce(file, system);
         this.system = system;
     }
 
@@ -32,6 +35,11 @@ final class Values {
 
     List<String> warnings() {
         return List.copyOf(warnings);
+    }
+
+    /// The keys in force that the file has with the prefix; here they are without it.
+    Set<String> prefixedKeys() {
+        return prefixed.keySet();
     }
 
     // ---- settings
@@ -85,6 +93,9 @@ final class Values {
     String property(String key) {
         String value = text(key);
         if (value == null) {
+            value = prefixed.get(key);
+        }
+        if (value == null) {
             value = system.getProperty(KnownKeys.PREFIX + key);
         }
         if (value == null && KnownKeys.hasNoPrefix(key)) {
@@ -107,6 +118,11 @@ final class Values {
             }
         }
         file.forEach((key, value) -> {
+            if (key.startsWith(beginning)) {
+                found.put(key, value);
+            }
+        });
+        prefixed.forEach((key, value) -> {
             if (key.startsWith(beginning)) {
                 found.put(key, value);
             }

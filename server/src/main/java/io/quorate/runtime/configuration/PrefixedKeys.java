@@ -1,0 +1,198 @@
+package io.quorate.runtime.configuration;
+
+import io.quorate.runtime.configuration.ServerConfig.SnapshotCommands;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// Decides which keys of a file take effect although they have the prefix `zookeeper.`. ZooKeeper ignores them all,
+/// and release 0.1.0 read them all. Neither a migration nor an upgrade may open a server, so a key takes effect if it
+/// restricts access, or if a restriction cannot work without it.
+///
+/// Keys that ZooKeeper reads by name, such as `sslQuorum`, never had a prefixed form. `docs/configuration.md` has the
+/// same list.
+final class PrefixedKeys {
+    private static final String HARDENED = "hardened";
+    private static final String ENFORCED = "enforce.auth.enabled";
+    private static final String SCHEMES = "enforce.auth.schemes";
+    private static final String SASL_REQUIRED = "sessionRequireClientSASLAuth";
+    private static final String APACHE_PROVIDERS = "org.apache.zookeeper.server.auth.";
+
+    private static final Set<String> BUILT_IN_SCHEMES = Set.of("ip", "digest", "sasl", "x509");
+    private static final Set<String> SAFE_PROTOCOLS = Set.of("TLSv1.2", "TLSv1.3");
+
+    private static final Pattern LOOPBACK = Pattern.compile("localhost|127\\.[\\d.]+|\\[?::1]?");
+    private static final Pattern WILDCARD = Pattern.compile("0\\.0\\.0\\.0|\\[?::]?");
+    private static final Pattern TLS_KEY = Pattern.compile("(ssl\\.quorum\\.|ssl\\.|metricsProvider\\.ssl\\.)(.+)");
+    private static final Pattern STORE_DETAIL =
+            Pattern.compile("((?:server\\.)?trustStore|keyStore)\\.(?:password|passwordPath|type)");
+
+    private final Map<String, String> file;
+    private final Properties system;
+
+    private PrefixedKeys(Map<String, String> file, Properties system) {
+        this.file = file;
+        this.system = system;
+    }
+
+    /// The prefixed entries that take effect, by their keys without the prefix.
+    static SortedMap<String, String> inForce(Map<String, String> file, Properties system) {
+        PrefixedKeys keys = new PrefixedKeys(file, system);
+        SortedMap<String, String> found = new TreeMap<>();
+        file.forEach((name, value) -> {
+            String key = KnownKeys.plain(name);
+            if (!key.equals(name) && keys.takesEffect(key)) {
+                found.put(key, value);
+            }
+        });
+        return found;
+    }
+
+    private boolean takesEffect(String key) {
+        String value = prefixed(key);
+        if (value.isEmpty() || !file.getOrDefault(key, "").isEmpty() || !KnownKeys.isSupported(key)) {
+            return false;
+        }
+        // Of two paths, names or limits, neither is known to be the stricter one: the system property stays.
+        return isStrictest(key, value) || (unprefixed(key) == null && restricts(key, value));
+    }
+
+    /// Switches in their closed position.
+    private boolean isStrictest(String key, String value) {
+        boolean on = Boolean.parseBoolean(value);
+        Matcher tls = TLS_KEY.matcher(key);
+        if (tls.matches()) {
+            return switch (tls.group(2)) {
+                case "hostnameVerification", "clientHostnameVerification", "crl", "ocsp" -> on;
+                case "need.client.auth", "want.client.auth" -> on;
+                case "clientAuth" -> value.equalsIgnoreCase("need");
+                default -> false;
+            };
+        }
+        return switch (key) {
+            case HARDENED, ENFORCED, SASL_REQUIRED, "fips-mode", "enableEagerACLCheck", "enforceQuota" -> on;
+            case "admin.forceHttps", "admin.needClientAuth", "audit.enable", "audit.reads" -> on;
+            case "admin.snapshot.enabled", "admin.restore.enabled", "console.changes", "allowSaslFailedClients" -> !on;
+            case "admin.enableServer" -> Set.of("false", "no", "off", "0").contains(value.toLowerCase(Locale.ROOT));
+            case "admin.serverAddress" -> LOOPBACK.matcher(value).matches();
+            case "skipACL" -> value.equals("no");
+            // It may be the only scheme that `hardened` can require.
+            case "DigestAuthenticationProvider.enabled" ->
+                !on && !(isOn(HARDENED) && schemes().isEmpty());
+            default -> false;
+        };
+    }
+
+    /// Compared with a configuration that does not have the key.
+    private boolean restricts(String key, String value) {
+        Matcher tls = TLS_KEY.matcher(key);
+        if (tls.matches()) {
+            return restrictsTls(tls.group(1), tls.group(2), value);
+        }
+        if (key.startsWith(AuthSection.PROVIDER)) {
+            return isNeeded(value);
+        }
+        return switch (key) {
+            case "admin.tokenPath", "ensembleAuthName" -> true;
+            // `hardened` requires the strongest schemes; anybody has an address and can choose a password.
+            case SCHEMES ->
+                Boolean.parseBoolean(unprefixed(HARDENED))
+                        ? listed(value).stream().noneMatch(Set.of("ip", "digest")::contains)
+                        : isOn(ENFORCED) || isOn(HARDENED);
+            case "sasl.serverconfig" -> requires("sasl");
+            case "metricsProvider.httpHost" -> !WILDCARD.matcher(value).matches();
+            case "maxCnxns" -> number(value) > 0;
+            case "admin.rateLimiterIntervalInMS" ->
+                number(value) > SnapshotCommands.USUAL.interval().toMillis();
+            default -> false;
+        };
+    }
+
+    /// @param side `ssl.`, `ssl.quorum.` or `metricsProvider.ssl.`
+    private boolean restrictsTls(String side, String rest, String value) {
+        Matcher detail = STORE_DETAIL.matcher(rest);
+        if (detail.matches()) {
+            return value(side + detail.group(1) + ".location") != null;
+        }
+        return switch (rest) {
+            // Without one, every authority that the JVM knows is trusted. The JVM refuses weak cipher suites.
+            case "trustStore.location", "ciphersuites" -> true;
+            case "server.trustStore.location" -> unprefixed(side + "trustStore.location") == null;
+            case "protocol", "enabledProtocols" -> SAFE_PROTOCOLS.containsAll(listed(value));
+            // By itself it would let a reconfiguration open a port.
+            case "keyStore.location" ->
+                !side.equals("ssl.") || file.containsKey("secureClientPort") || isOn("client.portUnification");
+            default -> false;
+        };
+    }
+
+    /// A provider gives clients identities, so it is loaded only for a scheme that they must use.
+    private boolean isNeeded(String provider) {
+        return switch (provider) {
+            case APACHE_PROVIDERS + "EnsembleAuthenticationProvider" -> true;
+            case APACHE_PROVIDERS + "SASLAuthenticationProvider" -> requires("sasl");
+            case APACHE_PROVIDERS + "X509AuthenticationProvider" -> requires("x509");
+            default ->
+                !provider.startsWith(APACHE_PROVIDERS)
+                        && schemes().stream().anyMatch(word -> !BUILT_IN_SCHEMES.contains(word) && requires(word));
+        };
+    }
+
+    private boolean requires(String scheme) {
+        if (isOn(SASL_REQUIRED)) {
+            return scheme.equals("sasl");
+        }
+        return (isOn(ENFORCED) || isOn(HARDENED)) && schemes().contains(scheme);
+    }
+
+    private List<String> schemes() {
+        String value = value(SCHEMES);
+        return value == null ? List.of() : listed(value);
+    }
+
+    private boolean isOn(String key) {
+        return Boolean.parseBoolean(value(key));
+    }
+
+    /// The value in force, in whichever form it is set.
+    private @Nullable String value(String key) {
+        return takesEffect(key) ? prefixed(key) : unprefixed(key);
+    }
+
+    private String prefixed(String key) {
+        return file.getOrDefault(KnownKeys.PREFIX + key, "");
+    }
+
+    /// The value that ZooKeeper would use.
+    private @Nullable String unprefixed(String key) {
+        String value = file.getOrDefault(key, "");
+        if (value.isEmpty()) {
+            value = system.getProperty(KnownKeys.PREFIX + key, "").trim();
+        }
+        return value.isEmpty() ? null : value;
+    }
+
+    private static List<String> listed(String value) {
+        return Arrays.stream(value.split(",", -1))
+                .map(String::trim)
+                .filter(word -> !word.isEmpty())
+                .toList();
+    }
+
+    /// 0 if it is not a number.
+    private static long number(String value) {
+        try {
+            return value.startsWith("0x") ? Long.decode(value) : Long.parseLong(value);
+        } catch (NumberFormatException e) {
+            return 0;
+        }
+    }
+}

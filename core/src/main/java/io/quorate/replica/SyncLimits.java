@@ -11,4 +11,9 @@ package io.quorate.replica;
 public record SyncLimits(boolean snapshotsOnly, int snapshots, int differences, long recentBytes, double logFactor) {
     /// ZooKeeper's, apart from the last: whatever is shorter than a snapshot is worth it.
     public static final SyncLimits DEFAULT = new SyncLimits(false, 10, 100, 8L << 20, 1);
+
+    /// With the default limits for txns from memory and from log files.
+    public SyncLimits(boolean snapshotsOnly, int snapshots, int differences) {
+        this(snapshotsOnly, snapshots, differences, DEFAULT.recentBytes(), DEFAULT.logFactor());
+    }
 }

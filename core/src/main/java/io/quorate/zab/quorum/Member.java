@@ -27,6 +27,11 @@ public record Member(
         addresses = List.copyOf(addresses);
     }
 
+    /// Without an address for clients with TLS.
+    public Member(ServerId server, List<PeerAddress> addresses, Role role, @Nullable String clientAddress) {
+        this(server, addresses, role, clientAddress, null);
+    }
+
     public Member(
             ServerId server, String host, int quorumPort, int electionPort, Role role, @Nullable String clientAddress) {
         this(server, List.of(new PeerAddress(host, quorumPort, electionPort)), role, clientAddress, null);

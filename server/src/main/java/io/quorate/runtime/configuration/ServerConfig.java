@@ -218,6 +218,29 @@ public record ServerConfig(
         public Admin {
             metrics = List.copyOf(metrics);
         }
+
+        /// With one port for Prometheus or none, as in 0.1.0.
+        public Admin(
+                boolean enabled,
+                String host,
+                int port,
+                String commandsPath,
+                boolean changes,
+                SnapshotCommands snapshots,
+                @Nullable AdminTls tls,
+                @Nullable Path token,
+                @Nullable MetricsPort metrics) {
+            this(
+                    enabled,
+                    host,
+                    port,
+                    commandsPath,
+                    changes,
+                    snapshots,
+                    tls,
+                    token,
+                    metrics == null ? List.of() : List.of(metrics));
+        }
     }
 
     /// @param interval in which each of the two can be asked for once
@@ -235,7 +258,12 @@ public record ServerConfig(
             String host,
             int port,
             boolean withJvm,
-            @Nullable AdminTls tls) {}
+            @Nullable AdminTls tls) {
+        /// Without TLS, as in 0.1.0.
+        public MetricsPort(String host, int port, boolean withJvm) {
+            this(host, port, withJvm, null);
+        }
+    }
 
     /// What a server watches about itself on request.
     ///
@@ -300,5 +328,39 @@ public record ServerConfig(
             int maxTxnBytes,
             int flushWarningMillis,
             int retainedSnapshots,
-            Duration purgeInterval) {}
+            Duration purgeInterval) {
+        /// With the type that `snapshotForm` had in 0.1.0.
+        public Storage(
+                SnapshotLimits snapshotLimits,
+                io.quorate.storage.SnapshotForm snapshotForm,
+                long preallocationBytes,
+                long logSizeLimitBytes,
+                boolean sync,
+                boolean mayStartEmpty,
+                boolean trustEmptySnapshot,
+                int recentTxns,
+                int maxRecordBytes,
+                int maxTxnBytes,
+                int flushWarningMillis,
+                int retainedSnapshots,
+                Duration purgeInterval) {
+            this(
+                    snapshotLimits,
+                    new SnapshotForm(
+                            SnapshotForm.Compression.valueOf(
+                                    snapshotForm.compression().name()),
+                            snapshotForm.sections()),
+                    preallocationBytes,
+                    logSizeLimitBytes,
+                    sync,
+                    mayStartEmpty,
+                    trustEmptySnapshot,
+                    recentTxns,
+                    maxRecordBytes,
+                    maxTxnBytes,
+                    flushWarningMillis,
+                    retainedSnapshots,
+                    purgeInterval);
+        }
+    }
 }

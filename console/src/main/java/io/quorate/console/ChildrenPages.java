@@ -23,13 +23,15 @@ record ChildrenPages(Client client) {
     private static final int MOST_SEARCHED = 1_000_000;
 
     /// @param from the first name; empty for all
+    /// @param after instead of `from`: the name before the first; empty for all
     /// @param rows so many at most
     /// @param filter a part of the names, in any case, with `*` for any characters; empty for all
-    record Wanted(String path, String from, int rows, String filter) {
+    record Wanted(String path, String from, String after, int rows, String filter) {
         static Wanted of(Map<String, String> parameters, String path) throws HttpErrorException {
             return new Wanted(
                     path,
                     parameters.getOrDefault("from", ""),
+                    parameters.getOrDefault("after", ""),
                     Numbers.parse("rows", parameters.getOrDefault("rows", String.valueOf(USUAL_ROWS))),
                     parameters.getOrDefault("filter", ""));
         }
@@ -59,7 +61,7 @@ record ChildrenPages(Client client) {
     Fields list(Wanted wanted) throws InterruptedException, HttpErrorException {
         int rows = Math.clamp(wanted.rows(), 1, MOST_ROWS);
         List<String> names = new ArrayList<>();
-        String after = null;
+        String after = wanted.after().isEmpty() ? null : wanted.after();
         if (!wanted.from().isEmpty()) {
             after = wanted.from();
             if (wanted.includes(after)) {
@@ -140,7 +142,7 @@ record ChildrenPages(Client client) {
             if (list.length != 5) {
                 throw new HttpErrorException(400, "'" + line + "' is not a list; expected five fields.");
             }
-            Wanted wanted = new Wanted(list[0], list[1], Numbers.parse("rows", list[2]), list[3]);
+            Wanted wanted = new Wanted(list[0], list[1], "", Numbers.parse("rows", list[2]), list[3]);
             if (rows > 0 && rows + wanted.rows() > MOST_ROWS) {
                 break;
             }

@@ -21,10 +21,10 @@ public final class RecentEvents {
     private final Set<ServerId> away = new HashSet<>();
     private @Nullable Status last;
 
-    private record Item(long timeMillis, String kind, Fields values) {}
+    private record Item(long timeMillis, String kind, Sentence sentence, Fields values) {}
 
     public RecentEvents() {
-        add("start", new Fields());
+        add("start", Sentence.of("The server starts."), new Fields());
     }
 
     /// After each batch of the replica, which seldom changes anything here.
@@ -37,6 +37,7 @@ public final class RecentEvents {
                 || !Objects.equals(before.leader(), now.leader())) {
             add(
                     "role",
+                    Sentence.of("The server is %s and serves %s.", now.state(), served(now)),
                     new Fields()
                             .with("state", now.state().toString())
                             .with("serving", now.serving())
@@ -49,15 +50,25 @@ public final class RecentEvents {
         last = now;
     }
 
+    private static String served(Status status) {
+        if (status.readOnly()) {
+            return "reads only";
+        }
+        return status.serving() ? "clients" : "no clients";
+    }
+
     /// A step of an election.
     public void told(Sentence sentence) {
-        add("election", fields(sentence));
+        add("election", sentence, fields(sentence));
     }
 
     /// The connection to another server has ended. That one has not begun is no news while an ensemble starts.
     public synchronized void lost(ServerId server) {
         if (known.contains(server) && away.add(server)) {
-            add("lost", new Fields().with("server", server.value()));
+            add(
+                    "lost",
+                    Sentence.of("The connection to server %s has ended.", server),
+                    new Fields().with("server", server.value()));
         }
     }
 
@@ -65,15 +76,15 @@ public final class RecentEvents {
     public synchronized void heard(ServerId server) {
         known.add(server);
         if (away.remove(server)) {
-            add("back", new Fields().with("server", server.value()));
+            add("back", Sentence.of("Server %s is back.", server), new Fields().with("server", server.value()));
         }
     }
 
-    private synchronized void add(String kind, Fields values) {
+    private synchronized void add(String kind, Sentence sentence, Fields values) {
         if (items.size() == MOST) {
             items.removeFirst();
         }
-        items.add(new Item(System.currentTimeMillis(), kind, values));
+        items.add(new Item(System.currentTimeMillis(), kind, sentence, values));
     }
 
     private static Fields fields(Sentence sentence) {
@@ -92,6 +103,7 @@ public final class RecentEvents {
                 .map(item -> new Fields()
                         .with("time", item.timeMillis())
                         .with("kind", item.kind())
+                        .with("sentence", item.sentence().toString())
                         .with(item.values().values()))
                 .toList();
     }

@@ -2,10 +2,13 @@ package io.quorate.probe;
 
 import io.quorate.client.ServerAddress;
 import io.quorate.client.Tls;
+import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 public final class FourLetterWord {
     /// More than any reply; whatever else listens on the port may send without end.
     private static final int MAX_REPLY_BYTES = 1 << 24;
+
+    /// A port for TLS waits for a fifth byte. After this time without a reply, it is told that none follows.
+    private static final int FIRST_BYTE_MILLIS = 300;
 
     private FourLetterWord() {}
 
@@ -30,14 +36,16 @@ public final class FourLetterWord {
             throws IOException {
         IOException failure = null;
         for (InetAddress address : InetAddress.getAllByName(server.host())) {
+            boolean connected = false;
             try (Socket socket = new Socket()) {
                 socket.setTcpNoDelay(true);
                 socket.connect(new InetSocketAddress(address, server.port()), timeoutMillis);
+                connected = true;
                 socket.setSoTimeout(timeoutMillis);
-                return ask(tls == null ? socket : tls.over(socket, server), word);
+                return tls == null ? askPlain(socket, word, timeoutMillis) : ask(tls.over(socket, server), word);
             } catch (IOException e) {
                 // "localhost" is two addresses, and a server may listen on one of them only.
-                failure = e;
+                failure = failure == null || connected ? e : failure;
             }
         }
         throw failure != null ? failure : new IOException("no address for " + server.host());
@@ -45,6 +53,29 @@ public final class FourLetterWord {
 
     private static String ask(Socket socket, String word) throws IOException {
         socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
-        return new String(socket.getInputStream().readNBytes(MAX_REPLY_BYTES), StandardCharsets.UTF_8);
+        return read(socket.getInputStream());
+    }
+
+    /// Does not close its half of the connection at once: some proxies then close the other half, too.
+    private static String askPlain(Socket socket, String word, int timeoutMillis) throws IOException {
+        socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
+        InputStream in = new BufferedInputStream(socket.getInputStream());
+        if (timeoutMillis > 2 * FIRST_BYTE_MILLIS) {
+            socket.setSoTimeout(FIRST_BYTE_MILLIS);
+            try {
+                in.mark(1);
+                int unused = in.read();
+                in.reset();
+                socket.setSoTimeout(timeoutMillis);
+            } catch (SocketTimeoutException ignored) {
+                socket.shutdownOutput();
+                socket.setSoTimeout(timeoutMillis - FIRST_BYTE_MILLIS);
+            }
+        }
+        return read(in);
+    }
+
+    private static String read(InputStream in) throws IOException {
+        return new String(in.readNBytes(MAX_REPLY_BYTES), StandardCharsets.UTF_8);
     }
 }

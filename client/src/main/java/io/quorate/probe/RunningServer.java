@@ -4,13 +4,16 @@ import io.quorate.client.ServerAddress;
 import io.quorate.model.Zxid;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -21,35 +24,48 @@ import java.util.concurrent.Future;
 ///
 /// @param answers by word; words that are not allowed or got no reply are missing
 /// @param silence why the server did not reply at all; empty if it did
-public record RunningServer(ServerAddress address, Map<String, String> answers, String silence) {
+/// @param refusal present if it runs, but TLS keeps it from replying
+public record RunningServer(
+        ServerAddress address, Map<String, String> answers, String silence, Optional<Refusal> refusal) {
     private static final int TIMEOUT_MILLIS = 3_000;
-    private static final List<String> BRIEF = List.of("srvr");
-    private static final List<String> WORDS = List.of("srvr", "conf", "mntr", "envi", "hash", "hotp");
 
-    /// Only words that change nothing, and `srvr` first. Apache's servers take the last two for the length of a
-    /// frame, and log a warning.
+    /// Only words that change nothing.
+    private static final List<String> WORDS = List.of("conf", "mntr", "envi", "hash", "hotp");
+
+    /// Apache's servers take these for the length of a frame, and log a warning.
     private static final Set<String> OURS = Set.of("hash", "hotp");
 
     public RunningServer {
         answers = Map.copyOf(answers);
     }
 
-    /// Sends all servers every word at once; blocks until they have replied or timed out.
+    /// A server that has not refused the client.
+    public RunningServer(ServerAddress address, Map<String, String> answers, String silence) {
+        this(address, answers, silence, Optional.empty());
+    }
+
+    /// Without TLS.
     public static List<RunningServer> ask(List<ServerAddress> addresses) throws InterruptedException {
-        return ask(addresses, WORDS);
+        return ask(addresses, Probe.PLAIN);
+    }
+
+    /// Sends all servers every word at once; blocks until they have replied or timed out.
+    public static List<RunningServer> ask(List<ServerAddress> addresses, Probe probe) throws InterruptedException {
+        return ask(addresses, probe, WORDS);
     }
 
     /// The same, but only `srvr`: mode, version, zxid and counts.
-    public static List<RunningServer> askBriefly(List<ServerAddress> addresses) throws InterruptedException {
-        return ask(addresses, BRIEF);
+    public static List<RunningServer> askBriefly(List<ServerAddress> addresses, Probe probe)
+            throws InterruptedException {
+        return ask(addresses, probe, List.of());
     }
 
-    private static List<RunningServer> ask(List<ServerAddress> addresses, List<String> words)
+    private static List<RunningServer> ask(List<ServerAddress> addresses, Probe probe, List<String> words)
             throws InterruptedException {
         List<RunningServer> servers = new ArrayList<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<RunningServer>> answers = addresses.stream()
-                    .map(address -> threads.submit(() -> ask(address, words, TIMEOUT_MILLIS)))
+                    .map(address -> threads.submit(() -> ask(address, probe, words, TIMEOUT_MILLIS)))
                     .toList();
             for (Future<RunningServer> answer : answers) {
                 servers.add(answer.get());
@@ -61,43 +77,56 @@ public record RunningServer(ServerAddress address, Map<String, String> answers, 
     }
 
     /// Sends one server every word; blocks until it has replied or timed out.
-    public static RunningServer ask(ServerAddress address) {
-        return ask(address, WORDS, TIMEOUT_MILLIS);
+    public static RunningServer ask(ServerAddress address, Probe probe) {
+        return ask(address, probe, WORDS, TIMEOUT_MILLIS);
     }
 
     /// The same, but only `srvr`.
-    public static RunningServer askBriefly(ServerAddress address, int timeoutMillis) {
-        return ask(address, BRIEF, timeoutMillis);
+    public static RunningServer askBriefly(ServerAddress address, Probe probe, int timeoutMillis) {
+        return ask(address, probe, List.of(), timeoutMillis);
     }
 
-    private static RunningServer ask(ServerAddress address, List<String> words, int timeoutMillis) {
+    /// @param words to be sent after `srvr`
+    private static RunningServer ask(ServerAddress address, Probe probe, List<String> words, int timeoutMillis) {
         Map<String, String> answers = new LinkedHashMap<>();
-        String silence = "";
+        try {
+            answers.put("srvr", probe.srvr(address, timeoutMillis));
+        } catch (RefusedException refused) {
+            return new RunningServer(address, Map.of(), refused.refusal().reason(), Optional.of(refused.refusal()));
+        } catch (IOException failure) {
+            return new RunningServer(address, Map.of(), Objects.requireNonNullElse(failure.getMessage(), "no answer"));
+        }
+        boolean quorate = answers.getOrDefault("srvr", "").contains("quorate");
         for (String word : words) {
-            if (OURS.contains(word) && !answers.getOrDefault("srvr", "").contains("quorate")) {
-                continue;
-            }
             try {
-                String answer = FourLetterWord.ask(address, word, timeoutMillis);
-                if (!answer.contains("is not in the whitelist")) {
-                    answers.put(word, answer);
+                if (quorate || !OURS.contains(word)) {
+                    answers.put(word, probe.ask(address, word, timeoutMillis));
                 }
-            } catch (IOException failure) {
-                if (word.equals("srvr")) {
-                    silence = failure.getMessage() == null ? "no answer" : failure.getMessage();
-                    break;
-                }
+            } catch (IOException ignored) {
                 // The server is stopping; its earlier replies count.
             }
         }
-        return new RunningServer(address, answers, silence);
+        answers.values().removeIf(answer -> answer.contains("is not in the whitelist"));
+        return new RunningServer(address, answers, "");
+    }
+
+    /// What to do about the servers that refuse the client: one text for each kind of refusal.
+    public static List<String> refusals(List<RunningServer> servers) {
+        Map<Refusal, StringJoiner> names = new EnumMap<>(Refusal.class);
+        for (RunningServer server : servers) {
+            server.refusal.ifPresent(refusal -> names.computeIfAbsent(refusal, ignored -> new StringJoiner(", "))
+                    .add(server.name()));
+        }
+        return names.entrySet().stream()
+                .map(entry -> entry.getKey().sentences(entry.getValue().toString()))
+                .toList();
     }
 
     /// The same server with one more reply.
     public RunningServer with(String word, String answer) {
         Map<String, String> more = new LinkedHashMap<>(answers);
         more.put(word, answer);
-        return new RunningServer(address, more, silence);
+        return new RunningServer(address, more, silence, refusal);
     }
 
     public String name() {
@@ -106,6 +135,15 @@ public record RunningServer(ServerAddress address, Map<String, String> answers, 
 
     public boolean answersAtAll() {
         return silence.isEmpty();
+    }
+
+    public boolean refuses() {
+        return refusal.isPresent();
+    }
+
+    /// Whether there is a process behind the port.
+    public boolean isRunning() {
+        return answersAtAll() || refuses();
     }
 
     public boolean allows(String word) {

@@ -22,6 +22,7 @@ import io.quorate.doctor.findings.Findings;
 import io.quorate.installation.ApacheAdminServer;
 import io.quorate.installation.ConfiguredServer;
 import io.quorate.installation.ServerProcessFinder;
+import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
 import io.quorate.storage.OversizedRecord;
 import io.quorate.storage.RealDisk;
@@ -58,7 +59,8 @@ final class Doctor {
         return List.copyOf(summary);
     }
 
-    Doctor run() throws InterruptedException {
+    /// @param probe for the running servers
+    Doctor run(Probe probe) throws InterruptedException {
         for (ConfiguredServer configured : configurations) {
             ConfigurationCheck.examine(configured, findings);
             JvmOptionsCheck.examine(configured, findings);
@@ -74,13 +76,13 @@ final class Doctor {
             }
         }
         if (!addresses.isEmpty()) {
-            List<RunningServer> servers = ApacheAdminServer.withDigests(RunningServer.ask(addresses), configurations);
+            List<RunningServer> servers = ApacheAdminServer.withDigests(RunningServer.ask(addresses, probe), configurations);
             RunningEnsembleCheck.examine(servers, configurations, findings);
             VulnerabilityCheck.examine(servers, ZooKeeperVulnerabilities.read(), findings);
             ClockCheck.examine(servers, configurations, findings);
             servers.forEach(server -> summary.add(server.name() + ": "
                     + server.mode().map(mode -> mode + ", ").orElse("")
-                    + server.version().orElse("no answer")
+                    + server.version().orElse(server.refuses() ? "runs, but " + server.silence() : "no answer")
                     + HeapCheck.examine(server, findings)
                             .map(contents -> "; " + contents.znodes() + " znodes with "
                                     + ByteSize.text(contents.bytes()) + ", " + contents.need())

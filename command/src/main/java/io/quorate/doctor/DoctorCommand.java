@@ -1,6 +1,7 @@
 package io.quorate.doctor;
 
 import io.quorate.client.ServerAddress;
+import io.quorate.command.ClientOption;
 import io.quorate.command.CommandException;
 import io.quorate.command.Confirmation;
 import io.quorate.command.DirectoryOptions;
@@ -13,6 +14,7 @@ import io.quorate.doctor.findings.Repair;
 import io.quorate.doctor.findings.Severity;
 import io.quorate.installation.ConfiguredServer;
 import io.quorate.installation.ServerProcessFinder;
+import io.quorate.probe.Probe;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,6 +64,9 @@ public final class DoctorCommand implements Callable<Integer> {
             paramLabel = "HOST:PORT[,...]",
             description = "Running servers to check, by their client ports.")
     private @Nullable String servers;
+
+    @Mixin
+    private ClientOption client = new ClientOption();
 
     @Option(
             names = "--repair",
@@ -137,7 +142,9 @@ public final class DoctorCommand implements Callable<Integer> {
         if (files.isEmpty() && data != null) {
             configurations.add(ConfiguredServer.of(data, log));
         }
-        return new Doctor(configurations, addresses, myId == null ? OptionalLong.empty() : OptionalLong.of(myId)).run();
+        Probe probe = addresses.isEmpty() ? Probe.PLAIN : client.read().probe();
+        return new Doctor(configurations, addresses, myId == null ? OptionalLong.empty() : OptionalLong.of(myId))
+                .run(probe);
     }
 
     private Doctor repair(Doctor before, List<ServerAddress> addresses) throws CommandException, InterruptedException {

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Reads from the HTTP admin port of Apache's servers what no four-letter word returns: the time, and the digests
 /// of the tree.
@@ -86,7 +87,8 @@ public final class ApacheAdminServer {
     /// disabled.
     private static String port(ServerAddress server, List<ConfiguredServer> configurations) {
         return configurations.stream()
-                .filter(configured -> configured.setting("clientPort", "").equals(Integer.toString(server.port())))
+                .filter(configured -> Stream.of("clientPort", "secureClientPort")
+                        .anyMatch(key -> configured.setting(key, "").equals(Integer.toString(server.port()))))
                 .findFirst()
                 .or(() -> configurations.stream().findFirst())
                 .map(configured ->

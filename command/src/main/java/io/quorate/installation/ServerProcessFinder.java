@@ -1,6 +1,7 @@
 package io.quorate.installation;
 
 import io.quorate.client.ServerAddress;
+import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.storage.inspection.Inspection;
@@ -164,21 +165,27 @@ public final class ServerProcessFinder {
     private static Optional<String> byPort(ConfiguredServer configured) {
         Path data = configured.data();
         ServerConfig config = configured.config();
-        if (config == null || data == null || config.clients().port() <= 0) {
+        if (config == null || data == null) {
             return Optional.empty();
         }
-        String host = config.clients().host();
-        RunningServer server = RunningServer.ask(new ServerAddress(
-                host == null ? "localhost" : host, config.clients().port()));
-        if (!server.answersAtAll()) {
+        ServerConfig.ClientTls tls = config.clientTls();
+        return config.clients().port() > 0 || tls == null
+                ? byPort(config.clients().host(), config.clients().port(), data)
+                : byPort(tls.host(), tls.port(), data);
+    }
+
+    private static Optional<String> byPort(@Nullable String host, int port, Path data) {
+        if (port <= 0) {
+            return Optional.empty();
+        }
+        RunningServer server =
+                RunningServer.ask(new ServerAddress(host == null ? "localhost" : host, port), Probe.PLAIN);
+        if (!server.isRunning()) {
             return Optional.empty();
         }
         Optional<String> directory = server.setting("dataDir");
         boolean another = directory.isPresent()
                 && !Path.of(directory.get()).startsWith(data.toAbsolutePath().normalize());
-        return another
-                ? Optional.empty()
-                : Optional.of(
-                        "a server that answers at port " + config.clients().port());
+        return another ? Optional.empty() : Optional.of("a server that answers at port " + port);
     }
 }

@@ -2,6 +2,7 @@ package io.quorate.launch;
 
 import io.quorate.client.ServerAddress;
 import io.quorate.installation.ConfiguredServer;
+import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -69,7 +70,7 @@ record LocalServer(int id, Path directory, int clientPort, int quorumPort, int e
     /// Blocks until the server replies or the request times out.
     ServerStatus askStatus(int timeoutMillis) {
         ServerStatus status =
-                ServerStatus.of(RunningServer.askBriefly(new ServerAddress(HOST, clientPort), timeoutMillis));
+                ServerStatus.of(RunningServer.askBriefly(new ServerAddress(HOST, clientPort), Probe.PLAIN, timeoutMillis));
         return status.state().serving() ? status.withEpoch(currentEpoch()) : status;
     }
 

@@ -2,6 +2,7 @@ package io.quorate.launch;
 
 import io.quorate.client.ServerAddress;
 import io.quorate.command.CommandException;
+import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -117,7 +118,7 @@ final class PortCheck {
     }
 
     private static boolean answersSrvr(int port) {
-        RunningServer server = RunningServer.askBriefly(new ServerAddress(LocalServer.HOST, port), PATIENCE_MILLIS);
+        RunningServer server = RunningServer.askBriefly(new ServerAddress(LocalServer.HOST, port), Probe.PLAIN, PATIENCE_MILLIS);
         return server.answersAtAll() && ServerStatus.of(server).state() != ServerStatus.State.UNKNOWN;
     }
 }

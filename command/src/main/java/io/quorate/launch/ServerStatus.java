@@ -25,6 +25,8 @@ record ServerStatus(State state, OptionalLong epoch, OptionalLong zxid, Optional
         STARTING,
         /// No server replies.
         DOWN,
+        /// Runs, but its TLS settings and those of the command do not fit.
+        REFUSED,
         NOT_STARTED,
         /// Stopped by the user.
         STOPPED,
@@ -55,6 +57,9 @@ record ServerStatus(State state, OptionalLong epoch, OptionalLong zxid, Optional
     }
 
     static ServerStatus of(RunningServer server) {
+        if (server.refuses()) {
+            return of(State.REFUSED, server.silence());
+        }
         if (!server.answersAtAll()) {
             return of(State.DOWN, server.silence().toLowerCase(Locale.ROOT));
         }

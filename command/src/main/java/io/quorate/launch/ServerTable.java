@@ -115,7 +115,7 @@ final class ServerTable {
         String code = switch (state) {
             case LEADING, STANDALONE -> "1;32";
             case FOLLOWING, OBSERVING -> "32";
-            case LOOKING, STARTING, READ_ONLY -> "33";
+            case LOOKING, STARTING, READ_ONLY, REFUSED -> "33";
             case DOWN, UNKNOWN -> "31";
             case NOT_STARTED, STOPPED -> "2";
         };

@@ -1,8 +1,10 @@
 package io.quorate.launch;
 
 import io.quorate.client.ServerAddress;
+import io.quorate.command.ClientOption;
 import io.quorate.command.CommandException;
 import io.quorate.command.ServerOption;
+import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
 import java.io.PrintWriter;
 import java.util.List;
@@ -39,6 +41,9 @@ public final class StatusCommand implements Callable<Integer> {
     @Mixin
     private ServerOption servers = new ServerOption();
 
+    @Mixin
+    private ClientOption client = new ClientOption();
+
     @Option(names = "--all", description = "Return 1 also if a server does not serve clients, or is behind.")
     private boolean all;
 
@@ -49,11 +54,13 @@ public final class StatusCommand implements Callable<Integer> {
     public Integer call() {
         try {
             List<ServerAddress> addresses = servers.addresses();
-            List<RunningServer> replies = RunningServer.askBriefly(addresses);
+            Probe probe = client.read().probe();
+            List<RunningServer> replies = RunningServer.askBriefly(addresses, probe);
             print(replies);
+            RunningServer.refusals(replies).forEach(spec.commandLine().getErr()::println);
             boolean decided = replies.stream()
                     .anyMatch(server -> ServerStatus.of(server).state().decides());
-            return decided && (!all || areInStep(addresses, replies)) ? 0 : 1;
+            return decided && (!all || areInStep(addresses, probe, replies)) ? 0 : 1;
         } catch (CommandException e) {
             spec.commandLine().getErr().println(e.sentence());
             return 2;
@@ -85,14 +92,17 @@ public final class StatusCommand implements Callable<Integer> {
     }
 
     /// Whether all serve, and soon have what one of them had at first.
-    private boolean areInStep(List<ServerAddress> addresses, List<RunningServer> first) throws InterruptedException {
+    private boolean areInStep(List<ServerAddress> addresses, Probe probe, List<RunningServer> first) throws InterruptedException {
         long wanted = highestZxid(first);
         List<RunningServer> replies = first;
         for (int round = 1; ; round++) {
-            String missing = names(replies, status -> !status.state().serving());
+            String missing = names(replies, status -> !status.state().serving() && status.state() != ServerStatus.State.REFUSED);
             String behind = names(replies, status -> status.zxid().orElse(0) < wanted);
             if (!missing.isEmpty()) {
                 return complain("Not serving: " + missing);
+            }
+            if (replies.stream().anyMatch(RunningServer::refuses)) {
+                return false;
             }
             if (behind.isEmpty()) {
                 return true;
@@ -101,7 +111,7 @@ public final class StatusCommand implements Callable<Integer> {
                 return complain("Behind: " + behind);
             }
             TimeUnit.MILLISECONDS.sleep(ROUND_MILLIS);
-            replies = RunningServer.askBriefly(addresses);
+            replies = RunningServer.askBriefly(addresses, probe);
         }
     }
 

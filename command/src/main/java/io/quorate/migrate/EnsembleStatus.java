@@ -4,6 +4,7 @@ import io.quorate.installation.ApacheAdminServer;
 import io.quorate.installation.ConfiguredServer;
 import io.quorate.migrate.MigrationPlan.Planned;
 import io.quorate.model.Zxid;
+import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,10 +23,10 @@ record EnsembleStatus(List<Planned> planned, List<RunningServer> servers) {
     }
 
     /// Blocks until all have replied or timed out.
-    static EnsembleStatus ask(MigrationPlan plan) throws InterruptedException {
+    static EnsembleStatus ask(MigrationPlan plan, Probe probe) throws InterruptedException {
         return new EnsembleStatus(
                 plan.servers(),
-                RunningServer.ask(plan.servers().stream().map(Planned::address).toList()));
+                RunningServer.ask(plan.servers().stream().map(Planned::address).toList(), probe));
     }
 
     RunningServer of(Planned server) {

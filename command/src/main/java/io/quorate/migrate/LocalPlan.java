@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -26,12 +27,13 @@ final class LocalPlan {
     private LocalPlan() {}
 
     /// @param apacheHome directory with Apache's `bin/zkServer.sh`; null if there is no way back
-    static MigrationPlan of(List<Path> configs, @Nullable Path apacheHome) throws CommandException {
+    /// @param tls whether the servers are asked with TLS
+    static MigrationPlan of(List<Path> configs, @Nullable Path apacheHome, boolean tls) throws CommandException {
         List<Planned> servers = new ArrayList<>();
         Map<String, String> commands = new TreeMap<>();
         for (Path config : configs) {
             Path file = config.toAbsolutePath().normalize();
-            Planned server = planned(file);
+            Planned server = planned(file, tls);
             servers.add(server);
             String before = "server." + server.id() + ".";
             commands.put(before + "apache.stop", END_PROCESS);
@@ -46,7 +48,7 @@ final class LocalPlan {
         return new MigrationPlan(servers, commands);
     }
 
-    private static Planned planned(Path file) throws CommandException {
+    private static Planned planned(Path file, boolean tls) throws CommandException {
         try {
             ConfiguredServer configured = ConfiguredServer.read(file, null, null);
             Path data = configured.data();
@@ -55,31 +57,30 @@ final class LocalPlan {
             }
             ServerId own = MyId.read(data);
             long id = own == null ? 0 : own.value();
-            String host = configured.setting("clientPortAddress", "localhost");
-            String port = configured.setting("clientPort", clientPort(configured, id));
-            return new Planned(
-                    id,
-                    ServerList.parse((host.equals("0.0.0.0") ? "localhost" : host) + ":" + port)
-                            .getFirst(),
-                    file);
+            return new Planned(id, ServerList.parse(address(configured, id, tls)).getFirst(), file);
         } catch (IOException | InvalidConfigException failure) {
             throw new CommandException("Cannot find out which server " + file + " belongs to: " + failure.getMessage()
                     + ". 'quorate doctor " + file + "' says more.");
         }
     }
 
-    private static String clientPort(ConfiguredServer configured, long id) throws CommandException {
-        for (ServerEntry server : configured.servers()) {
-            String address = server.clientAddress();
-            if (server.id() == id && !address.isEmpty()) {
-                return address.substring(address.lastIndexOf(':') + 1);
-            }
-            if (server.id() == id && !server.secureClientAddress().isEmpty()) {
-                throw new CommandException(configured.name() + " has a port for TLS clients only, and servers are asked"
-                        + " without TLS. Give server " + id + " a clientPort until all are migrated.");
-            }
-        }
-        return "2181";
+    /// The port for TLS clients if `tls` asks for it, or if there is no other.
+    private static String address(ConfiguredServer configured, long id, boolean tls) {
+        Optional<ServerEntry> line =
+                configured.servers().stream().filter(server -> server.id() == id).findFirst();
+        Optional<String> plain = address(configured, "clientPort", line.map(ServerEntry::clientAddress));
+        Optional<String> secure = address(configured, "secureClientPort", line.map(ServerEntry::secureClientAddress));
+        return (tls ? secure.or(() -> plain) : plain.or(() -> secure)).orElse("localhost:2181");
+    }
+
+    /// @param inLine the same address in the line of the server
+    private static Optional<String> address(ConfiguredServer configured, String key, Optional<String> inLine) {
+        String port = configured.setting(
+                key, inLine.map(text -> text.substring(text.lastIndexOf(':') + 1)).orElse(""));
+        String host = configured.setting(key + "Address", "localhost");
+        return port.isEmpty()
+                ? Optional.empty()
+                : Optional.of((host.equals("0.0.0.0") ? "localhost" : host) + ":" + port);
     }
 
     /// The script, or, in a checkout, a background process.

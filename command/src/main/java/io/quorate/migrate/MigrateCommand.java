@@ -1,11 +1,15 @@
 package io.quorate.migrate;
 
+import io.quorate.command.ClientConfiguration;
+import io.quorate.command.ClientOption;
 import io.quorate.command.CommandException;
 import io.quorate.command.Confirmation;
 import io.quorate.command.ServerList;
 import io.quorate.doctor.findings.Findings;
 import io.quorate.doctor.findings.FindingsReport;
 import io.quorate.migrate.MigrationPlan.Planned;
+import io.quorate.probe.Probe;
+import io.quorate.probe.RunningServer;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -17,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -63,6 +68,9 @@ public final class MigrateCommand implements Callable<Integer> {
             paramLabel = "HOST:PORT[,...]",
             description = "All servers, in place of a plan.")
     private @Nullable String servers;
+
+    @Mixin
+    private ClientOption client = new ClientOption();
 
     @Option(
             names = "--stop",
@@ -111,13 +119,15 @@ public final class MigrateCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         try {
-            MigrationPlan plan = plan();
+            ClientConfiguration configuration = client.read();
+            Probe probe = configuration.probe();
+            MigrationPlan plan = plan(probe);
             if (draft) {
                 PlanDraft.lines(plan).forEach(this::say);
                 return 0;
             }
             Direction direction = back ? Direction.BACK : Direction.TO_QUORATE;
-            return migrate(plan, direction);
+            return migrate(plan, direction, configuration, probe);
         } catch (CommandException e) {
             spec.commandLine().getErr().println(e.sentence());
             return 2;
@@ -131,17 +141,17 @@ public final class MigrateCommand implements Callable<Integer> {
         }
     }
 
-    private MigrationPlan plan() throws CommandException, InterruptedException {
+    private MigrationPlan plan(Probe probe) throws CommandException, InterruptedException {
         for (Path file : files) {
             if (!Files.isRegularFile(file)) {
                 throw new CommandException(file + " is not a file.");
             }
         }
         if (servers != null) {
-            return PlanDraft.plan(ServerList.parse(servers), files, commands());
+            return PlanDraft.plan(ServerList.parse(servers), files, commands(), probe);
         }
         if (local && !files.isEmpty()) {
-            return LocalPlan.of(files, apache);
+            return LocalPlan.of(files, apache, probe.requiresTls());
         }
         if (files.size() != 1) {
             throw new CommandException(
@@ -155,22 +165,23 @@ public final class MigrateCommand implements Callable<Integer> {
         return Map.of(direction.stop(), Optional.ofNullable(stop), direction.start(), Optional.ofNullable(start));
     }
 
-    private int migrate(MigrationPlan plan, Direction direction)
+    private int migrate(MigrationPlan plan, Direction direction, ClientConfiguration configuration, Probe probe)
             throws MigrationAborted, IOException, InterruptedException {
         MigrationState progress = new MigrationState(stateFile(), direction);
         Migration migration = new Migration(
                 plan,
+                probe,
                 direction,
                 progress,
                 new Migration.Pace(Duration.ofSeconds(timeout), Duration.ofSeconds(settle)),
                 this::say);
-        EnsembleStatus ensemble = EnsembleStatus.ask(plan);
+        EnsembleStatus ensemble = EnsembleStatus.ask(plan, probe);
         List<Planned> remaining = migration.remaining(ensemble);
         say(plan.servers().size() + " servers, " + remaining.size() + " of them to be replaced by " + direction.toName()
                 + ensemble.leader()
                         .map(leader -> "; " + leader.name() + " leads")
                         .orElse("") + ".");
-        if (!isReady(plan, direction, ensemble, migration.interrupted(ensemble))) {
+        if (!isReady(plan, direction, ensemble, migration.interrupted(ensemble), configuration)) {
             say("Not ready: correct the errors first. Nothing was changed.");
             return 1;
         }
@@ -200,15 +211,16 @@ public final class MigrateCommand implements Callable<Integer> {
 
     /// If this command has stopped a server, only the others are checked.
     private boolean isReady(
-            MigrationPlan plan, Direction direction, EnsembleStatus ensemble, Optional<Planned> interrupted)
+            MigrationPlan plan, Direction direction, EnsembleStatus ensemble, Optional<Planned> interrupted, ClientConfiguration configuration)
             throws IOException, InterruptedException {
-        if (interrupted.isPresent() && !ensemble.of(interrupted.get()).isServing()) {
+        boolean refused = ensemble.servers().stream().anyMatch(RunningServer::refuses);
+        if (!refused && interrupted.isPresent() && !ensemble.of(interrupted.get()).isServing()) {
             say(interrupted.get().name() + " was being replaced when this command ended; it comes first.");
             Optional<String> complaint = ensemble.complaint(interrupted);
             complaint.ifPresent(this::say);
             return complaint.isEmpty();
         }
-        Findings findings = PreflightCheck.examine(plan, direction, ensemble);
+        Findings findings = PreflightCheck.examine(plan, direction, ensemble, configuration);
         say("");
         FindingsReport.lines(findings).forEach(this::say);
         say("");

@@ -3,6 +3,7 @@ package io.quorate.migrate;
 import io.quorate.migrate.MigrationPlan.Planned;
 import io.quorate.migrate.MigrationState.Progress;
 import io.quorate.model.Zxid;
+import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
 import java.io.IOException;
 import java.time.Duration;
@@ -25,14 +26,16 @@ final class Migration {
     record Pace(Duration timeout, Duration settling) {}
 
     private final MigrationPlan plan;
+    private final Probe probe;
     private final Direction direction;
     private final MigrationState progress;
     private final Pace pace;
     private final Consumer<String> say;
     private final OperatorCommands commands;
 
-    Migration(MigrationPlan plan, Direction direction, MigrationState progress, Pace pace, Consumer<String> say) {
+    Migration(MigrationPlan plan, Probe probe, Direction direction, MigrationState progress, Pace pace, Consumer<String> say) {
         this.plan = plan;
+        this.probe = probe;
         this.direction = direction;
         this.progress = progress;
         this.pace = pace;
@@ -79,7 +82,7 @@ final class Migration {
     /// @return false if the user has said no
     boolean carryOut(BooleanSupplier confirmed) throws MigrationAborted, IOException, InterruptedException {
         int step = 0;
-        EnsembleStatus ensemble = EnsembleStatus.ask(plan);
+        EnsembleStatus ensemble = EnsembleStatus.ask(plan, probe);
         int steps = remaining(ensemble).size();
         for (List<Planned> remaining = remaining(ensemble); !remaining.isEmpty(); remaining = remaining(ensemble)) {
             Planned server = remaining.getFirst();
@@ -93,15 +96,15 @@ final class Migration {
                 return false;
             }
             replace(server);
-            ensemble = EnsembleStatus.ask(plan);
+            ensemble = EnsembleStatus.ask(plan, probe);
         }
         progress.close();
         return true;
     }
 
     private void replace(Planned server) throws MigrationAborted, IOException, InterruptedException {
-        EnsembleStatus before = EnsembleStatus.ask(plan);
-        boolean answers = before.of(server).answersAtAll();
+        EnsembleStatus before = EnsembleStatus.ask(plan, probe);
+        boolean answers = before.of(server).isRunning();
         boolean away = interrupted(before).equals(Optional.of(server))
                 && !before.of(server).isServing();
         if (!away) {
@@ -132,7 +135,7 @@ final class Migration {
     private boolean isStarting(Planned server) throws InterruptedException {
         long began = System.nanoTime();
         while (System.nanoTime() - began < BRIEF.toNanos()) {
-            if (EnsembleStatus.ask(plan).of(server).answersAtAll()) {
+            if (EnsembleStatus.ask(plan, probe).of(server).isRunning()) {
                 return true;
             }
             Thread.sleep(PAUSE);
@@ -153,7 +156,7 @@ final class Migration {
         }
         await(
                 "The command to stop " + server.name() + " has ended, but the server still replies",
-                now -> now.of(server).answersAtAll()
+                now -> now.of(server).isRunning()
                         ? Optional.of("does another program restart it?")
                         : Optional.empty());
         say.accept("  stopped after " + seconds(began) + " s");
@@ -204,7 +207,7 @@ final class Migration {
         long well = System.nanoTime();
         while (System.nanoTime() - well < pace.settling().toNanos()) {
             Thread.sleep(PAUSE);
-            Optional<String> complaint = EnsembleStatus.ask(plan).complaint(Optional.empty());
+            Optional<String> complaint = EnsembleStatus.ask(plan, probe).complaint(Optional.empty());
             if (complaint.isPresent()) {
                 throw new MigrationAborted(
                         "The ensemble was healthy, and is not any more: " + complaint.get() + ". " + back);
@@ -215,7 +218,7 @@ final class Migration {
     }
 
     private void compare(Planned server, String back) throws MigrationAborted, IOException, InterruptedException {
-        EnsembleStatus now = EnsembleStatus.ask(plan).withDigests();
+        EnsembleStatus now = EnsembleStatus.ask(plan, probe).withDigests();
         Optional<String> disagreement = now.disagreement(server);
         if (disagreement.isPresent()) {
             throw new MigrationAborted("Two servers have different trees: " + disagreement.get() + ". " + back
@@ -251,7 +254,7 @@ final class Migration {
             throws MigrationAborted, InterruptedException {
         long began = System.nanoTime();
         while (true) {
-            EnsembleStatus now = EnsembleStatus.ask(plan);
+            EnsembleStatus now = EnsembleStatus.ask(plan, probe);
             Optional<String> wrong = complaint.apply(now);
             if (wrong.isEmpty()) {
                 return now;

@@ -3,6 +3,7 @@ package io.quorate.migrate;
 import io.quorate.client.ServerAddress;
 import io.quorate.command.CommandException;
 import io.quorate.migrate.MigrationPlan.Planned;
+import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,13 +18,18 @@ final class PlanDraft {
 
     /// @param configs one for each address, or one for all, or none
     /// @param commands by action; those that were not given are empty
-    static MigrationPlan plan(List<ServerAddress> addresses, List<Path> configs, Map<String, Optional<String>> commands)
+    static MigrationPlan plan(List<ServerAddress> addresses, List<Path> configs, Map<String, Optional<String>> commands, Probe probe)
             throws CommandException, InterruptedException {
         if (configs.size() > 1 && configs.size() != addresses.size()) {
             throw new CommandException("Name one zoo.cfg for each of the " + addresses.size()
                     + " servers in --server, in their order, or one for all.");
         }
-        List<RunningServer> running = RunningServer.ask(addresses);
+        List<RunningServer> running = RunningServer.ask(addresses, probe);
+        List<String> refusals = RunningServer.refusals(running);
+        if (!refusals.isEmpty()) {
+            // Their ids are unknown.
+            throw new CommandException(String.join(System.lineSeparator(), refusals));
+        }
         List<Planned> servers = new ArrayList<>();
         for (int i = 0; i < addresses.size(); i++) {
             Path config = configs.isEmpty() ? null : configs.get(Math.min(i, configs.size() - 1));

@@ -1,5 +1,6 @@
 package io.quorate.migrate;
 
+import io.quorate.command.ClientConfiguration;
 import io.quorate.doctor.checks.RunningEnsembleCheck;
 import io.quorate.doctor.findings.Findings;
 import io.quorate.installation.ApacheAdminServer;
@@ -42,7 +43,7 @@ final class PreflightCheck {
         this.ensemble = ensemble;
     }
 
-    static Findings examine(MigrationPlan plan, Direction direction, EnsembleStatus ensemble)
+    static Findings examine(MigrationPlan plan, Direction direction, EnsembleStatus ensemble, ClientConfiguration client)
             throws IOException, InterruptedException {
         PreflightCheck preflight = new PreflightCheck(plan, direction, ensemble);
         List<ConfiguredServer> configurations = preflight.configurations();
@@ -52,7 +53,7 @@ final class PreflightCheck {
         preflight.members();
         MachineCheck.examine(plan, direction, ensemble, preflight.findings);
         if (direction == Direction.BACK) {
-            TreeCheck.examine(ensemble, preflight.findings);
+            TreeCheck.examine(ensemble, client, preflight.findings);
         }
         preflight.commands();
         return preflight.findings;

@@ -6,11 +6,19 @@ import io.quorate.client.ConnectString;
 import io.quorate.client.ConnectionState;
 import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
+import io.quorate.client.Sasl;
+import io.quorate.client.ServerAddress;
+import io.quorate.command.ClientConfiguration;
+import io.quorate.command.CommandException;
 import io.quorate.command.PrintableText;
 import io.quorate.doctor.findings.Findings;
 import io.quorate.migrate.MigrationPlan.Planned;
 import io.quorate.model.ZnodePath;
 import io.quorate.operation.ZooKeeperLimits;
+import io.quorate.probe.Probe;
+import io.quorate.probe.RunningServer;
+import io.quorate.shell.session.CommandFailedException;
+import io.quorate.shell.session.Credentials;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -43,10 +51,10 @@ final class TreeCheck {
     }
 
     /// Asks one of Quorate's servers; does nothing if there is none any more.
-    static void examine(EnsembleStatus ensemble, Findings findings) throws InterruptedException {
+    static void examine(EnsembleStatus ensemble, ClientConfiguration configuration, Findings findings) throws InterruptedException {
         for (Planned server : ensemble.planned()) {
             if (ensemble.of(server).isServing() && !Direction.BACK.isDone(ensemble.of(server))) {
-                examine(server.address().toString(), ZooKeeperLimits.MAX_DEPTH, findings);
+                examine(server.address().toString(), configuration, ZooKeeperLimits.MAX_DEPTH, findings);
                 return;
             }
         }
@@ -54,21 +62,48 @@ final class TreeCheck {
 
     /// @param server its host and port
     /// @param levels how deep trees may be
-    static void examine(String server, int levels, Findings findings) throws InterruptedException {
-        try (Client client = Client.open(ClientSettings.of(ConnectString.parse(server)), ignored -> {})) {
+    static void examine(String server, ClientConfiguration configuration, int levels, Findings findings)
+            throws InterruptedException {
+        try (Client client = Client.open(settings(server, configuration), ignored -> {})) {
             if (client.awaitConnected(CONNECT_MILLIS) != ConnectionState.CONNECTED) {
                 unchecked("no session could be opened at " + server, findings);
                 return;
+            }
+            String credentials = configuration.credentials(null);
+            if (credentials != null) {
+                Client.await(Credentials.parse(credentials).sendWith(client));
             }
             TreeCheck check = new TreeCheck(client, levels, findings);
             check.quotas();
             check.depth();
             if (check.hidden != null) {
-                unchecked("not everybody may read " + shown(check.hidden), findings);
+                unchecked("this client may not read " + shown(check.hidden), findings);
             }
         } catch (RequestException failure) {
-            unchecked(server + " failed to answer: " + failure.getMessage(), findings);
+            if (failure.is(Failure.SESSION_CLOSED_REQUIRE_AUTH)) {
+                findings.note(
+                        WHERE,
+                        "They were not checked for what Apache's servers do not survive.",
+                        ClientConfiguration.AUTHENTICATION_ADVICE);
+            } else {
+                unchecked(server + " failed to answer: " + failure.getMessage(), findings);
+            }
+        } catch (CommandException | CommandFailedException e) {
+            unchecked(String.valueOf(e.getMessage()).replaceFirst("\\.$", ""), findings);
         }
+    }
+
+    /// With TLS only if the server was asked with it, too.
+    private static ClientSettings settings(String server, ClientConfiguration configuration) throws CommandException {
+        ClientSettings plain = ClientSettings.of(ConnectString.parse(server));
+        ClientSettings secured = configuration.sessions().apply(plain);
+        Probe probe = configuration.probe();
+        ServerAddress address = plain.servers().servers().getFirst();
+        if (secured.tls() == null || probe.requiresTls() || RunningServer.askBriefly(address, Probe.with(secured.tls()), CONNECT_MILLIS).answersAtAll()) {
+            return secured;
+        }
+        Sasl sasl = secured.sasl();
+        return sasl == null ? plain : plain.withSasl(sasl);
     }
 
     private static void unchecked(String reason, Findings findings) {

@@ -2,7 +2,12 @@ package io.quorate.shell;
 
 import io.quorate.client.Client;
 import io.quorate.client.ClientSettings;
+import io.quorate.client.ConnectString;
 import io.quorate.client.ConnectionState;
+import io.quorate.command.ClientConfiguration;
+import io.quorate.command.CommandException;
+import io.quorate.probe.Probe;
+import io.quorate.probe.RunningServer;
 import io.quorate.shell.commands.Commands;
 import io.quorate.shell.commands.SessionCommands;
 import io.quorate.shell.session.CommandFailedException;
@@ -14,8 +19,9 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /// The main class of `zkCli.sh`. Exit codes: see {@link ExitCode}.
 public final class ShellMain {
@@ -77,37 +83,50 @@ public final class ShellMain {
     }
 
     private int run(PrintStream out, PrintStream err) throws IOException, InterruptedException {
-        Path configuration = options.configuration();
-        ClientConfiguration properties;
+        ClientConfiguration configuration;
+        UnaryOperator<ClientSettings> secured;
         try {
-            properties = ClientConfiguration.read(configuration);
-        } catch (IOException e) {
-            err.println("Cannot use the client configuration" + (configuration == null ? "" : " " + configuration)
-                    + ": " + e.getMessage());
+            configuration = ClientConfiguration.read(options.configuration(), System.getenv());
+            secured = configuration.sessions();
+        } catch (CommandException e) {
+            err.println(e.sentence());
             return ExitCode.UNREADABLE_CONFIGURATION;
         }
         try (ShellSession shell =
-                new ShellSession(style, servers -> properties.apply(settings(ClientSettings.of(servers))), out, err)) {
+                new ShellSession(style, servers -> secured.apply(settings(ClientSettings.of(servers))), out, err)) {
             if (terminal) {
                 shell.useTerminal(TerminalOutput.prompt());
             }
             if (options.wantsJson()) {
                 shell.printJson();
             }
-            return switch (style) {
-                case ZOOKEEPER -> runAsZooKeepers(shell);
-                case QUORATE -> runOwn(shell);
+            int code = switch (style) {
+                case ZOOKEEPER -> runAsZooKeepers(shell, configuration.configuredCredentials(), secured);
+                case QUORATE -> runOwn(shell, configuration.credentials(options.credentials()), secured);
             };
+            if (code != ExitCode.OK) {
+                explainRefusals(shell, secured);
+            }
+            return code;
         }
     }
 
-    private int runOwn(ShellSession shell) throws IOException, InterruptedException {
+    /// A session cannot tell a server that refuses its TLS settings from one that has no leader.
+    private static void explainRefusals(ShellSession shell, UnaryOperator<ClientSettings> secured)
+            throws InterruptedException {
+        if (shell.state() == ConnectionState.CONNECTING) {
+            ClientSettings settings = secured.apply(ClientSettings.of(ConnectString.parse(shell.servers())));
+            RunningServer.refusals(RunningServer.askBriefly(settings.servers().servers(), Probe.with(settings.tls())))
+                    .forEach(shell.err()::println);
+        }
+    }
+
+    private int runOwn(ShellSession shell, @Nullable String credentials, UnaryOperator<ClientSettings> secured) throws IOException, InterruptedException {
         if (options.wantsRaw()) {
             shell.printRaw();
         }
         shell.waitFor(options.patience());
         shell.expect(options.server());
-        String credentials = options.credentials();
         if (credentials != null) {
             shell.authenticateAs(credentials);
         }
@@ -119,6 +138,7 @@ public final class ShellMain {
         }
         shell.out().println("Quorate " + SessionCommands.ownVersion() + ". `help` lists the commands, Ctrl-D leaves.");
         shell.begin();
+        explainRefusals(shell, secured);
         boolean colours = wantsColours();
         try (LineSource lines = new EditedLines(shell, new OwnPrompt(shell, colours)::text)) {
             shell.useTerminal(lines::answer);
@@ -126,15 +146,18 @@ public final class ShellMain {
         }
     }
 
-    private int runAsZooKeepers(ShellSession shell) throws IOException, InterruptedException {
+    private int runAsZooKeepers(ShellSession shell, @Nullable String credentials, UnaryOperator<ClientSettings> secured) throws IOException, InterruptedException {
         if (!options.wantsJson()) {
             shell.out().println("Connecting to " + options.server());
+        }
+        if (credentials != null) {
+            shell.authenticateAs(credentials);
         }
         shell.connect(options.server());
         if (options.waitsForConnection() && !connected(shell.client(), shell.err())) {
             return ExitCode.FAILED;
         }
-        return options.command().isEmpty() ? interact(shell) : Commands.run(options.command(), shell);
+        return options.command().isEmpty() ? interact(shell, secured) : Commands.run(options.command(), shell);
     }
 
     private ClientSettings settings(ClientSettings defaults) {
@@ -157,7 +180,7 @@ public final class ShellMain {
         return none == null || none.isEmpty();
     }
 
-    private static int interact(ShellSession shell) throws IOException, InterruptedException {
+    private static int interact(ShellSession shell, UnaryOperator<ClientSettings> secured) throws IOException, InterruptedException {
         boolean terminal = TerminalOutput.console() != null;
         shell.out().println("Welcome to ZooKeeper!");
         shell.out().println("JLine support is " + (terminal ? "enabled" : "disabled"));
@@ -166,6 +189,7 @@ public final class ShellMain {
                 shell.useTerminal(lines::answer);
             }
             greet(shell);
+            explainRefusals(shell, secured);
             return new PromptLoop(shell, lines, terminal && wantsColours()).run();
         }
     }

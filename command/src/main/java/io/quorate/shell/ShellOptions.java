@@ -33,7 +33,6 @@ final class ShellOptions {
 
     static final String DEFAULT_SERVER = "localhost:2181";
     static final String SERVER_VARIABLE = "QUORATE_SERVER";
-    static final String AUTH_VARIABLE = "QUORATE_AUTH";
 
     private static final Option SERVER =
             option("-server --server", "host:port[,host:port...][/chroot]", "the ensemble's servers (localhost:2181)");
@@ -48,7 +47,7 @@ final class ShellOptions {
     private static final Option CONFIGURATION = option(
             "-client-configuration --client-configuration",
             "file",
-            "properties of the client (zookeeper.ssl.* and the like)");
+            "certificates and credentials (or QUORATE_CLIENT_CONFIGURATION)");
     private static final Option WAIT = option(
             "-waitforconnection --wait-for-connection", "", "wait for the connection, up to the session timeout");
     private static final Option OUTPUT =
@@ -178,12 +177,10 @@ final class ShellOptions {
         return given.getOrDefault(SERVER, variable.isBlank() ? DEFAULT_SERVER : variable);
     }
 
-    /// A user and a password; null if there are none.
+    /// The value of `--auth`; null if there is none.
     @Nullable
     String credentials() {
-        String option = given.get(AUTH);
-        String variable = style == ShellStyle.QUORATE ? environment.get(AUTH_VARIABLE) : null;
-        return option != null ? option : variable == null || variable.isEmpty() ? null : variable;
+        return given.get(AUTH);
     }
 
     int timeoutMillis() {

@@ -117,7 +117,7 @@ final class Ensemble {
         }
         if (count(SILENT, nanos) == servers.size()) {
             notices.add(new Notice(Tone.ALERT, "NO SERVER REPLIES"));
-        } else if (writable == 0 && count(EnumSet.of(Health.ASKED), nanos) == 0) {
+        } else if (writable == 0 && count(EnumSet.of(Health.ASKED, Health.REFUSED), nanos) == 0) {
             notices.add(new Notice(Tone.ALERT, "NO QUORUM: no server accepts writes"));
         }
         for (ObservedServer server : servers) {
@@ -137,6 +137,7 @@ final class Ensemble {
 
     private void notice(ObservedServer server, long nanos, List<Notice> notices) {
         switch (server.health(nanos)) {
+            case REFUSED -> notices.add(new Notice(Tone.WARNING, "REFUSED " + server.name()));
             case DOWN -> notices.add(new Notice(Tone.ALERT, "DOWN " + server.name()));
             case NO_REPLY -> notices.add(new Notice(Tone.ALERT, "NO REPLY " + server.name()));
             case NOT_SERVING -> notices.add(new Notice(Tone.WARNING, "LOOKING FOR A LEADER " + server.name()));

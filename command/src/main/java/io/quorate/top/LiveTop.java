@@ -1,6 +1,7 @@
 package io.quorate.top;
 
 import io.quorate.client.ServerAddress;
+import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
 import java.io.IOException;
 import java.time.LocalTime;
@@ -22,6 +23,7 @@ final class LiveTop implements ServerPoll.Listener, FullScreen.Listener {
 
     private final List<ServerAddress> addresses;
     private final int delaySeconds;
+    private final Probe probe;
     private final Ensemble ensemble;
     private final BlockingQueue<Event> events = new LinkedBlockingQueue<>(MOST_EVENTS);
     private volatile boolean ended;
@@ -30,7 +32,8 @@ final class LiveTop implements ServerPoll.Listener, FullScreen.Listener {
         void apply(TopScreen screen, FullScreen terminal) throws IOException, InterruptedException;
     }
 
-    LiveTop(List<ServerAddress> addresses, int delaySeconds) {
+    LiveTop(List<ServerAddress> addresses, Probe probe, int delaySeconds) {
+        this.probe = probe;
         this.addresses = addresses;
         this.delaySeconds = delaySeconds;
         ensemble = new Ensemble(addresses);
@@ -48,7 +51,7 @@ final class LiveTop implements ServerPoll.Listener, FullScreen.Listener {
     void run() throws IOException, InterruptedException {
         try (FullScreen terminal = new FullScreen(this)) {
             TopScreen screen = new TopScreen(ensemble, delaySeconds, wantsColours(), terminal.canShow('↓'));
-            try (ServerPoll poll = new ServerPoll(addresses, screen.plan(), this)) {
+            try (ServerPoll poll = new ServerPoll(addresses, probe, screen.plan(), this)) {
                 while (!ended && !screen.hasEnded()) {
                     ensemble.observe(System.nanoTime(), now());
                     draw(screen, terminal);

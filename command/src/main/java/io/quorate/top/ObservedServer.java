@@ -43,6 +43,8 @@ final class ObservedServer {
     enum Health {
         /// Not asked before, and not yet late.
         ASKED,
+        /// Runs, but its TLS settings and those of the command do not fit.
+        REFUSED,
         SERVING,
         /// Replies, but serves no clients: it looks for a leader or synchronises with one.
         NOT_SERVING,
@@ -115,6 +117,9 @@ final class ObservedServer {
             return Health.ASKED;
         }
         RunningServer server = last.server();
+        if (server.refuses()) {
+            return Health.REFUSED;
+        }
         if (!server.answersAtAll()) {
             return server.silence().toLowerCase(Locale.ROOT).contains("timed out") ? Health.NO_REPLY : Health.DOWN;
         }
@@ -134,6 +139,7 @@ final class ObservedServer {
             case ASKED -> "waiting for the first reply";
             case NO_REPLY -> "no reply for " + silentFor(nanos);
             case DOWN -> last == null ? "" : cut(last.server().silence()) + ", for " + silentFor(nanos);
+            case REFUSED -> last == null ? "" : last.server().silence() + "; see --client-configuration";
             case NOT_SERVING -> last == null ? "" : notServing(last.server());
         };
     }

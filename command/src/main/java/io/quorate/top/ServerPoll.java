@@ -1,7 +1,7 @@
 package io.quorate.top;
 
 import io.quorate.client.ServerAddress;
-import io.quorate.probe.FourLetterWord;
+import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
 import java.io.IOException;
 import java.util.HashMap;
@@ -24,6 +24,7 @@ final class ServerPoll implements AutoCloseable {
     /// Apache's servers take it for the length of a frame, and log a warning.
     private static final String ONLY_QUORATE = "hotp";
 
+    private final Probe probe;
     private final List<Asker> askers;
     private volatile PollPlan plan;
 
@@ -37,7 +38,8 @@ final class ServerPoll implements AutoCloseable {
         void replied(ServerAddress address, String word, @Nullable String text, long nanos) throws InterruptedException;
     }
 
-    ServerPoll(List<ServerAddress> addresses, PollPlan plan, Listener listener) {
+    ServerPoll(List<ServerAddress> addresses, Probe probe, PollPlan plan, Listener listener) {
+        this.probe = probe;
         this.plan = plan;
         askers = addresses.stream()
                 .distinct()
@@ -111,7 +113,7 @@ final class ServerPoll implements AutoCloseable {
 
         private boolean askState() throws InterruptedException {
             listener.asked(address, startedNanos);
-            RunningServer server = RunningServer.askBriefly(address, TIMEOUT_MILLIS);
+            RunningServer server = RunningServer.askBriefly(address, probe, TIMEOUT_MILLIS);
             isQuorate = server.version().orElse("").contains("quorate");
             if (server.isServing()) {
                 Reply reply = ask("mntr");
@@ -149,7 +151,7 @@ final class ServerPoll implements AutoCloseable {
 
         private Reply ask(String word) {
             try {
-                String text = FourLetterWord.ask(address, word, TIMEOUT_MILLIS);
+                String text = probe.ask(address, word, TIMEOUT_MILLIS);
                 return new Reply(text.contains("is not in the whitelist") ? null : text, false);
             } catch (IOException ignored) {
                 // The next round shows whether the server still replies.

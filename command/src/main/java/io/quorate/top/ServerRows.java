@@ -70,6 +70,7 @@ final class ServerRows {
             case ASKED -> Cell.of("...");
             case NOT_SERVING -> Cell.of("LOOKING").in(Tone.WARNING);
             case NO_REPLY -> Cell.of("NO REPLY").in(Tone.ALERT);
+            case REFUSED -> Cell.of("REFUSED").in(Tone.WARNING);
             case DOWN -> Cell.of("DOWN").in(Tone.ALERT);
         };
     }

@@ -1,8 +1,10 @@
 package io.quorate.top;
 
 import io.quorate.client.ServerAddress;
+import io.quorate.command.ClientOption;
 import io.quorate.command.CommandException;
 import io.quorate.command.ServerOption;
+import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -36,6 +38,9 @@ public final class TopCommand implements Callable<Integer> {
     @Mixin
     private ServerOption servers = new ServerOption();
 
+    @Mixin
+    private ClientOption client = new ClientOption();
+
     @Option(
             names = {"--delay", "-d"},
             paramLabel = "SECONDS",
@@ -53,8 +58,10 @@ public final class TopCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         List<ServerAddress> addresses;
+        Probe probe;
         try {
             addresses = servers.addresses();
+            probe = client.read().probe();
         } catch (CommandException e) {
             spec.commandLine().getErr().println(e.sentence());
             return 2;
@@ -62,20 +69,20 @@ public final class TopCommand implements Callable<Integer> {
         int delay = Math.max(1, delaySeconds);
         if (count <= 0 && Boolean.getBoolean("quorate.terminal") && Boolean.getBoolean("quorate.keyboard")) {
             try {
-                new LiveTop(addresses, delay).run();
+                new LiveTop(addresses, probe, delay).run();
                 return 0;
             } catch (IOException ignored) {
                 // Such as TERM=dumb: plain lines can be read anywhere.
             }
         }
-        printSamples(addresses, delay);
+        printSamples(addresses, probe, delay);
         return 0;
     }
 
-    private void printSamples(List<ServerAddress> addresses, int delay) throws InterruptedException {
+    private void printSamples(List<ServerAddress> addresses, Probe probe, int delay) throws InterruptedException {
         EnsembleSample before = null;
         for (int i = 1; count <= 0 || i <= count; i++) {
-            List<RunningServer> replies = RunningServer.ask(addresses);
+            List<RunningServer> replies = RunningServer.ask(addresses, probe);
             EnsembleSample now = new EnsembleSample(System.nanoTime(), replies);
             print(now, before);
             before = now;
@@ -90,6 +97,7 @@ public final class TopCommand implements Callable<Integer> {
         out.println(ClockTime.text(LocalTime.now(ZoneId.systemDefault())));
         now.lines(before).forEach(out::println);
         HotPathTable.lines(now.servers()).forEach(out::println);
+        RunningServer.refusals(now.servers()).forEach(out::println);
         out.println();
         out.flush();
     }

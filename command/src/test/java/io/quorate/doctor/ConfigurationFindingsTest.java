@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.doctor.findings.Findings;
 import io.quorate.installation.ConfiguredServer;
+import io.quorate.probe.Probe;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -160,7 +161,7 @@ final class ConfigurationFindingsTest {
     void myidIsWrittenIfTheOperatorSaysWhichServerThisIs() throws Exception {
         Path file = write("a", USUAL + THREE, "");
         Findings findings = new Doctor(List.of(ConfiguredServer.read(file, null, null)), List.of(), OptionalLong.of(2))
-                .run()
+                .run(Probe.PLAIN)
                 .findings();
         ServerFiles.repair(findings);
         assertThat(file.resolveSibling("data").resolve("myid")).hasContent("2");

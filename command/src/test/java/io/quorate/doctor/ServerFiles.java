@@ -8,6 +8,7 @@ import io.quorate.model.Acl;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
+import io.quorate.probe.Probe;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnCodec;
 import io.quorate.protocol.txn.TxnHeader;
@@ -125,7 +126,7 @@ final class ServerFiles {
 
     static Findings run(ConfiguredServer... configurations) throws InterruptedException {
         return new Doctor(Arrays.asList(configurations), List.of(), OptionalLong.empty())
-                .run()
+                .run(Probe.PLAIN)
                 .findings();
     }
 

@@ -8,6 +8,7 @@ import io.quorate.client.Client;
 import io.quorate.client.ClientSettings;
 import io.quorate.client.ConnectString;
 import io.quorate.client.CreateMode;
+import io.quorate.command.ClientConfiguration;
 import io.quorate.doctor.findings.Finding;
 import io.quorate.doctor.findings.Findings;
 import io.quorate.doctor.findings.Severity;
@@ -25,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -75,7 +77,7 @@ final class TreeCheckTest {
 
     private List<Finding> found() throws InterruptedException {
         Findings findings = new Findings();
-        TreeCheck.examine(server.address(), LEVELS, findings);
+        TreeCheck.examine(server.address(), ClientConfiguration.read(null, Map.of()), LEVELS, findings);
         return findings.all();
     }
 

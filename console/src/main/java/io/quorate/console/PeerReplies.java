@@ -2,6 +2,7 @@ package io.quorate.console;
 
 import io.quorate.client.ServerAddress;
 import io.quorate.probe.FourLetterWord;
+import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -83,7 +84,7 @@ final class PeerReplies {
         CountDownLatch replied = new CountDownLatch(asked.size());
         for (Peer peer : asked) {
             Thread.ofVirtual().name("console-peer").start(() -> {
-                peer.end(withDigests(RunningServer.askBriefly(peer.address, TIMEOUT_MILLIS), peer));
+                peer.end(withDigests(RunningServer.askBriefly(peer.address, Probe.PLAIN, TIMEOUT_MILLIS), peer));
                 replied.countDown();
             });
         }

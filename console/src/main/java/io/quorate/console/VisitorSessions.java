@@ -1,8 +1,10 @@
 package io.quorate.console;
 
+import io.quorate.auth.AuthSettings;
 import io.quorate.client.Client;
 import io.quorate.client.ClientSettings;
 import io.quorate.client.ConnectString;
+import io.quorate.transport.web.WebRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
@@ -41,6 +43,13 @@ final class VisitorSessions implements AutoCloseable {
     /// @param server the client address of this server: `host:port`
     VisitorSessions(Supplier<String> server) {
         this.server = server;
+    }
+
+    /// The visitor who has sent this request.
+    Visitor visitor(WebRequest request, AuthSettings auth) throws HttpErrorException, InterruptedException {
+        String credentials = Visitor.credentials(request);
+        String host = ConnectString.parse(server.get()).servers().getFirst().host();
+        return Visitor.of(session(credentials), auth, credentials, host);
     }
 
     /// The session for these credentials.

@@ -41,11 +41,17 @@ public sealed interface Event {
     ///
     /// @param address the client's IP address as text, without port
     /// @param subject of the certificate that the client has proved to be its own; null without one
+    /// @param own whether the server has opened the connection itself, for a visitor of its console
     record ClientHandshake(
             ConnectionId connection,
             ConnectRequest request,
             String address,
-            @Nullable String subject) implements FromClient {
+            @Nullable String subject,
+            boolean own) implements FromClient {
+        public ClientHandshake(ConnectionId connection, ConnectRequest request, String address, @Nullable String subject) {
+            this(connection, request, address, subject, false);
+        }
+
         public ClientHandshake(ConnectionId connection, ConnectRequest request, String address) {
             this(connection, request, address, null);
         }

@@ -63,7 +63,12 @@ public final class RunningEnsembleCheck {
 
     private void presence() {
         for (RunningServer server : servers) {
-            if (!server.answersAtAll()) {
+            if (server.refuses()) {
+                findings.error(
+                        server.name(),
+                        "It runs, but cannot be checked: " + server.silence() + ".",
+                        server.refusal().orElseThrow().remedy());
+            } else if (!server.answersAtAll()) {
                 findings.error(
                         server.name(),
                         "It does not answer: " + server.silence() + ".",
@@ -76,7 +81,7 @@ public final class RunningEnsembleCheck {
                         looking
                                 ? "It runs and serves nobody: it looks for a leader or is getting in step with one."
                                 : answer.isEmpty()
-                                        ? "It closes the connection without an answer: this is a TLS port, or no server."
+                                        ? "It closes the connection without an answer: it has too many connections, or this is no server."
                                         : "It answers '"
                                                 + answer.lines().findFirst().orElse("") + "'.",
                         looking ? "Do the others run, and can it reach their election ports?" : "");
@@ -114,7 +119,10 @@ public final class RunningEnsembleCheck {
                     "It decides alone, beside " + (servers.size() - 1)
                             + " others: what is written there, the others never see.",
                     "Its configuration lacks the list of servers.");
-        } else if (leaders == 0 && alone == 0 && servers.stream().anyMatch(RunningServer::answersAtAll)) {
+        } else if (leaders == 0
+                && alone == 0
+                && servers.stream().anyMatch(RunningServer::answersAtAll)
+                && servers.stream().noneMatch(RunningServer::refuses)) {
             boolean askedAll = servers.stream()
                     .anyMatch(server ->
                             !server.members().isEmpty() && server.members().size() <= servers.size());

@@ -1,12 +1,14 @@
 package org.apache.zookeeper.client;
 
 import io.quorate.client.ServerAddress;
-import io.quorate.probe.FourLetterWord;
-import io.quorate.shell.TlsProperties;
+import io.quorate.command.ClientConfiguration;
+import io.quorate.command.CommandException;
+import io.quorate.probe.Probe;
 import java.io.IOException;
 
 /// Sends a server one of the four-letter words: `FourLetterWordMain <host> <port> <word> [secure]`. With `true`
-/// as the last argument it connects over TLS, with the keys that `zookeeper.ssl.*` names.
+/// as the last argument it connects over TLS, with the keys that `zookeeper.ssl.*` names: as system properties, or in
+/// the file of `QUORATE_CLIENT_CONFIGURATION`.
 public final class FourLetterWordMain {
     private static final int TIMEOUT_MILLIS = 5000;
 
@@ -19,7 +21,18 @@ public final class FourLetterWordMain {
         }
         ServerAddress server = new ServerAddress(arguments[0], Integer.parseInt(arguments[1]));
         boolean secure = arguments.length == 4 && Boolean.parseBoolean(arguments[3]);
-        System.out.println(FourLetterWord.ask(
-                server, arguments[2], TIMEOUT_MILLIS, secure ? new TlsProperties(System.getProperties()).tls() : null));
+        String word = arguments[2];
+        Probe probe = secure ? secureProbe() : Probe.PLAIN;
+        // For `zkServer.sh status`, which says why a server refuses it.
+        boolean status = secure && word.equals("srvr");
+        System.out.println(status ? probe.srvr(server, TIMEOUT_MILLIS) : probe.ask(server, word, TIMEOUT_MILLIS));
+    }
+
+    private static Probe secureProbe() throws IOException {
+        try {
+            return ClientConfiguration.read(null, System.getenv()).secureProbe();
+        } catch (CommandException e) {
+            throw new IOException(e.sentence(), e);
+        }
     }
 }

@@ -1,4 +1,4 @@
-package io.quorate.shell;
+package io.quorate.command;
 
 import io.quorate.client.Tls;
 import java.io.IOException;
@@ -27,17 +27,17 @@ import org.jspecify.annotations.Nullable;
 
 /// TLS settings from `zookeeper.ssl.*`: key stores and trust stores of the types JKS, PKCS12 and PEM. As with
 /// ZooKeeper 3.10, `client.keyStore` takes precedence over `keyStore`, which a server may use as well.
-public final class TlsProperties {
+final class TlsProperties {
     private static final String PREFIX = "zookeeper.ssl.";
 
     private final Properties properties;
 
-    public TlsProperties(Properties properties) {
+    TlsProperties(Properties properties) {
         this.properties = properties;
     }
 
     /// @throws IOException naming the store or value that is invalid
-    public Tls tls() throws IOException {
+    Tls tls() throws IOException {
         try {
             SSLContext context = SSLContext.getInstance(property("protocol", "TLS"));
             context.init(keys(), trust(), null);

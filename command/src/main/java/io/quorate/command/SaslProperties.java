@@ -1,4 +1,4 @@
-package io.quorate.shell;
+package io.quorate.command;
 
 import io.quorate.client.Sasl;
 import io.quorate.sasl.Login;

@@ -1,0 +1,164 @@
+package io.quorate.probe;
+
+import io.quorate.client.ServerAddress;
+import io.quorate.client.Tls;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509TrustManager;
+import org.jspecify.annotations.Nullable;
+
+/// Sends four-letter words with or without TLS, and tells a server that refuses this client from one that is down.
+/// Thread-safe.
+public final class Probe {
+    public static final Probe PLAIN = new Probe(null, false);
+
+    private static final String SRVR = "srvr";
+
+    private final @Nullable Tls tls;
+    private final boolean plainAllowed;
+
+    /// The servers that have turned out not to use TLS, where that is allowed.
+    private final Set<ServerAddress> plain = ConcurrentHashMap.newKeySet();
+
+    private Probe(@Nullable Tls tls, boolean plainAllowed) {
+        this.tls = tls;
+        this.plainAllowed = plainAllowed;
+    }
+
+    /// @param tls null for none
+    public static Probe with(@Nullable Tls tls) {
+        return new Probe(tls, false);
+    }
+
+    /// The same, but a port that does not use TLS is asked without it.
+    public Probe orPlain() {
+        return new Probe(tls, true);
+    }
+
+    public boolean requiresTls() {
+        return tls != null && !plainAllowed;
+    }
+
+    /// Any word, for a server that has replied to {@link #srvr}.
+    ///
+    /// @throws IOException if no server replies in time
+    public String ask(ServerAddress server, String word, int timeoutMillis) throws IOException {
+        return FourLetterWord.ask(server, word, timeoutMillis, plain.contains(server) ? null : tls);
+    }
+
+    /// The reply to `srvr`; empty if the server closes the connection for an unknown reason.
+    ///
+    /// @throws RefusedException if the server runs, and TLS is the reason that there is no reply
+    /// @throws IOException if no server replies in time
+    public String srvr(ServerAddress server, int timeoutMillis) throws IOException {
+        if (tls == null) {
+            return withoutTls(server, timeoutMillis);
+        }
+        if (plain.contains(server)) {
+            try {
+                return withoutTls(server, timeoutMillis);
+            } catch (RefusedException ignored) {
+                // It was restarted with TLS.
+                plain.remove(server);
+            }
+        }
+        return withTls(server, timeoutMillis);
+    }
+
+    private static String withoutTls(ServerAddress server, int timeoutMillis) throws IOException {
+        String reply;
+        try {
+            reply = FourLetterWord.ask(server, SRVR, timeoutMillis);
+        } catch (IOException failure) {
+            if (!isSilence(failure) && usesTls(server, timeoutMillis)) {
+                throw new RefusedException(server, Refusal.TLS_REQUIRED);
+            }
+            throw failure;
+        }
+        // Some servers reply with a TLS alert, which begins with a control character.
+        if ((reply.isEmpty() || reply.charAt(0) < ' ') && usesTls(server, timeoutMillis)) {
+            throw new RefusedException(server, Refusal.TLS_REQUIRED);
+        }
+        return reply;
+    }
+
+    private String withTls(ServerAddress server, int timeoutMillis) throws IOException {
+        try {
+            String reply = FourLetterWord.ask(server, SRVR, timeoutMillis, tls);
+            if (!reply.isEmpty()) {
+                return reply;
+            }
+        } catch (IOException failure) {
+            Optional<Refusal> refusal = Refusal.of(failure);
+            if (refusal.isPresent()) {
+                throw new RefusedException(server, refusal.get());
+            }
+            if (isSilence(failure)) {
+                throw failure;
+            }
+        }
+        if (usesTls(server, timeoutMillis)) {
+            // The alert that rejects a client's certificate can be lost when the server closes the connection.
+            throw new RefusedException(server, Refusal.CLIENT_CERTIFICATE);
+        }
+        String reply = FourLetterWord.ask(server, SRVR, timeoutMillis);
+        if (reply.isEmpty()) {
+            return reply;
+        }
+        if (!plainAllowed) {
+            throw new RefusedException(server, Refusal.NO_TLS);
+        }
+        plain.add(server);
+        return reply;
+    }
+
+    /// Whether another attempt would fail in the same way, with or without TLS.
+    private static boolean isSilence(IOException failure) {
+        return failure instanceof ConnectException
+                || failure instanceof SocketTimeoutException
+                || failure instanceof NoRouteToHostException
+                || failure instanceof UnknownHostException;
+    }
+
+    /// Begins a handshake, and ends it as soon as the server has shown a certificate.
+    private static boolean usesTls(ServerAddress server, int timeoutMillis) {
+        try {
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(null, new TrustManager[] {new NoTrust()}, null);
+            String unused = FourLetterWord.ask(server, SRVR, timeoutMillis, new Tls(context, false));
+            return true;
+        } catch (IOException failure) {
+            return Refusal.of(failure).isPresent();
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every Java has TLS", e);
+        }
+    }
+
+    private static final class NoTrust implements X509TrustManager {
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
+            throw new CertificateException("no certificate is trusted");
+        }
+
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
+            throw new CertificateException("no certificate is trusted");
+        }
+
+        @Override
+        public X509Certificate[] getAcceptedIssuers() {
+            return new X509Certificate[0];
+        }
+    }
+}

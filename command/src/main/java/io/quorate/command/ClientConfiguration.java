@@ -1,0 +1,176 @@
+package io.quorate.command;
+
+import io.quorate.client.ClientSettings;
+import io.quorate.client.Sasl;
+import io.quorate.client.Tls;
+import io.quorate.probe.Probe;
+import java.io.IOException;
+import java.io.Reader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Properties;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/// The certificates and credentials of every command that connects to a server: a properties file and, with lower
+/// precedence, system properties. The keys are those of ZooKeeper's clients. Others are ignored, as the file may be
+/// shared with other clients.
+///
+/// Stores are opened and logins are made only when a command needs them.
+public final class ClientConfiguration {
+    public static final String VARIABLE = "QUORATE_CLIENT_CONFIGURATION";
+    public static final String AUTH_VARIABLE = "QUORATE_AUTH";
+
+    /// What to do about a server that ends sessions which have not authenticated.
+    public static final String AUTHENTICATION_ADVICE = "The server requires authentication. Give --client-configuration"
+            + " FILE (or " + VARIABLE + ") with what it accepts: quorate.auth=USER:PASSWORD for digest,"
+            + " java.security.auth.login.config for SASL, or zookeeper.ssl.keyStore.location for a certificate.";
+
+    private static final String SECURE = "zookeeper.client.secure";
+    private static final String AUTH = "quorate.auth";
+    private static final String JAAS = "java.security.auth.login.config";
+
+    private final @Nullable Path file;
+    private final Properties properties;
+    private final Map<String, String> environment;
+
+    private ClientConfiguration(@Nullable Path file, Properties properties, Map<String, String> environment) {
+        this.file = file;
+        this.properties = properties;
+        this.environment = environment;
+    }
+
+    /// If the file names a JAAS configuration, that becomes the one of this process: Java has no other.
+    ///
+    /// @param option the file that the command line names; null for that of the environment, or none
+    /// @throws CommandException if the file cannot be read
+    public static ClientConfiguration read(@Nullable Path option, Map<String, String> environment)
+            throws CommandException {
+        String variable = environment.getOrDefault(VARIABLE, "");
+        Path file = option != null || variable.isBlank() ? option : Path.of(variable);
+        Properties properties = new Properties();
+        properties.putAll(System.getProperties());
+        ClientConfiguration configuration = new ClientConfiguration(file, properties, environment);
+        if (file != null) {
+            Properties own = configuration.load(file);
+            properties.putAll(own);
+            String jaas = own.getProperty(JAAS, "").strip();
+            if (!jaas.isEmpty()) {
+                System.setProperty(JAAS, jaas);
+            }
+        }
+        return configuration;
+    }
+
+    private Properties load(Path path) throws CommandException {
+        try (Reader reader = Files.newBufferedReader(path, StandardCharsets.UTF_8)) {
+            Properties own = new Properties();
+            own.load(reader);
+            return own;
+        } catch (NoSuchFileException e) {
+            throw unusable("the file does not exist");
+        } catch (AccessDeniedException e) {
+            throw unusable("this user may not read the file");
+        } catch (IOException | IllegalArgumentException e) {
+            throw unusable("not a properties file in UTF-8: " + e.getMessage());
+        }
+    }
+
+    /// Null if there are only system properties.
+    public @Nullable Path file() {
+        return file;
+    }
+
+    /// For four-letter words. They need no login.
+    ///
+    /// @throws CommandException naming the store or value that is invalid
+    public Probe probe() throws CommandException {
+        Probe probe = Probe.with(tls());
+        // CLIENT_JVMFLAGS are often set for all commands of a machine, also where a monitor asks the plain port.
+        return file == null ? probe.orPlain() : probe;
+    }
+
+    /// The same with TLS, whatever `zookeeper.client.secure` says.
+    public Probe secureProbe() throws CommandException {
+        return Probe.with(stores());
+    }
+
+    /// Adds TLS, SASL and limits to the settings of sessions.
+    ///
+    /// @throws CommandException naming the store or value that is invalid, or the login that fails
+    public UnaryOperator<ClientSettings> sessions() throws CommandException {
+        Tls tls = tls();
+        Sasl sasl = sasl();
+        Integer maxFrameBytes = number("jute.maxbuffer");
+        Integer requestTimeoutMillis = number("zookeeper.request.timeout");
+        return settings -> {
+            ClientSettings applied = tls == null ? settings : settings.withTls(tls);
+            applied = sasl == null ? applied : applied.withSasl(sasl);
+            applied = maxFrameBytes == null ? applied : applied.withMaxFrame(maxFrameBytes);
+            return requestTimeoutMillis == null
+                    ? applied
+                    : applied.withRequestTimeout(Duration.ofMillis(requestTimeoutMillis));
+        };
+    }
+
+    /// `user:password` for the scheme `digest`; null if there is none.
+    ///
+    /// @param option the value of `--auth`, which takes precedence over the environment, and that over the file
+    public @Nullable String credentials(@Nullable String option) {
+        if (option != null && !option.isEmpty()) {
+            return option;
+        }
+        String variable = environment.getOrDefault(AUTH_VARIABLE, "");
+        return variable.isEmpty() ? configuredCredentials() : variable;
+    }
+
+    /// Those of the properties alone.
+    public @Nullable String configuredCredentials() {
+        String credentials = properties.getProperty(AUTH, "");
+        return credentials.isEmpty() ? null : credentials;
+    }
+
+    private @Nullable Tls tls() throws CommandException {
+        return Boolean.parseBoolean(properties.getProperty(SECURE, "false").strip()) ? stores() : null;
+    }
+
+    private Tls stores() throws CommandException {
+        try {
+            return new TlsProperties(properties).tls();
+        } catch (IOException e) {
+            throw unusable(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private @Nullable Sasl sasl() throws CommandException {
+        try {
+            return SaslProperties.read(properties);
+        } catch (IOException e) {
+            throw unusable(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /// As in ZooKeeper, 0 means that the setting is absent.
+    private @Nullable Integer number(String key) throws CommandException {
+        String text = properties.getProperty(key);
+        if (text == null) {
+            return null;
+        }
+        try {
+            int value = Integer.decode(text.strip());
+            return value > 0 ? value : null;
+        } catch (NumberFormatException e) {
+            throw unusable(key + " is '" + text + "'; expected a number");
+        }
+    }
+
+    private CommandException unusable(String why) {
+        return new CommandException(
+                "Cannot use the client configuration" + (file == null ? "" : " " + file) + ": " + why);
+    }
+}

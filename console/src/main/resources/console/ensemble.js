@@ -55,7 +55,7 @@ function health(server) {
   if (isSilent(server)) {
     return html`<b class="wrong">${t('no reply for {time}', { time: duration(server.silent_millis) })}</b>`;
   }
-  if (!server.role) {
+  if (server.serving === undefined) {
     return '';
   }
   if (server.differs_at) {
@@ -81,7 +81,7 @@ const columns = () => [
   { title: t('state'), cell: health },
   { title: t('client address'), cell: (server) => html`<code>${server.client_address || server.secure_client_address || server.host}</code>` },
   { title: t('last txn'), cell: (server) => html`<code>${server.zxid ?? ''}</code>` },
-  { title: t('connections'), type: 'number', cell: (server) => server.connections ?? '' },
+  { title: t('connections'), type: 'number', cell: (server) => (server.zxid ? server.connections : null) ?? '' },
 ];
 
 const view = () => html`

@@ -64,7 +64,9 @@ public final class FourLetterWord {
             socket.setSoTimeout(FIRST_BYTE_MILLIS);
             try {
                 in.mark(1);
-                int unused = in.read();
+                if (in.read() < 0) {
+                    return "";
+                }
                 in.reset();
                 socket.setSoTimeout(timeoutMillis);
             } catch (SocketTimeoutException ignored) {

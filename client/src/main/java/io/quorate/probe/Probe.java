@@ -136,7 +136,7 @@ public final class Probe {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(null, new TrustManager[] {new NoTrust()}, null);
-            String unused = FourLetterWord.ask(server, SRVR, timeoutMillis, new Tls(context, false));
+            FourLetterWord.ask(server, SRVR, timeoutMillis, new Tls(context, false));
             return true;
         } catch (IOException failure) {
             return Refusal.of(failure).isPresent();

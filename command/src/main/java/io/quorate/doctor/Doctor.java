@@ -76,7 +76,8 @@ final class Doctor {
             }
         }
         if (!addresses.isEmpty()) {
-            List<RunningServer> servers = ApacheAdminServer.withDigests(RunningServer.ask(addresses, probe), configurations);
+            List<RunningServer> servers =
+                    ApacheAdminServer.withDigests(RunningServer.ask(addresses, probe), configurations);
             RunningEnsembleCheck.examine(servers, configurations, findings);
             VulnerabilityCheck.examine(servers, ZooKeeperVulnerabilities.read(), findings);
             ClockCheck.examine(servers, configurations, findings);

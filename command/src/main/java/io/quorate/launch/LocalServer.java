@@ -69,8 +69,8 @@ record LocalServer(int id, Path directory, int clientPort, int quorumPort, int e
 
     /// Blocks until the server replies or the request times out.
     ServerStatus askStatus(int timeoutMillis) {
-        ServerStatus status =
-                ServerStatus.of(RunningServer.askBriefly(new ServerAddress(HOST, clientPort), Probe.PLAIN, timeoutMillis));
+        ServerStatus status = ServerStatus.of(
+                RunningServer.askBriefly(new ServerAddress(HOST, clientPort), Probe.PLAIN, timeoutMillis));
         return status.state().serving() ? status.withEpoch(currentEpoch()) : status;
     }
 

@@ -25,7 +25,7 @@ final class NextSteps {
 
     private static boolean runs(ServerStatus status) {
         return switch (status.state()) {
-            case DOWN, REFUSED, NOT_STARTED, STOPPED -> false;
+            case DOWN, NOT_STARTED, STOPPED -> false;
             default -> true;
         };
     }

@@ -118,7 +118,8 @@ final class PortCheck {
     }
 
     private static boolean answersSrvr(int port) {
-        RunningServer server = RunningServer.askBriefly(new ServerAddress(LocalServer.HOST, port), Probe.PLAIN, PATIENCE_MILLIS);
+        RunningServer server =
+                RunningServer.askBriefly(new ServerAddress(LocalServer.HOST, port), Probe.PLAIN, PATIENCE_MILLIS);
         return server.answersAtAll() && ServerStatus.of(server).state() != ServerStatus.State.UNKNOWN;
     }
 }

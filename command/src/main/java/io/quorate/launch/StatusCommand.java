@@ -92,11 +92,13 @@ public final class StatusCommand implements Callable<Integer> {
     }
 
     /// Whether all serve, and soon have what one of them had at first.
-    private boolean areInStep(List<ServerAddress> addresses, Probe probe, List<RunningServer> first) throws InterruptedException {
+    private boolean areInStep(List<ServerAddress> addresses, Probe probe, List<RunningServer> first)
+            throws InterruptedException {
         long wanted = highestZxid(first);
         List<RunningServer> replies = first;
         for (int round = 1; ; round++) {
-            String missing = names(replies, status -> !status.state().serving() && status.state() != ServerStatus.State.REFUSED);
+            String missing =
+                    names(replies, status -> !status.state().serving() && status.state() != ServerStatus.State.REFUSED);
             String behind = names(replies, status -> status.zxid().orElse(0) < wanted);
             if (!missing.isEmpty()) {
                 return complain("Not serving: " + missing);

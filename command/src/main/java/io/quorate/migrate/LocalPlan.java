@@ -57,7 +57,8 @@ final class LocalPlan {
             }
             ServerId own = MyId.read(data);
             long id = own == null ? 0 : own.value();
-            return new Planned(id, ServerList.parse(address(configured, id, tls)).getFirst(), file);
+            return new Planned(
+                    id, ServerList.parse(address(configured, id, tls)).getFirst(), file);
         } catch (IOException | InvalidConfigException failure) {
             throw new CommandException("Cannot find out which server " + file + " belongs to: " + failure.getMessage()
                     + ". 'quorate doctor " + file + "' says more.");
@@ -66,8 +67,9 @@ final class LocalPlan {
 
     /// The port for TLS clients if `tls` asks for it, or if there is no other.
     private static String address(ConfiguredServer configured, long id, boolean tls) {
-        Optional<ServerEntry> line =
-                configured.servers().stream().filter(server -> server.id() == id).findFirst();
+        Optional<ServerEntry> line = configured.servers().stream()
+                .filter(server -> server.id() == id)
+                .findFirst();
         Optional<String> plain = address(configured, "clientPort", line.map(ServerEntry::clientAddress));
         Optional<String> secure = address(configured, "secureClientPort", line.map(ServerEntry::secureClientAddress));
         return (tls ? secure.or(() -> plain) : plain.or(() -> secure)).orElse("localhost:2181");
@@ -76,7 +78,8 @@ final class LocalPlan {
     /// @param inLine the same address in the line of the server
     private static Optional<String> address(ConfiguredServer configured, String key, Optional<String> inLine) {
         String port = configured.setting(
-                key, inLine.map(text -> text.substring(text.lastIndexOf(':') + 1)).orElse(""));
+                key,
+                inLine.map(text -> text.substring(text.lastIndexOf(':') + 1)).orElse(""));
         String host = configured.setting(key + "Address", "localhost");
         return port.isEmpty()
                 ? Optional.empty()

@@ -211,10 +211,16 @@ public final class MigrateCommand implements Callable<Integer> {
 
     /// If this command has stopped a server, only the others are checked.
     private boolean isReady(
-            MigrationPlan plan, Direction direction, EnsembleStatus ensemble, Optional<Planned> interrupted, ClientConfiguration configuration)
+            MigrationPlan plan,
+            Direction direction,
+            EnsembleStatus ensemble,
+            Optional<Planned> interrupted,
+            ClientConfiguration configuration)
             throws IOException, InterruptedException {
         boolean refused = ensemble.servers().stream().anyMatch(RunningServer::refuses);
-        if (!refused && interrupted.isPresent() && !ensemble.of(interrupted.get()).isServing()) {
+        if (!refused
+                && interrupted.isPresent()
+                && !ensemble.of(interrupted.get()).isServing()) {
             say(interrupted.get().name() + " was being replaced when this command ended; it comes first.");
             Optional<String> complaint = ensemble.complaint(interrupted);
             complaint.ifPresent(this::say);

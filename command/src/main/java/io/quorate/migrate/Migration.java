@@ -33,7 +33,13 @@ final class Migration {
     private final Consumer<String> say;
     private final OperatorCommands commands;
 
-    Migration(MigrationPlan plan, Probe probe, Direction direction, MigrationState progress, Pace pace, Consumer<String> say) {
+    Migration(
+            MigrationPlan plan,
+            Probe probe,
+            Direction direction,
+            MigrationState progress,
+            Pace pace,
+            Consumer<String> say) {
         this.plan = plan;
         this.probe = probe;
         this.direction = direction;
@@ -156,9 +162,7 @@ final class Migration {
         }
         await(
                 "The command to stop " + server.name() + " has ended, but the server still replies",
-                now -> now.of(server).isRunning()
-                        ? Optional.of("does another program restart it?")
-                        : Optional.empty());
+                now -> now.of(server).isRunning() ? Optional.of("does another program restart it?") : Optional.empty());
         say.accept("  stopped after " + seconds(began) + " s");
     }
 

@@ -18,7 +18,8 @@ final class PlanDraft {
 
     /// @param configs one for each address, or one for all, or none
     /// @param commands by action; those that were not given are empty
-    static MigrationPlan plan(List<ServerAddress> addresses, List<Path> configs, Map<String, Optional<String>> commands, Probe probe)
+    static MigrationPlan plan(
+            List<ServerAddress> addresses, List<Path> configs, Map<String, Optional<String>> commands, Probe probe)
             throws CommandException, InterruptedException {
         if (configs.size() > 1 && configs.size() != addresses.size()) {
             throw new CommandException("Name one zoo.cfg for each of the " + addresses.size()

@@ -43,7 +43,8 @@ final class PreflightCheck {
         this.ensemble = ensemble;
     }
 
-    static Findings examine(MigrationPlan plan, Direction direction, EnsembleStatus ensemble, ClientConfiguration client)
+    static Findings examine(
+            MigrationPlan plan, Direction direction, EnsembleStatus ensemble, ClientConfiguration client)
             throws IOException, InterruptedException {
         PreflightCheck preflight = new PreflightCheck(plan, direction, ensemble);
         List<ConfiguredServer> configurations = preflight.configurations();

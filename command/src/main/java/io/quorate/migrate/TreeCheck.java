@@ -51,7 +51,8 @@ final class TreeCheck {
     }
 
     /// Asks one of Quorate's servers; does nothing if there is none any more.
-    static void examine(EnsembleStatus ensemble, ClientConfiguration configuration, Findings findings) throws InterruptedException {
+    static void examine(EnsembleStatus ensemble, ClientConfiguration configuration, Findings findings)
+            throws InterruptedException {
         for (Planned server : ensemble.planned()) {
             if (ensemble.of(server).isServing() && !Direction.BACK.isDone(ensemble.of(server))) {
                 examine(server.address().toString(), configuration, ZooKeeperLimits.MAX_DEPTH, findings);
@@ -99,7 +100,10 @@ final class TreeCheck {
         ClientSettings secured = configuration.sessions().apply(plain);
         Probe probe = configuration.probe();
         ServerAddress address = plain.servers().servers().getFirst();
-        if (secured.tls() == null || probe.requiresTls() || RunningServer.askBriefly(address, Probe.with(secured.tls()), CONNECT_MILLIS).answersAtAll()) {
+        if (secured.tls() == null
+                || probe.requiresTls()
+                || RunningServer.askBriefly(address, Probe.with(secured.tls()), CONNECT_MILLIS)
+                        .answersAtAll()) {
             return secured;
         }
         Sasl sasl = secured.sasl();

@@ -11,6 +11,7 @@ import io.quorate.probe.RunningServer;
 import io.quorate.shell.commands.Commands;
 import io.quorate.shell.commands.SessionCommands;
 import io.quorate.shell.session.CommandFailedException;
+import io.quorate.shell.session.Credentials;
 import io.quorate.shell.session.ExitCode;
 import io.quorate.shell.session.ShellSession;
 import io.quorate.shell.session.ShellStyle;
@@ -121,7 +122,8 @@ public final class ShellMain {
         }
     }
 
-    private int runOwn(ShellSession shell, @Nullable String credentials, UnaryOperator<ClientSettings> secured) throws IOException, InterruptedException {
+    private int runOwn(ShellSession shell, @Nullable String credentials, UnaryOperator<ClientSettings> secured)
+            throws IOException, InterruptedException {
         if (options.wantsRaw()) {
             shell.printRaw();
         }
@@ -146,14 +148,16 @@ public final class ShellMain {
         }
     }
 
-    private int runAsZooKeepers(ShellSession shell, @Nullable String credentials, UnaryOperator<ClientSettings> secured) throws IOException, InterruptedException {
+    private int runAsZooKeepers(ShellSession shell, @Nullable String credentials, UnaryOperator<ClientSettings> secured)
+            throws IOException, InterruptedException {
         if (!options.wantsJson()) {
             shell.out().println("Connecting to " + options.server());
         }
-        if (credentials != null) {
-            shell.authenticateAs(credentials);
-        }
         shell.connect(options.server());
+        if (credentials != null) {
+            // If the server rejects them, the session ends, which is an event.
+            var unused = Credentials.parse(credentials).sendWith(shell.client());
+        }
         if (options.waitsForConnection() && !connected(shell.client(), shell.err())) {
             return ExitCode.FAILED;
         }
@@ -180,7 +184,8 @@ public final class ShellMain {
         return none == null || none.isEmpty();
     }
 
-    private static int interact(ShellSession shell, UnaryOperator<ClientSettings> secured) throws IOException, InterruptedException {
+    private static int interact(ShellSession shell, UnaryOperator<ClientSettings> secured)
+            throws IOException, InterruptedException {
         boolean terminal = TerminalOutput.console() != null;
         shell.out().println("Welcome to ZooKeeper!");
         shell.out().println("JLine support is " + (terminal ? "enabled" : "disabled"));

@@ -59,13 +59,13 @@ final class TreeCheckTest {
         return client.create(path, data.getBytes(UTF_8), acl, CreateMode.PERSISTENT, 0);
     }
 
-    private void create(String... paths) throws InterruptedException {
+    private void create(String... paths) throws Exception {
         for (String path : paths) {
             Client.await(creating(path, "", Acl.OPEN));
         }
     }
 
-    private void createLevels(String name, int levels) throws InterruptedException {
+    private void createLevels(String name, int levels) throws Exception {
         List<CompletableFuture<Response.Created>> calls = new ArrayList<>();
         for (int level = 1; level <= levels; level++) {
             calls.add(creating(name.repeat(level), "", Acl.OPEN));
@@ -75,7 +75,7 @@ final class TreeCheckTest {
         }
     }
 
-    private List<Finding> found() throws InterruptedException {
+    private List<Finding> found() throws Exception {
         Findings findings = new Findings();
         TreeCheck.examine(server.address(), ClientConfiguration.read(null, Map.of()), LEVELS, findings);
         return findings.all();
@@ -127,7 +127,7 @@ final class TreeCheckTest {
                 "/a/a", List.of(new Acl(Acl.DELETE, Acl.OPEN.getFirst().identity())), -1));
         assertThat(found()).singleElement().satisfies(finding -> {
             assertThat(finding.severity()).isEqualTo(Severity.NOTE);
-            assertThat(finding.what()).contains("not everybody may read /a/a.");
+            assertThat(finding.what()).contains("this client may not read /a/a.");
         });
     }
 }

@@ -96,12 +96,14 @@ final class EnsemblePage {
     private static Fields other(ServerStats.Peer peer, PeerReplies.@Nullable Reply reply, Status status) {
         Fields fields = named(peer);
         if (reply == null) {
-            return fields;
+            return fields.with(
+                    "role", status.leader() != null && status.leader().value() == peer.id() ? "leading" : null);
         }
-        fields.with("silent_millis", reply.silentMillis());
+        fields.with("silent_millis", reply.silentMillis())
+                .with("silence", reply.silentMillis() == 0 ? "" : "no answer");
         var server = reply.server();
         if (server == null) {
-            return fields;
+            return fields.with("serving", false).with("connections", 0);
         }
         return fields.with("role", server.mode().map(EnsemblePage::role).orElse("looking"))
                 .with("serving", server.isServing() && !server.is("read-only"))

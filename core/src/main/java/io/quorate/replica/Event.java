@@ -48,7 +48,8 @@ public sealed interface Event {
             String address,
             @Nullable String subject,
             boolean own) implements FromClient {
-        public ClientHandshake(ConnectionId connection, ConnectRequest request, String address, @Nullable String subject) {
+        public ClientHandshake(
+                ConnectionId connection, ConnectRequest request, String address, @Nullable String subject) {
             this(connection, request, address, subject, false);
         }
 

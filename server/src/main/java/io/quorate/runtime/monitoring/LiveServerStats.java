@@ -1,6 +1,7 @@
 package io.quorate.runtime.monitoring;
 
 import io.quorate.admin.Connections;
+import io.quorate.admin.DiskCondition;
 import io.quorate.admin.RecentEvents;
 import io.quorate.admin.Secrets;
 import io.quorate.admin.ServerStats;
@@ -28,6 +29,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -58,6 +60,7 @@ public final class LiveServerStats implements ServerStats {
     private volatile Tree tree;
     private volatile long leaderSinceNanos;
     private volatile Sizes proposalSizes = Sizes.NONE;
+    private final DiskCondition diskCondition;
     private volatile int clientPort = -1;
     private volatile int secureClientPort = -1;
     private volatile @Nullable ClientListener clients;
@@ -71,6 +74,10 @@ public final class LiveServerStats implements ServerStats {
         this.recentEvents = recentEvents;
         this.initialConfiguration = Secrets.without(text(config.file()));
         this.disk = new DiskUsage(config);
+        this.diskCondition = new DiskCondition(
+                Duration.ofMillis(
+                        (long) config.timing().tickMillis() * config.timing().syncLimitTicks()),
+                System::nanoTime);
         this.status = initially.status();
         this.tree = initially.tree();
     }
@@ -149,6 +156,11 @@ public final class LiveServerStats implements ServerStats {
 
     private static boolean isLeader(Status status) {
         return status.state() == ServerState.LEADING && status.serving();
+    }
+
+    @Override
+    public DiskCondition diskCondition() {
+        return diskCondition;
     }
 
     @Override

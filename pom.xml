@@ -97,6 +97,7 @@
     <dependency-plugin.version>3.11.0</dependency-plugin.version>
     <invoker-plugin.version>3.10.1</invoker-plugin.version>
     <clean-plugin.version>3.5.0</clean-plugin.version>
+    <antrun-plugin.version>3.1.0</antrun-plugin.version>
   </properties>
 
   <dependencyManagement>
@@ -314,6 +315,11 @@
   <build>
     <pluginManagement>
       <plugins>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-antrun-plugin</artifactId>
+          <version>${antrun-plugin.version}</version>
+        </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-clean-plugin</artifactId>

@@ -64,13 +64,13 @@ public final class QuorateMain implements Callable<Integer> {
         return 2;
     }
 
-    /// The version, the compatible release of ZooKeeper and the Java release, in one line.
+    /// The version, the compatible release of ZooKeeper, the Java release and the commit, in one line.
     static final class VersionText implements IVersionProvider {
         @Override
         public String[] getVersion() {
             return new String[] {
                 "Quorate " + Version.current().number() + ", compatible with ZooKeeper " + Version.SPOKEN + ", on Java "
-                        + Runtime.version()
+                        + Runtime.version() + " (commit " + Commit.current() + ")"
             };
         }
     }

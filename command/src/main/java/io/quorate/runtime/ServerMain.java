@@ -40,7 +40,7 @@ public final class ServerMain {
             System.err.println("Invalid arguments, exiting abnormally");
             return ExitCode.INVALID_INVOCATION.number();
         }
-        LOG.info("Quorate {}", Version.current().line());
+        LOG.info("Quorate {} (commit {})", Version.current().line(), Commit.current());
         ServerConfig config = null;
         try {
             config = ConfigReader.read(arguments, System.getProperties());

@@ -36,6 +36,20 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- For the order, too: its API is compared with that of the releases. -->
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>quorate-test</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- Its clients, its reference and its judges, for histories of real servers. -->
     <dependency>
       <groupId>io.quorate</groupId>

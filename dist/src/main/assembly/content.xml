@@ -57,6 +57,14 @@
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
+    <fileSet>
+      <directory>${former.names}</directory>
+      <outputDirectory>lib</outputDirectory>
+      <excludes>
+        <exclude>quorate-*</exclude>
+      </excludes>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
   </fileSets>
   <dependencySets>
     <dependencySet>

@@ -222,7 +222,8 @@ add_collector() {
 class_path() {
   local LC_ALL=C jar path=""
   for jar in "$1"/*.jar; do
-    path=$path:$jar
+    # core-VERSION.jar is a former name of quorate-core-VERSION.jar.
+    [ -e "$1/quorate-${jar##*/}" ] || path=$path:$jar
   done
   printf '%s\n' "${path#:}"
 }

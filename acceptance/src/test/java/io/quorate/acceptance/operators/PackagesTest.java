@@ -100,7 +100,10 @@ final class PackagesTest {
         assertThat(root.resolve("var/lib/quorate")).isDirectory();
         assertThat(root.resolve("usr/bin/quorate")).isSymbolicLink().isExecutable();
         try (var formerName = Files.newDirectoryStream(root.resolve("usr/share/quorate/lib"), "core-*.jar")) {
-            assertThat(formerName).singleElement().matches(Files::isSymbolicLink).matches(Files::isRegularFile);
+            assertThat(formerName)
+                    .singleElement()
+                    .matches(Files::isSymbolicLink)
+                    .matches(Files::isRegularFile);
         }
         assertServes(root.resolve("usr/share/quorate/bin"), root.resolve("etc/quorate"));
     }

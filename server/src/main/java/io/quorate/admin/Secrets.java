@@ -1,10 +1,13 @@
 package io.quorate.admin;
 
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/// Keeps what nobody should read out of what everybody may ask for.
+/// Removes passwords and other secrets from settings before they are shown or logged.
 public final class Secrets {
     private static final String HIDDEN = "(not shown)";
 
@@ -12,11 +15,36 @@ public final class Secrets {
     private static final List<String> TELLING =
             List.of("password", "passwd", "secret", "token", "credential", "superdigest");
 
+    /// Up to the last `@`, since people write passwords into URLs without escaping them.
+    private static final Pattern USER_AND_PASSWORD = Pattern.compile("^(.*?://)?.*@", Pattern.DOTALL);
+
+    /// Some services take their API key there.
+    private static final Pattern QUERY = Pattern.compile("\\?.*", Pattern.DOTALL);
+
+    /// The end of a line that continues on the next one: an odd number of backslashes.
+    private static final Pattern CONTINUED = Pattern.compile("(?<!\\\\)(\\\\\\\\)*+\\\\$");
+
+    private static final Pattern COMMENT = Pattern.compile("\\s*[#!]");
+
+    /// A key that only blanks separate from its value, which properties files allow.
+    private static final Pattern KEY_BEFORE_BLANKS = Pattern.compile("[\\s#!]*+[^\\s=:]++(?=\\s++[^=:])");
+
     private Secrets() {}
 
-    /// The value of a setting, unless it is a secret.
+    /// The value of a setting without its secrets.
     public static String shown(String name, String value) {
-        return isSecret(name) ? HIDDEN : value;
+        return isSecret(name) ? HIDDEN : withoutSecretsOfUrl(value);
+    }
+
+    /// A URL, which need not be valid, without user, password and query.
+    public static String shownUrl(String url) {
+        String withoutUser = USER_AND_PASSWORD.matcher(url).replaceFirst("$1" + HIDDEN + "@");
+        return QUERY.matcher(withoutUser).replaceFirst("?" + HIDDEN);
+    }
+
+    private static String withoutSecretsOfUrl(String text) {
+        int separator = text.indexOf("://");
+        return separator < 0 ? text : text.substring(0, separator) + shownUrl(text.substring(separator));
     }
 
     private static boolean isSecret(String name) {
@@ -24,27 +52,22 @@ public final class Secrets {
         return TELLING.stream().anyMatch(small::contains);
     }
 
-    /// The text of a file of settings without the secrets in it.
+    /// The text of a properties file without its secrets, also those in comments. Continued lines are joined.
     public static String without(String settings) {
         List<String> shown = new ArrayList<>();
-        boolean goesOnHidden = false;
-        for (String line : settings.lines().toList()) {
-            int nameEnd = nameEnd(line);
-            boolean hidden = goesOnHidden || isSecret(line.substring(0, nameEnd));
-            if (!goesOnHidden) {
-                shown.add(hidden ? line.substring(0, nameEnd) + "=" + HIDDEN : line);
+        for (Iterator<String> lines = settings.lines().iterator(); lines.hasNext(); ) {
+            String line = lines.next();
+            while (lines.hasNext() && CONTINUED.matcher(line).find() && !COMMENT.matcher(line).lookingAt()) {
+                line = line.substring(0, line.length() - 1) + lines.next().stripLeading();
             }
-            goesOnHidden = hidden && line.endsWith("\\");
+            shown.add(shownLine(line));
         }
         return String.join("\n", shown);
     }
 
-    private static int nameEnd(String line) {
-        for (int i = 0; i < line.length(); i++) {
-            if (line.charAt(i) == '=' || line.charAt(i) == ':') {
-                return i;
-            }
-        }
-        return line.length();
+    private static String shownLine(String line) {
+        Matcher key = KEY_BEFORE_BLANKS.matcher(line);
+        String name = key.lookingAt() && isSecret(key.group()) ? key.group() : line.split("[=:]", 2)[0];
+        return isSecret(name) ? name + "=" + HIDDEN : withoutSecretsOfUrl(line);
     }
 }

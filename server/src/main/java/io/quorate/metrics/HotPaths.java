@@ -52,7 +52,7 @@ final class HotPaths {
     private synchronized int look(String path) {
         int stoodFor = each;
         turn(nanoClock.getAsLong());
-        now.paths().add(path, stoodFor);
+        now.paths().add(LongPaths.shortened(path), stoodFor);
         if (++looks == MANY) {
             looks = 0;
             each *= 2;

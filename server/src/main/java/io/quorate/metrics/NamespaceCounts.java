@@ -13,7 +13,8 @@ public final class NamespaceCounts {
     /// Clients can think of any number of namespaces: those that come later are not counted.
     public void add(String path) {
         String namespace = path.split("/", 3)[1];
-        if (counts.size() < Namespaces.MOST || counts.containsKey(namespace)) {
+        boolean hasRoom = counts.size() < Namespaces.MOST && namespace.length() < LongPaths.MAX_CHARS;
+        if (hasRoom || counts.containsKey(namespace)) {
             counts.merge(namespace, 1L, Long::sum);
         }
     }

@@ -46,7 +46,7 @@ final class Namespaces {
         }
     }
 
-    /// Null for the root, and if there are too many.
+    /// Null for the root, for a very long name, and if there are too many.
     private @Nullable Sizes find(String path) {
         int slash = path.indexOf('/', 1);
         int end = slash < 0 ? path.length() : slash;
@@ -60,7 +60,7 @@ final class Namespaces {
             place = (place + 1) % PLACES;
             sizes = all.get(place);
         }
-        if (sizes == null && known < MOST && end > 1) {
+        if (sizes == null && known < MOST && end > 1 && end <= LongPaths.MAX_CHARS) {
             known++;
             sizes = new Sizes(path.substring(1, end), new SoloTally(MOST_BYTES));
             hashes[place] = hash;

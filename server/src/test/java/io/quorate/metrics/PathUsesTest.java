@@ -46,6 +46,18 @@ final class PathUsesTest {
     }
 
     @Test
+    void aLongPathIsNotKeptWhole() {
+        String path = "/" + "a".repeat(1_000_000);
+        one.add(path, 1);
+        NamespaceCounts counts = new NamespaceCounts();
+        counts.add(path);
+
+        assertThat(both.hottest(1)).extracting(PathUses.Hot::path).containsExactly(path.substring(0, 1024) + "...");
+        assertThat(both.namespaces()).isEmpty();
+        assertThat(counts.now()).isEmpty();
+    }
+
+    @Test
     void aResetForgetsAllButTheNames() {
         one.add("/app", 1);
         one.reset();

@@ -7,6 +7,7 @@ import io.quorate.admin.ServerStats;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The commands of ZooKeeper's HTTP admin server under all their names, with its fields and its layout; and
@@ -14,6 +15,20 @@ import org.jspecify.annotations.Nullable;
 ///
 /// An answer ends with the command's proper name and with `error`, which is null unless something went wrong.
 public final class Commands {
+    /// What probes and metric collectors request. These show no path, session, client or setting, and change nothing.
+    private static final Set<String> FOR_MONITORING = Set.of(
+            "dirs",
+            "get_trace_mask",
+            "hash",
+            "is_read_only",
+            "last_snapshot",
+            "leader",
+            "monitor",
+            "ruok",
+            "server_stats",
+            "watch_summary",
+            "zabstate");
+
     private final ServerStats stats;
     private final List<Command> all;
     private final Map<String, Command> byName = new HashMap<>();
@@ -64,6 +79,12 @@ public final class Commands {
     public boolean isChange(String name) {
         Command command = byName.get(name);
         return command != null && command.isChange();
+    }
+
+    /// Whether the command shows paths, sessions, clients or settings, or changes something.
+    public boolean isSensitive(String name) {
+        Command command = byName.get(name);
+        return command != null && !FOR_MONITORING.contains(command.name());
     }
 
     /// The answer as JSON; the one to an unknown command says that it is.

@@ -1,5 +1,6 @@
 package io.quorate.runtime.configuration;
 
+import io.quorate.admin.Secrets;
 import io.quorate.runtime.configuration.ServerConfig.Monitoring;
 import io.quorate.runtime.configuration.ServerConfig.PathReports;
 import io.quorate.runtime.configuration.ServerConfig.Pauses;
@@ -50,7 +51,11 @@ final class MonitoringSection {
         } catch (URISyntaxException ignored) {
             // Falls through to the one sentence about it.
         }
-        throw InvalidConfigException.badValue(key, value, "a URL such as http://localhost:4318");
+        throw InvalidConfigException.badValue(
+                key,
+                Secrets.shownUrl(value),
+                "a URL such as http://localhost:4318"
+                        + (value.contains("@") ? ", with special characters of the password percent-encoded" : ""));
     }
 
     private @Nullable Pauses pauses() throws InvalidConfigException {

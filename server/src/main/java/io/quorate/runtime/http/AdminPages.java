@@ -1,9 +1,11 @@
 package io.quorate.runtime.http;
 
+import io.quorate.admin.Fields;
 import io.quorate.admin.ServerStats;
 import io.quorate.admin.http.Commands;
 import io.quorate.admin.http.Health;
 import io.quorate.admin.metrics.Prometheus;
+import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.transport.web.WebAnswers;
 import io.quorate.transport.web.WebRequest;
 import io.quorate.transport.web.WebResponse;
@@ -18,6 +20,7 @@ final class AdminPages implements WebAnswers {
     private static final String JSON = "application/json";
 
     private final String commandsPath;
+    private final BrowserGuard guard;
     private final Commands commands;
     private final Health health;
     private final Prometheus prometheus;
@@ -25,9 +28,8 @@ final class AdminPages implements WebAnswers {
     private final SnapshotPages snapshots;
     private final ShedPage shed;
 
-    /// @param commandsPath where the commands are: `/commands`
     AdminPages(
-            String commandsPath,
+            ServerConfig.Admin admin,
             ServerStats stats,
             Prometheus prometheus,
             List<ConsolePages> pages,
@@ -36,7 +38,8 @@ final class AdminPages implements WebAnswers {
         this.pages = pages;
         this.snapshots = snapshots;
         this.shed = shed;
-        this.commandsPath = commandsPath;
+        this.commandsPath = admin.commandsPath();
+        this.guard = new BrowserGuard(admin);
         this.commands = new Commands(stats);
         this.health = new Health(stats);
         this.prometheus = prometheus;
@@ -82,9 +85,17 @@ final class AdminPages implements WebAnswers {
             return request.method().equals("POST") ? shed.answer(request) : notAllowed("POST");
         }
         String allowed = commands.isChange(name) ? "GET, HEAD, POST" : "GET, HEAD";
-        return (allowed + ",").contains(request.method() + ",")
-                ? WebResponse.text(200, JSON, commands.answer(name, request.parameters()))
-                : notAllowed(allowed);
+        if (!(allowed + ",").contains(request.method() + ",")) {
+            return notAllowed(allowed);
+        }
+        try {
+            if (commands.isSensitive(name)) {
+                guard.check(request, commands.isChange(name));
+            }
+            return WebResponse.text(200, JSON, commands.answer(name, request.parameters()));
+        } catch (Refusal e) {
+            return AuthorizedCommands.json(e.status(), name, new Fields(), e.getMessage(), Map.of());
+        }
     }
 
     private String index() {

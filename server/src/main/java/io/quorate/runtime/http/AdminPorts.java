@@ -42,7 +42,7 @@ public final class AdminPorts {
                     .toList();
             pages.forEach(more -> shutdown.add(more::close));
             AdminPages adminPages = new AdminPages(
-                    admin.commandsPath(),
+                    admin,
                     stats,
                     new Prometheus(stats, true),
                     pages,

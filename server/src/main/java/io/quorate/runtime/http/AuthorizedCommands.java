@@ -20,12 +20,12 @@ final class AuthorizedCommands {
         WebResponse answer(Tree tree) throws Refusal, InterruptedException;
     }
 
-    private final ServerConfig config;
+    private final BrowserGuard guard;
     private final LiveServerStats stats;
     private final HttpAuthorizer authorizer;
 
     AuthorizedCommands(ServerConfig config, LiveServerStats stats) {
-        this.config = config;
+        this.guard = new BrowserGuard(config.admin());
         this.stats = stats;
         this.authorizer = new HttpAuthorizer(config.auth());
     }
@@ -55,20 +55,12 @@ final class AuthorizedCommands {
     }
 
     private void check(WebRequest request, Tree tree) throws Refusal {
-        String asked = request.header("host");
-        String own = config.admin().host();
-        // Who is on this machine only is a browser, too, with pages of others in it.
-        if (asked != null && isLocal(own) && !HostHeader.isOwn(asked, own)) {
-            throw new Refusal(421, "This server answers by its address, and not to the name " + asked + ".");
-        }
+        // Browsers send the header Authorization to another site only after asking it.
+        guard.check(request, false);
         Znode root = tree.find("/");
         HttpAuthorizer.Verdict verdict = authorizer.judge(request, root == null ? List.of() : root.acl());
         if (verdict != HttpAuthorizer.Verdict.ENOUGH) {
             throw new Refusal(verdict.status(), verdict.sentence());
         }
-    }
-
-    private static boolean isLocal(String host) {
-        return host.equals("localhost") || host.startsWith("127.") || host.equals("::1");
     }
 }

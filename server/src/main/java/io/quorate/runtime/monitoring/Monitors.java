@@ -1,5 +1,6 @@
 package io.quorate.runtime.monitoring;
 
+import io.quorate.admin.Secrets;
 import io.quorate.admin.jmx.Beans;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.lifecycle.ShutdownSequence;
@@ -70,7 +71,7 @@ public final class Monitors {
         } catch (NoClassDefFoundError e) {
             LOG.warn(
                     "No traces are sent to {}: OpenTelemetry's SDK and OTLP exporter are not on the class path",
-                    endpoint);
+                    Secrets.shownUrl(endpoint.toString()));
         }
     }
 }

@@ -11,20 +11,27 @@ import io.opentelemetry.exporter.otlp.http.trace.OtlpHttpSpanExporter;
 import io.opentelemetry.sdk.resources.Resource;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.opentelemetry.sdk.trace.export.BatchSpanProcessor;
+import io.quorate.metrics.LongPaths;
 import io.quorate.metrics.TxnTimes;
 import io.quorate.metrics.TxnTimes.Stage;
 import io.quorate.model.OpCode;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.client.Request;
 import io.quorate.transport.clients.statistics.SlowRequest;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Base64;
+import java.util.HashMap;
 import java.util.Locale;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// Makes a trace of each slow request, with a span for each part of its way, and sends it by OTLP. What comes faster
 /// than it can be sent is left out.
@@ -46,15 +53,11 @@ public final class Traces implements Consumer<SlowRequest>, AutoCloseable {
             Thread.ofPlatform().daemon().name("traces").factory(),
             new ThreadPoolExecutor.DiscardPolicy());
 
-    /// @param endpoint where a collector takes traces: `http://host:4318/v1/traces`
+    /// @param endpoint where a collector takes traces: `http://host:4318/v1/traces`; a user and password in it are
+    ///     sent as basic authentication
     public Traces(URI endpoint, ServerId self, TxnTimes times) {
         this.times = times;
         times.want();
-        OtlpHttpSpanExporter exporter = OtlpHttpSpanExporter.builder()
-                .setEndpoint(endpoint.toString())
-                .setTimeout(PATIENCE)
-                .setRetryPolicy(null)
-                .build();
         provider = SdkTracerProvider.builder()
                 .setResource(Resource.getDefault()
                         .merge(Resource.create(Attributes.of(
@@ -62,7 +65,7 @@ public final class Traces implements Consumer<SlowRequest>, AutoCloseable {
                                 "quorate",
                                 AttributeKey.stringKey("service.instance.id"),
                                 self.toString()))))
-                .addSpanProcessor(BatchSpanProcessor.builder(exporter)
+                .addSpanProcessor(BatchSpanProcessor.builder(exporter(endpoint))
                         .setMaxQueueSize(MOST_SPANS)
                         .setScheduleDelay(BETWEEN_EXPORTS)
                         .build())
@@ -70,10 +73,38 @@ public final class Traces implements Consumer<SlowRequest>, AutoCloseable {
         tracer = provider.get("io.quorate");
     }
 
+    private static OtlpHttpSpanExporter exporter(URI endpoint) {
+        String url = endpoint.toString();
+        Map<String, String> headers = new HashMap<>();
+        String user = endpoint.getUserInfo();
+        if (user != null) {
+            // Java's HTTP client ignores this part of a URL, and error messages may quote the URL.
+            url = url.replace("//" + endpoint.getRawUserInfo() + "@", "//");
+            byte[] credentials = (user.contains(":") ? user : user + ":").getBytes(StandardCharsets.UTF_8);
+            headers.put("Authorization", "Basic " + Base64.getEncoder().encodeToString(credentials));
+        }
+        return OtlpHttpSpanExporter.builder()
+                .setEndpoint(url)
+                .setHeaders(() -> headers)
+                .setTimeout(PATIENCE)
+                .setRetryPolicy(null)
+                .build();
+    }
+
     /// Returns at once; from any thread.
     @Override
     public void accept(SlowRequest slow) {
-        thread.execute(() -> new Trace(slow).send());
+        // A request that waits here keeps neither its data nor a long path.
+        String path = slow.request().path();
+        SlowRequest withoutData = new SlowRequest(
+                new Request.Bare(slow.request().op()),
+                slow.session(),
+                slow.client(),
+                slow.zxid(),
+                slow.arrivedNanos(),
+                slow.saidNanos(),
+                slow.answeredNanos());
+        thread.execute(new Trace(withoutData, path == null ? null : LongPaths.shortened(path))::send);
     }
 
     /// Sends what waits, for some seconds at most.
@@ -85,13 +116,15 @@ public final class Traces implements Consumer<SlowRequest>, AutoCloseable {
 
     private final class Trace {
         private final SlowRequest slow;
+        private final @Nullable String path;
 
         /// From the clock that only knows differences to the one of the calendar.
         private final long sinceEpochNanos =
                 TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()) - System.nanoTime();
 
-        Trace(SlowRequest slow) {
+        Trace(SlowRequest slow, @Nullable String path) {
             this.slow = slow;
+            this.path = path;
         }
 
         void send() {
@@ -104,7 +137,6 @@ public final class Traces implements Consumer<SlowRequest>, AutoCloseable {
                     .setAttribute("zookeeper.zxid", slow.zxid().toString())
                     .setAttribute("client.address", slow.client().getAddress().getHostAddress())
                     .setAttribute("client.port", slow.client().getPort());
-            String path = slow.request().path();
             if (path != null) {
                 var unused = builder.setAttribute("zookeeper.path", path);
             }

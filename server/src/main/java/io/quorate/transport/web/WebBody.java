@@ -20,6 +20,9 @@ import java.util.concurrent.TimeUnit;
 final class WebBody extends InputStream {
     private static final int PATIENCE_SECONDS = 30;
 
+    /// How long the peer may pause while the rest of its request is discarded.
+    private static final int DISCARD_PAUSE_SECONDS = 2;
+
     private enum After {
         MORE,
         NOTHING,
@@ -41,13 +44,19 @@ final class WebBody extends InputStream {
 
     WebBody(Channel channel, HttpRequest request) {
         this.channel = channel;
-        boolean none = !HttpUtil.isTransferEncodingChunked(request) && HttpUtil.getContentLength(request, 0L) <= 0;
+        boolean none = request.decoderResult().isFailure()
+                || (!HttpUtil.isTransferEncodingChunked(request) && HttpUtil.getContentLength(request, 0L) <= 0);
         piece = Piece.empty(none ? After.NOTHING : After.MORE);
         awaitsInvitation = HttpUtil.is100ContinueExpected(request);
     }
 
     /// From the event loop.
     void add(HttpContent content) {
+        if (content.decoderResult().isFailure()) {
+            // The decoder reports a malformed chunk as the last one.
+            lose();
+            return;
+        }
         After after = content instanceof LastHttpContent ? After.NOTHING : After.MORE;
         arrived.add(new Piece(ByteBufUtil.getBytes(content.content()), after));
     }
@@ -60,6 +69,16 @@ final class WebBody extends InputStream {
     /// Whether something of it has not been read.
     boolean isLeft() {
         return piece.after != After.NOTHING || position < piece.bytes.length;
+    }
+
+    /// Reads what the peer still sends, for a limited time. Closing a socket with unread input resets the connection,
+    /// and the peer then loses the reply that says why its request was rejected.
+    void discardRest() throws IOException {
+        long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+        while (piece.after == After.MORE && !awaitsInvitation && System.nanoTime() - endNanos < 0) {
+            piece = next(DISCARD_PAUSE_SECONDS);
+        }
+        position = piece.bytes.length;
     }
 
     @Override
@@ -80,7 +99,7 @@ final class WebBody extends InputStream {
             if (piece.after == After.LOST) {
                 throw new IOException("the connection ended in the middle of the request");
             }
-            piece = next();
+            piece = next(PATIENCE_SECONDS);
             position = 0;
         }
         int read = Math.min(length, piece.bytes.length - position);
@@ -89,7 +108,7 @@ final class WebBody extends InputStream {
         return read;
     }
 
-    private Piece next() throws IOException {
+    private Piece next(int timeoutSeconds) throws IOException {
         if (awaitsInvitation) {
             awaitsInvitation = false;
             var unused = channel.writeAndFlush(
@@ -99,9 +118,9 @@ final class WebBody extends InputStream {
             channel.read();
         }
         try {
-            Piece next = arrived.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            Piece next = arrived.poll(timeoutSeconds, TimeUnit.SECONDS);
             if (next == null) {
-                throw new IOException("nothing more of the request came for " + PATIENCE_SECONDS + " s");
+                throw new IOException("nothing more of the request came for " + timeoutSeconds + " s");
             }
             return next;
         } catch (InterruptedException e) {

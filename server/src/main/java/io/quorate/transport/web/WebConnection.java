@@ -3,8 +3,10 @@ package io.quorate.transport.web;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
@@ -18,6 +20,7 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,6 +30,9 @@ import org.slf4j.LoggerFactory;
 final class WebConnection extends ChannelDuplexHandler {
     private static final Logger LOG = LoggerFactory.getLogger(WebConnection.class);
 
+    /// Proxies send the whole URL as the target of a request.
+    private static final Pattern SCHEME_AND_HOST = Pattern.compile("^https?://[^/?]*", Pattern.CASE_INSENSITIVE);
+
     private final WebAnswers answers;
 
     /// Of the request that is being answered.
@@ -35,8 +41,28 @@ final class WebConnection extends ChannelDuplexHandler {
     /// Whether a piece has been asked for and has not come.
     private boolean isWaiting;
 
+    private int pendingWrites;
+    private long lastProgressNanos = System.nanoTime();
+
     WebConnection(WebAnswers answers) {
         this.answers = answers;
+    }
+
+    /// Whether the next step is the peer's: to send a request or more of one, or to read the reply.
+    boolean isWaitingForPeer() {
+        return body == null || isWaiting || pendingWrites > 0;
+    }
+
+    /// When the connection was opened, a part of a request was decoded, or a part of a reply was written.
+    long lastProgressNanos() {
+        return lastProgressNanos;
+    }
+
+    @Override
+    public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
+        pendingWrites++;
+        lastProgressNanos = System.nanoTime();
+        var unused = context.write(message, promise).addListener(ignored -> pendingWrites--);
     }
 
     @Override
@@ -61,6 +87,7 @@ final class WebConnection extends ChannelDuplexHandler {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         isWaiting = false;
+        lastProgressNanos = System.nanoTime();
         try {
             if (message instanceof HttpRequest request) {
                 begin(context.channel(), request);
@@ -100,9 +127,8 @@ final class WebConnection extends ChannelDuplexHandler {
     private void begin(Channel channel, HttpRequest request) {
         WebBody its = new WebBody(channel, request);
         body = its;
-        WebAnswers asked = request.decoderResult().isSuccess() ? answers : ignored -> refusal(request);
         Thread.ofVirtual().name("web").start(() -> {
-            boolean goesOn = answer(channel, request, its, asked);
+            boolean goesOn = answer(channel, request, its, answers);
             try {
                 channel.eventLoop().execute(() -> answered(channel, goesOn));
             } catch (RejectedExecutionException ignored) {
@@ -124,15 +150,17 @@ final class WebConnection extends ChannelDuplexHandler {
     private static boolean answer(Channel channel, HttpRequest request, WebBody body, WebAnswers answers) {
         boolean understood = request.decoderResult().isSuccess();
         HttpVersion version = understood ? request.protocolVersion() : HttpVersion.HTTP_1_1;
-        WebOutput out = null;
         try {
-            WebResponse response = answered(request, translate(channel, request, body), answers);
-            out = new WebOutput(channel, version, response, !understood || body.isLeft());
+            WebResponse response = understood ? response(channel, request, body, answers) : refusal(request);
+            boolean goesOn =
+                    understood && !body.isLeft() && version.equals(HttpVersion.HTTP_1_1) && HttpUtil.isKeepAlive(request);
+            WebOutput out = new WebOutput(channel, version, response, !goesOn);
             response.content().writeTo(out);
             out.close();
-            return understood && !body.isLeft();
+            body.discardRest();
+            return goesOn;
         } catch (IOException e) {
-            LOG.debug("Gave up the answer to {} {}", request.method(), request.uri(), e);
+            LOG.debug("Gave up the answer to {} {}", request.method(), path(request), e);
             return false;
         } catch (RuntimeException e) {
             LOG.error("Failed in the middle of the answer to {} {}", request.method(), path(request), e);
@@ -140,9 +168,15 @@ final class WebConnection extends ChannelDuplexHandler {
         }
     }
 
-    @SuppressWarnings("CatchAndPrintStackTrace")
-    private static WebResponse answered(HttpRequest request, WebRequest translated, WebAnswers answers)
+    private static WebResponse response(Channel channel, HttpRequest request, WebBody body, WebAnswers answers)
             throws IOException {
+        WebRequest translated;
+        try {
+            translated = translate(channel, request, body);
+        } catch (IllegalArgumentException e) {
+            return WebResponse.text(
+                    400, "text/plain", "The URL has a % without two hexadecimal digits. Write a percent sign as %25.\n");
+        }
         try {
             return answers.answer(translated);
         } catch (RuntimeException e) { // one page that fails is no reason to hide the others
@@ -161,16 +195,14 @@ final class WebConnection extends ChannelDuplexHandler {
                 : WebResponse.text(400, "text/plain", "This is not HTTP: " + cause.getMessage() + "\n");
     }
 
+    /// @throws IllegalArgumentException if the URL has an invalid percent escape
     private static WebRequest translate(Channel channel, HttpRequest request, WebBody body) {
-        QueryStringDecoder query = new QueryStringDecoder(request.uri());
+        QueryStringDecoder query = target(request);
         Map<String, String> parameters = new HashMap<>();
         Map<String, String> headers = new HashMap<>();
-        if (request.decoderResult().isSuccess()) {
-            query.parameters().forEach((name, values) -> parameters.put(name, values.getFirst()));
-            request.headers()
-                    .forEach(
-                            header -> headers.putIfAbsent(header.getKey().toLowerCase(Locale.ROOT), header.getValue()));
-        }
+        query.parameters().forEach((name, values) -> parameters.put(name, values.getFirst()));
+        request.headers()
+                .forEach(header -> headers.putIfAbsent(header.getKey().toLowerCase(Locale.ROOT), header.getValue()));
         return new WebRequest(
                 request.method().name(),
                 query.path(),
@@ -183,6 +215,10 @@ final class WebConnection extends ChannelDuplexHandler {
 
     /// Without the query, which may hold secrets.
     private static String path(HttpRequest request) {
-        return new QueryStringDecoder(request.uri()).rawPath();
+        return target(request).rawPath();
+    }
+
+    private static QueryStringDecoder target(HttpRequest request) {
+        return new QueryStringDecoder(SCHEME_AND_HOST.matcher(request.uri()).replaceFirst(""));
     }
 }

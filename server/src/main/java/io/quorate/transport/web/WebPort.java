@@ -9,7 +9,6 @@ import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.http.HttpServerCodec;
-import io.netty.handler.codec.http.HttpServerKeepAliveHandler;
 import io.netty.handler.flow.FlowControlHandler;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.quorate.transport.EventLoops;
@@ -17,10 +16,17 @@ import io.quorate.transport.ListenSockets;
 import io.quorate.transport.PortUnavailableException;
 import io.quorate.transport.tls.Encryption;
 import java.net.InetSocketAddress;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 
 /// A port for HTTP/1.1, with an event loop of its own: however many browsers there are, clients do not feel it.
+///
+/// At the connection limit, a new connection replaces the one that has waited longest for its peer, so that idle or
+/// stalled peers cannot lock out health probes.
 public final class WebPort implements AutoCloseable {
-    private static final int MOST_CONNECTIONS = 256;
+    private static final int MAX_CONNECTIONS = 256;
     private static final int IDLE_SECONDS = 60;
 
     private final String purpose;
@@ -28,6 +34,9 @@ public final class WebPort implements AutoCloseable {
     private final WebAnswers answers;
     private final EventLoopGroup loop;
     private final ChannelGroup connections;
+
+    /// Those that count towards the limit. Belongs to the event loop.
+    private final Map<WebConnection, Channel> admitted = new HashMap<>();
 
     /// @param purpose what the port is for, in complaints: `monitors`
     public WebPort(String purpose, Encryption encryption, WebAnswers answers) {
@@ -54,19 +63,31 @@ public final class WebPort implements AutoCloseable {
     }
 
     private void admit(SocketChannel channel) {
-        if (connections.size() > MOST_CONNECTIONS) {
+        if (admitted.size() >= MAX_CONNECTIONS && !closeLongestWaiting()) {
             var unused = channel.close();
             return;
         }
+        WebConnection connection = new WebConnection(answers);
+        admitted.put(connection, channel);
+        var unused = channel.closeFuture().addListener(ignored -> admitted.remove(connection));
         connections.add(channel);
         encryption.accept(channel);
         channel.pipeline()
                 .addLast(
                         new IdleStateHandler(0, 0, IDLE_SECONDS),
                         new HttpServerCodec(),
-                        new HttpServerKeepAliveHandler(),
                         new FlowControlHandler(),
-                        new WebConnection(answers));
+                        connection);
+    }
+
+    /// Returns false if the server is working on a request of every connection.
+    private boolean closeLongestWaiting() {
+        long nowNanos = System.nanoTime();
+        Optional<WebConnection> longest = admitted.keySet().stream()
+                .filter(WebConnection::isWaitingForPeer)
+                .max(Comparator.comparingLong(connection -> nowNanos - connection.lastProgressNanos()));
+        longest.map(admitted::remove).ifPresent(Channel::close);
+        return longest.isPresent();
     }
 
     /// Stops listening, ends all connections, and returns when that has happened.

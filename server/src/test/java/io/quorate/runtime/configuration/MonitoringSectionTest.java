@@ -50,4 +50,17 @@ final class MonitoringSectionTest {
                 .isInstanceOf(InvalidConfigException.class)
                 .hasMessageContaining(key);
     }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            grpc://ada:hunter2@collector:4317
+            ada:hunter2@collector:4318
+            http://ada:a b/c@d#hunter2@collector:4318
+            grpc://collector:4317?key=hunter2
+            """)
+    void theErrorAboutAnEndpointShowsNoPassword(String value) {
+        assertThatThrownBy(() -> read(Map.of("traceEndpoint", value)))
+                .hasMessageContaining("collector:431")
+                .hasMessageNotContaining("hunter2");
+    }
 }

@@ -38,6 +38,7 @@ final class TracesTest {
     private static final Zxid ZXID = new Zxid(0x2a);
 
     private final BlockingQueue<ExportTraceServiceRequest> heard = new LinkedBlockingQueue<>();
+    private final BlockingQueue<String> authorizations = new LinkedBlockingQueue<>();
     private final TxnTimes times = new Measurements().txnTimes();
     private HttpServer collector;
 
@@ -45,6 +46,7 @@ final class TracesTest {
     void listen() throws IOException {
         collector = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         collector.createContext("/v1/traces", exchange -> {
+            authorizations.addAll(exchange.getRequestHeaders().getOrDefault("Authorization", List.of()));
             heard.add(ExportTraceServiceRequest.parseFrom(exchange.getRequestBody()));
             exchange.sendResponseHeaders(200, -1);
             exchange.close();
@@ -125,6 +127,28 @@ final class TracesTest {
             traces.accept(slow(new Request.Watchable(OpCode.GET_DATA, "/app", false), System.nanoTime()));
         }
         assertThat(spans()).containsOnlyKeys("get_data", "waiting", "reply");
+    }
+
+    @Test
+    void userAndPasswordOfTheEndpointAreSentAsBasicAuthentication() {
+        int port = collector.getAddress().getPort();
+        URI endpoint = URI.create("http://ada:p%40ss+1@127.0.0.1:" + port + "/v1/traces");
+        try (Traces traces = new Traces(endpoint, new ServerId(3), times)) {
+            traces.accept(slow(new Request.Bare(OpCode.WHO_AM_I), System.nanoTime()));
+        }
+        // ada:p@ss+1
+        assertThat(authorizations).containsExactly("Basic YWRhOnBAc3MrMQ==");
+    }
+
+    @Test
+    void aLongPathIsShortened() throws Exception {
+        String path = "/" + "a".repeat(1_000_000);
+        try (Traces traces = traces()) {
+            traces.accept(slow(new Request.Watchable(OpCode.GET_DATA, path, false), System.nanoTime()));
+        }
+        assertThat(named("get_data", spans()).getAttributesList())
+                .extracting(attribute -> attribute.getValue().getStringValue())
+                .contains(path.substring(0, 1024) + "...");
     }
 
     @Test

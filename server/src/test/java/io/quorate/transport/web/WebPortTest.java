@@ -10,24 +10,31 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The JDK's own client asks, and now and then a bare socket that has no manners.
 final class WebPortTest {
     private static final int MANY_BYTES = 3_000_000;
 
     private final CompletableFuture<Boolean> gone = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> slowBegan = new CompletableFuture<>();
+    private final CompletableFuture<String> slowMayEnd = new CompletableFuture<>();
     private final WebPort web = new WebPort("tests", Encryption.NONE, this::answer);
     private final HttpClient client = HttpClient.newHttpClient();
     private int port;
@@ -41,6 +48,10 @@ final class WebPortTest {
                 WebResponse.text(
                         200, "text/plain", String.valueOf(request.body().readAllBytes().length));
             case "/ignore" -> WebResponse.text(200, "text/plain", "ignored");
+            case "/slow" -> {
+                slowBegan.complete(true);
+                yield WebResponse.text(200, "text/plain", slowMayEnd.join());
+            }
             case "/many" ->
                 new WebResponse(200, "application/octet-stream", Map.of("x", "y"), out -> {
                     for (int i = 0; i < MANY_BYTES / 1000; i++) {
@@ -85,11 +96,16 @@ final class WebPortTest {
 
     /// What a bare socket hears until the other side closes.
     private String say(String words) throws IOException {
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            socket.setSoTimeout(10_000);
-            socket.getOutputStream().write(words.getBytes(US_ASCII));
+        try (Socket socket = open(words)) {
             return new String(socket.getInputStream().readAllBytes(), US_ASCII);
         }
+    }
+
+    private Socket open(String firstWords) throws IOException {
+        Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
+        socket.setSoTimeout(10_000);
+        socket.getOutputStream().write(firstWords.getBytes(US_ASCII));
+        return socket;
     }
 
     @Test
@@ -168,6 +184,87 @@ final class WebPortTest {
         assertThat(say("GET /" + "a".repeat(10_000) + " HTTP/1.1\r\n\r\n")).startsWith("HTTP/1.1 414");
         assertThat(say("GET / HTTP/1.1\r\nx: " + "a".repeat(20_000) + "\r\n\r\n"))
                 .startsWith("HTTP/1.1 431");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "GET /hello?%zz HTTP/1.1",
+                "GET /hello?name=% HTTP/1.1",
+                "GET /%zz HTTP/1.1",
+                "GET /%zz HTTP/1.1\r\nno colon",
+                "POST /length HTTP/1.1\r\nContent-Length: many",
+                "POST /length HTTP/1.1\r\nContent-Length: -1",
+                "POST /length HTTP/1.1\r\nContent-Length: 99999999999999999999"
+            })
+    void aMalformedRequestGetsStatus400(String head) throws Exception {
+        assertThat(say(head + "\r\nHost: x\r\nConnection: close\r\n\r\n")).startsWith("HTTP/1.1 400");
+    }
+
+    @Test
+    void aBodyThatEndsInAMalformedChunkIsNotTakenForComplete() throws Exception {
+        String head = "POST /length HTTP/1.1\r\nTransfer-Encoding: chunked\r\nConnection: close\r\n\r\n";
+        assertThat(say(head + "1\r\na\r\n0\r\n\r\n")).endsWith("1");
+        assertThat(say(head + "1\r\na\r\nzz\r\n")).isEmpty();
+    }
+
+    /// As proxies send it.
+    @Test
+    void theTargetMayBeAWholeUrl() throws Exception {
+        assertThat(say("GET http://x:8080/hello?name=Ada HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n"))
+                .endsWith("hello Ada");
+    }
+
+    /// Browsers and many libraries read the reply only after they have sent the whole request.
+    @Test
+    void theReplyToALargeBodyThatIsNotReadArrives() throws Exception {
+        int parts = 32;
+        byte[] part = new byte[1 << 20];
+        try (Socket socket = open("POST /ignore HTTP/1.1\r\nContent-Length: " + parts * part.length + "\r\n\r\n")) {
+            for (int i = 0; i < parts; i++) {
+                socket.getOutputStream().write(part);
+            }
+            assertThat(new String(socket.getInputStream().readAllBytes(), US_ASCII))
+                    .endsWith("ignored");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "GET /hello HT",
+                "GET /hello HTTP/1.1\r\n\r\n",
+                "POST /length HTTP/1.1\r\nContent-Length: 5\r\n\r\n1"
+            })
+    void silentConnectionsMakeRoomButARequestInProgressStays(String sentByEach) throws Exception {
+        List<Socket> silent = new ArrayList<>();
+        try (Socket working = open("GET /slow HTTP/1.1\r\nConnection: close\r\n\r\n")) {
+            slowBegan.join();
+            for (int i = 0; i < 300; i++) {
+                silent.add(open(sentByEach));
+            }
+            assertThat(say("GET /hello?name=Ada HTTP/1.1\r\nConnection: close\r\n\r\n"))
+                    .endsWith("hello Ada");
+            slowMayEnd.complete("done");
+            assertThat(new String(working.getInputStream().readAllBytes(), US_ASCII))
+                    .endsWith("done");
+            assertThat(silent).anyMatch(WebPortTest::isClosedByTheServer);
+        } finally {
+            slowMayEnd.complete("done");
+            for (Socket socket : silent) {
+                socket.close();
+            }
+        }
+    }
+
+    private static boolean isClosedByTheServer(Socket socket) {
+        try {
+            var _ = socket.getInputStream().readAllBytes();
+            return true;
+        } catch (IOException e) {
+            return !(e instanceof SocketTimeoutException);
+        }
     }
 
     @Test

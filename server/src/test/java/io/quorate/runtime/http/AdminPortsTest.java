@@ -1,0 +1,136 @@
+package io.quorate.runtime.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.runtime.Server;
+import io.quorate.runtime.configuration.ConfigReader;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Properties;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A whole server in this JVM, asked over a bare socket so that any header can be set.
+@Timeout(120)
+final class AdminPortsTest {
+    private static final String FOREIGN = "Host: other.example:8080";
+
+    private static final List<String> PRIVATE = List.of("""
+            configuration conf connection_stat_reset connections dump environment hot_paths initial_configuration
+            observer_connection_stat_reset observers set_trace_mask stat_reset srst stats system_properties
+            voting_view watches watches_by_path wchp snapshot""".split("\\s+"));
+
+    private static final List<String> FOR_MONITORING = List.of("""
+            /live /ready /health /metrics /commands /commands/ruok /commands/monitor /commands/mntr /commands/srvr
+            /commands/isro /commands/leader /commands/zabstate /commands/dirs /commands/hash /commands/wchs
+            /commands/last_snapshot /commands/gtmk""".split("\\s+"));
+
+    @TempDir
+    Path directory;
+
+    private final List<Server> servers = new ArrayList<>();
+    private final List<Integer> exitCodes = new ArrayList<>();
+    private int port;
+
+    @AfterEach
+    void stop() {
+        servers.forEach(Server::close);
+        assertThat(exitCodes).isEmpty();
+    }
+
+    private void start(String settings) throws Exception {
+        try (ServerSocket free = new ServerSocket(0)) {
+            port = free.getLocalPort();
+        }
+        Path file = directory.resolve("zoo.cfg");
+        Files.writeString(
+                file,
+                settings + "clientPort=0\npreAllocSize=64\nadmin.serverPort=" + port + "\ndataDir="
+                        + directory.resolve("data") + "\n");
+        Server server = Server.start(ConfigReader.read(List.of(file.toString()), new Properties()), exitCodes::add);
+        servers.add(server);
+        while (!server.status().serving()) {
+            Thread.yield();
+        }
+    }
+
+    private String get(String path, String headers) throws IOException {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            socket.getOutputStream()
+                    .write(("GET " + path + " HTTP/1.1\r\n" + headers + "\r\nConnection: close\r\n\r\n")
+                            .getBytes(UTF_8));
+            return new String(socket.getInputStream().readAllBytes(), UTF_8);
+        }
+    }
+
+    @Test
+    void onLoopbackAForeignHostNameGetsOnlyWhatMonitoringNeeds() throws Exception {
+        start("");
+        for (String command : PRIVATE) {
+            assertThat(get("/commands/" + command, FOREIGN))
+                    .as(command)
+                    .startsWith("HTTP/1.1 421")
+                    .contains("other.example");
+        }
+        for (String path : FOR_MONITORING) {
+            assertThat(get(path, FOREIGN)).as(path).startsWith("HTTP/1.1 200");
+        }
+        for (String own : List.of("localhost:8080", "LOCALHOST", "127.0.0.1", "[::1]:8080", "zk1.localhost.")) {
+            assertThat(get("/commands/wchp", "Host: " + own)).as(own).startsWith("HTTP/1.1 200");
+        }
+        assertThat(get("/commands/wchp", "Accept: */*")).startsWith("HTTP/1.1 200");
+    }
+
+    @Test
+    void aPageOfAnotherSiteChangesNothing() throws Exception {
+        start("");
+        String setMask = "/commands/stmk?traceMask=1";
+        assertThat(get(setMask, "Host: localhost\r\nSec-Fetch-Site: cross-site"))
+                .startsWith("HTTP/1.1 403");
+        assertThat(get("/commands/gtmk", "Host: localhost")).contains("\"tracemask\" : 306");
+        assertThat(get(setMask, "Host: localhost\r\nSec-Fetch-Site: none")).contains("\"tracemask\" : 1");
+    }
+
+    /// As behind a proxy on the same machine.
+    @Test
+    void withATokenAnyHostNameIsServed() throws Exception {
+        Path token = Files.writeString(directory.resolve("token"), "abc\n");
+        start("admin.tokenPath=" + token + "\n");
+        assertThat(get("/commands/wchp", FOREIGN + "\r\nAuthorization: Bearer abc"))
+                .startsWith("HTTP/1.1 200");
+    }
+
+    @Test
+    void noPageShowsAPasswordOfTheConfiguration() throws Exception {
+        String property = "quorate.test.endpoint";
+        System.setProperty(property, "http://ada:hunter2@127.0.0.1:4318");
+        try {
+            start("""
+                    # traceEndpoint=https://ada:hunter2@old:4318
+                    traceEndpoint=http\\://ada\\:\\
+                        hunter2@127.0.0.1\\:4318/v1/traces?key=hunter2
+                    ssl.keyStore.password hunter2
+                    ssl.trustStore.password\thunter2=hunter2
+                    tickTime = 2000
+                    slowRequestMillis=0
+                    """);
+            assertThat(get("/commands/icfg", "Host: localhost"))
+                    .contains("@old:4318", "tickTime = 2000", "ssl.keyStore.password=(not shown)")
+                    .doesNotContain("hunter2");
+            assertThat(get("/commands/sysp", "Host: localhost"))
+                    .contains("http://(not shown)@127.0.0.1:4318")
+                    .doesNotContain("hunter2");
+        } finally {
+            System.clearProperty(property);
+        }
+    }
+}

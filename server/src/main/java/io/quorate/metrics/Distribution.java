@@ -1,8 +1,11 @@
 package io.quorate.metrics;
 
+import java.util.Arrays;
 import java.util.Collection;
+import java.util.stream.LongStream;
 import org.HdrHistogram.AbstractHistogram;
 import org.HdrHistogram.Histogram;
+import org.HdrHistogram.HistogramIterationValue;
 
 /// What {@link Tally}s held at one moment. All but count and sum is true to about 1 %.
 public final class Distribution {
@@ -56,6 +59,48 @@ public final class Distribution {
     /// @param share from 0 to 1
     public long quantile(double share) {
         return count() == 0 ? 0 : values.getValueAtPercentile(share * 100);
+    }
+
+    /// A compact copy, for {@link #since}.
+    public Baseline baseline() {
+        LongStream.Builder numbers = LongStream.builder();
+        LongStream.Builder counts = LongStream.builder();
+        for (HistogramIterationValue step : values.recordedValues()) {
+            numbers.add(step.getValueIteratedTo());
+            counts.add(step.getCountAtValueIteratedTo());
+        }
+        return new Baseline(numbers.build().toArray(), counts.build().toArray(), count(), sum);
+    }
+
+    /// What was added after `earlier`; everything if the tallies were reset meanwhile.
+    public Distribution since(Baseline earlier) {
+        Histogram added = new Histogram(DIGITS);
+        long subtracted = 0;
+        for (HistogramIterationValue step : values.recordedValues()) {
+            int at = Arrays.binarySearch(earlier.numbers, step.getValueIteratedTo());
+            long before = Math.min(at < 0 ? 0 : earlier.counts[at], step.getCountAtValueIteratedTo());
+            if (before < step.getCountAtValueIteratedTo()) {
+                added.recordValueWithCount(step.getValueIteratedTo(), step.getCountAtValueIteratedTo() - before);
+            }
+            subtracted += before;
+        }
+        return subtracted < earlier.count ? this : new Distribution(added, sum - earlier.sum);
+    }
+
+    /// How often each number had occurred at one moment. Takes 16 bytes for each that had, where a histogram takes
+    /// 26 KB.
+    public static final class Baseline {
+        private final long[] numbers;
+        private final long[] counts;
+        private final long count;
+        private final long sum;
+
+        private Baseline(long[] numbers, long[] counts, long count, long sum) {
+            this.numbers = numbers;
+            this.counts = counts;
+            this.count = count;
+            this.sum = sum;
+        }
     }
 
     /// How many numbers do not exceed `limit`.

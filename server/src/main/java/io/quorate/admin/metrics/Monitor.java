@@ -28,8 +28,11 @@ public final class Monitor {
         values(stats, connections).forEach((name, value) -> {
             if (value instanceof Summary summary) {
                 summary.tell(name, lines::put);
-            } else if (value instanceof SummarySet(var members)) {
-                members.forEach((key, summary) -> summary.tell(key + "_" + name, lines::put));
+            } else if (value instanceof SummarySet set) {
+                set.members().forEach((key, summary) -> summary.tell(key + "_" + name, lines::put));
+                if (set.alsoWithoutKey()) {
+                    set.total().tell(name, lines::put);
+                }
             } else if (value instanceof NumberSet(var members, var unused)) {
                 members.forEach((key, number) -> lines.put(key + "_" + name, number));
             } else if (value instanceof Total(long total)) {
@@ -55,10 +58,7 @@ public final class Monitor {
             monitor.put("observer_master_id", status.master().value());
         }
         monitor.server(stats, connections);
-        connections
-                .counters()
-                .forEach((name, value) -> monitor.put(
-                        name, value instanceof Distribution sizes ? new Summary(sizes, Metric.Kind.SIZES) : value));
+        monitor.clients(connections);
         monitor.data(status);
         ServerStats.Membership member = stats.configured().member();
         if (member != null) {
@@ -70,16 +70,29 @@ public final class Monitor {
         if (status.state() == ServerState.FOLLOWING) {
             monitor.put("synced_observers", status.learners().observers());
         }
-        monitor.measured(stats.measurements(), connections);
-        monitor.put("read_per_namespace", SummarySet.ofSizes(stats.reads().namespaces()));
-        monitor.put("write_per_namespace", SummarySet.ofSizes(stats.writes().namespaces()));
-        monitor.learners(stats.learnerTimes());
+        monitor.measured(stats, connections);
         QuotaMetrics.tell(stats.quotas(), monitor::put);
         monitor.put(
                 "quota_exceeded_error_per_namespace",
                 new NumberSet(stats.measurements().quotaRefusals().now(), true));
         UnsupportedMetrics.tell(monitor::put);
         return monitor.values;
+    }
+
+    /// A part of {@link #values} that has every summary in which something is measured. It asks neither the tree nor
+    /// the operating system.
+    static Map<String, Object> summaries(ServerStats stats, Connections connections) {
+        Monitor monitor = new Monitor();
+        monitor.clients(connections);
+        monitor.measured(stats, connections);
+        return monitor.values;
+    }
+
+    private void clients(Connections connections) {
+        connections
+                .counters()
+                .forEach((name, value) ->
+                        put(name, value instanceof Distribution sizes ? new Summary(sizes, Metric.Kind.SIZES) : value));
     }
 
     private void server(ServerStats stats, Connections connections) {
@@ -122,7 +135,8 @@ public final class Monitor {
         put("min_proposal_size", stats.proposalSizes().min());
     }
 
-    private void measured(Measurements measurements, Connections connections) {
+    private void measured(ServerStats stats, Connections connections) {
+        Measurements measurements = stats.measurements();
         put("readlatency", new Summary(connections.latency(false), Metric.Kind.TIMES_WITH_QUANTILES));
         put("updatelatency", new Summary(connections.latency(true), Metric.Kind.TIMES_WITH_QUANTILES));
         for (Metric metric : Metric.values()) {
@@ -132,10 +146,15 @@ public final class Monitor {
                 put(metric.toString(), new Summary(measurements.distributionOf(metric), metric.kind()));
             }
         }
+        put("read_per_namespace", SummarySet.ofSizes(stats.reads().namespaces()));
+        put("write_per_namespace", SummarySet.ofSizes(stats.writes().namespaces()));
+        learners(stats.learnerTimes());
     }
 
     private void learners(LearnerTimes times) {
-        put("learner_handler_qp_size", SummarySet.ofSizes(times.packetsWaiting()));
+        put(
+                "learner_handler_qp_size",
+                SummarySet.ofSizes(times.packetsWaiting()).andWithoutKey());
         put("learner_handler_qp_time_ms", SummarySet.of(times.waits(), Metric.Kind.TIMES_WITH_QUANTILES));
         put("ack_latency", SummarySet.of(times.acks(), Metric.Kind.TIMES_WITH_QUANTILES));
     }

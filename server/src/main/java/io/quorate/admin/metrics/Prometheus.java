@@ -11,7 +11,6 @@ import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricMetadata;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
-import io.prometheus.metrics.model.snapshots.Quantile;
 import io.prometheus.metrics.model.snapshots.Quantiles;
 import io.prometheus.metrics.model.snapshots.SummarySnapshot;
 import io.prometheus.metrics.model.snapshots.SummarySnapshot.SummaryDataPointSnapshot;
@@ -25,6 +24,7 @@ import io.quorate.metrics.Total;
 import io.quorate.model.OpCode;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -57,6 +57,11 @@ public final class Prometheus {
     /// The binary format in an Accept header, with its parameters. Writing it would take the whole of protobuf along.
     private static final Pattern PROTOBUF = Pattern.compile("application/vnd\\.google\\.protobuf[^,]*,?");
 
+    /// ZooKeeper 3.9 has 0.9, and 3.10 has 0.95.
+    private static final List<Double> QUANTILES = List.of(0.5, 0.9, 0.95, 0.99);
+
+    private static final List<Double> MEDIAN = List.of(0.5);
+
     private static final String TOTAL = "_total";
 
     private static final double MICROS_PER_SECOND = TimeUnit.SECONDS.toMicros(1);
@@ -64,10 +69,12 @@ public final class Prometheus {
     private final PrometheusRegistry registry = new PrometheusRegistry();
     private final ExpositionFormats formats = ExpositionFormats.init();
     private final ServerStats stats;
+    private final QuantileWindow window;
 
     /// @param withJvm whether memory, threads and collections are shown as well
-    public Prometheus(ServerStats stats, boolean withJvm) {
+    public Prometheus(ServerStats stats, QuantileWindow window, boolean withJvm) {
         this.stats = stats;
+        this.window = window;
         registry.register((MultiCollector) this::collect);
         if (withJvm) {
             registry.register(new JvmCollector());
@@ -100,17 +107,13 @@ public final class Prometheus {
             } else if (value instanceof Total(long total)) {
                 totals(name, Map.of("", total), snapshots);
             } else if (value instanceof Summary summary) {
-                snapshots.metricSnapshot(summaries(name, List.of(summary(Labels.EMPTY, summary))));
+                snapshots.metricSnapshot(summaries(name, List.of(summary(name, "", summary))));
             } else if (value instanceof NumberSet(var members, boolean growing) && growing) {
                 totals(name, members, snapshots);
             } else if (value instanceof NumberSet(var members, var unused)) {
                 snapshots.metricSnapshot(numbers(name, members));
-            } else if (value instanceof SummarySet(var members)) {
-                snapshots.metricSnapshot(summaries(
-                        name,
-                        members.entrySet().stream()
-                                .map(member -> summary(Labels.of("key", member.getKey()), member.getValue()))
-                                .toList()));
+            } else if (value instanceof SummarySet set) {
+                snapshots.metricSnapshot(summaries(name, points(name, set)));
             }
         });
         snapshots.metricSnapshot(requests(connections.latencies()));
@@ -131,7 +134,7 @@ public final class Prometheus {
     private static MetricSnapshot numbers(String name, Map<String, ? extends Number> members) {
         List<UnknownDataPointSnapshot> points = members.entrySet().stream()
                 .map(member -> UnknownDataPointSnapshot.builder()
-                        .labels(member.getKey().isEmpty() ? Labels.EMPTY : Labels.of("key", member.getKey()))
+                        .labels(labels(member.getKey()))
                         .value(member.getValue().doubleValue())
                         .build())
                 .toList();
@@ -142,23 +145,36 @@ public final class Prometheus {
         return new SummarySnapshot(new MetricMetadata(name, name), points);
     }
 
-    private static SummaryDataPointSnapshot summary(Labels labels, Summary summary) {
-        Distribution distribution = summary.distribution();
+    private static Labels labels(String key) {
+        return key.isEmpty() ? Labels.EMPTY : Labels.of("key", key);
+    }
+
+    private List<SummaryDataPointSnapshot> points(String name, SummarySet set) {
+        List<SummaryDataPointSnapshot> points = new ArrayList<>();
+        set.members().forEach((key, summary) -> points.add(summary(name, key, summary)));
+        if (set.alsoWithoutKey()) {
+            // Not the total, which a query that adds up the series would count twice.
+            points.add(summary(name, "", new Summary(Distribution.EMPTY, Metric.Kind.SIZES)));
+        }
+        return points;
+    }
+
+    /// Count and sum cover the whole uptime, the quantiles only the window.
+    private SummaryDataPointSnapshot summary(String name, String key, Summary summary) {
+        Distribution all = summary.distribution();
+        Distribution recent = window.recent(name, key, all);
+        // As in ZooKeeper, a graph has a gap where nothing happened.
+        boolean isQuiet = recent.count() == 0 && all.count() > 0;
         double unit = summary.unit();
-        Quantile half = new Quantile(0.5, distribution.quantile(0.5) / unit);
-        Quantiles quantiles = summary.kind() == Metric.Kind.TIMES_WITH_QUANTILES
-                ? Quantiles.of(
-                        half,
-                        // 3.9 has this one, 3.10 the next.
-                        new Quantile(0.9, distribution.quantile(0.9) / unit),
-                        new Quantile(0.95, distribution.quantile(0.95) / unit),
-                        new Quantile(0.99, distribution.quantile(0.99) / unit))
-                : Quantiles.of(half);
+        Quantiles.Builder quantiles = Quantiles.builder();
+        for (double share : summary.kind() == Metric.Kind.TIMES_WITH_QUANTILES ? QUANTILES : MEDIAN) {
+            quantiles.quantile(share, isQuiet ? Double.NaN : recent.quantile(share) / unit);
+        }
         return SummaryDataPointSnapshot.builder()
-                .labels(labels)
-                .count(distribution.count())
-                .sum(distribution.sum() / unit)
-                .quantiles(quantiles)
+                .labels(labels(key))
+                .count(all.count())
+                .sum(all.sum() / unit)
+                .quantiles(quantiles.build())
                 .build();
     }
 

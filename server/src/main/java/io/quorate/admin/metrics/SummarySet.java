@@ -6,7 +6,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /// Several {@link Summary}s of one name, each with its key.
-record SummarySet(Map<String, Summary> members) {
+///
+/// @param alsoWithoutKey whether the name exists alone as well, as in release 0.1.0
+record SummarySet(Map<String, Summary> members, boolean alsoWithoutKey) {
     static SummarySet ofSizes(Map<String, Distribution> sizes) {
         return of(sizes, Metric.Kind.SIZES);
     }
@@ -14,6 +16,18 @@ record SummarySet(Map<String, Summary> members) {
     static SummarySet of(Map<String, Distribution> distributions, Metric.Kind kind) {
         Map<String, Summary> members = new TreeMap<>();
         distributions.forEach((key, distribution) -> members.put(key, new Summary(distribution, kind)));
-        return new SummarySet(members);
+        return new SummarySet(members, false);
+    }
+
+    SummarySet andWithoutKey() {
+        return new SummarySet(members, true);
+    }
+
+    /// All members together; they must be sizes.
+    Summary total() {
+        return new Summary(
+                Distribution.of(
+                        members.values().stream().map(Summary::distribution).toList()),
+                Metric.Kind.SIZES);
     }
 }

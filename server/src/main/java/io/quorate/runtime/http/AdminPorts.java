@@ -2,6 +2,7 @@ package io.quorate.runtime.http;
 
 import io.quorate.admin.RecentEvents;
 import io.quorate.admin.metrics.Prometheus;
+import io.quorate.admin.metrics.QuantileWindow;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.configuration.TlsKeys;
 import io.quorate.runtime.lifecycle.ShutdownSequence;
@@ -13,6 +14,9 @@ import io.quorate.transport.web.WebPort;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.ServiceLoader;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,18 +40,17 @@ public final class AdminPorts {
             ShutdownSequence shutdown) {
         ServerConfig.Admin admin = config.admin();
         AdminPorts ports = new AdminPorts(shutdown);
+        if (!admin.enabled() && admin.metrics().isEmpty()) {
+            return;
+        }
+        QuantileWindow window = ports.startWindow(stats);
         if (admin.enabled()) {
             List<ConsolePages> pages = ServiceLoader.load(ConsolePages.Provider.class).stream()
                     .map(found -> found.get().open(stats, recentEvents, stats::clientAddress, config))
                     .toList();
             pages.forEach(more -> shutdown.add(more::close));
             AdminPages adminPages = new AdminPages(
-                    admin,
-                    stats,
-                    new Prometheus(stats, true),
-                    pages,
-                    snapshots,
-                    new ShedPage(config, stats));
+                    admin, stats, new Prometheus(stats, window, true), pages, snapshots, new ShedPage(config, stats));
             ports.open(
                     pages.isEmpty() ? "the HTTP admin server" : "the HTTP admin server and the console",
                     "admin.serverPort",
@@ -57,7 +60,7 @@ public final class AdminPorts {
                     admin.token() == null ? adminPages : TokenAuthenticator.with(admin.token(), adminPages));
         }
         for (ServerConfig.MetricsPort metrics : admin.metrics()) {
-            Prometheus prometheus = new Prometheus(stats, metrics.withJvm());
+            Prometheus prometheus = new Prometheus(stats, window, metrics.withJvm());
             ports.open(
                     "Prometheus",
                     metrics.tls() == null ? "metricsProvider.httpPort" : "metricsProvider.httpsPort",
@@ -65,6 +68,25 @@ public final class AdminPorts {
                     metrics.port(),
                     encryption(metrics.tls()),
                     request -> AdminPages.metrics(prometheus, request));
+        }
+    }
+
+    /// By a timer and not by scrapes, which may come at any interval or not yet at all.
+    private QuantileWindow startWindow(LiveServerStats stats) {
+        QuantileWindow window = new QuantileWindow(stats);
+        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
+                Thread.ofPlatform().daemon().name("quantiles").factory());
+        shutdown.add(timer::shutdownNow);
+        long stepMillis = QuantileWindow.STEP.toMillis();
+        var unused = timer.scheduleWithFixedDelay(() -> advance(window), stepMillis, stepMillis, TimeUnit.MILLISECONDS);
+        return window;
+    }
+
+    private static void advance(QuantileWindow window) {
+        try {
+            window.advance();
+        } catch (RuntimeException e) { // the timer would stop silently
+            LOG.warn("Cannot advance the time window of the quantiles for Prometheus", e);
         }
     }
 

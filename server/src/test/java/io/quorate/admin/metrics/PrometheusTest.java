@@ -3,18 +3,31 @@ package io.quorate.admin.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.admin.FixedSubject;
+import io.quorate.admin.ServerStats;
+import io.quorate.metrics.Measurements;
+import io.quorate.metrics.Metric;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Dashboards made for ZooKeeper find their numbers.
 final class PrometheusTest {
+    private static Prometheus prometheus(boolean withJvm) {
+        FixedSubject stats = new FixedSubject(FixedSubject.LEADER);
+        return new Prometheus(stats, new QuantileWindow(stats), withJvm);
+    }
+
     private static List<String> lines(boolean withJvm) throws IOException {
-        Prometheus prometheus = new Prometheus(new FixedSubject(FixedSubject.LEADER), withJvm);
+        return lines(prometheus(withJvm));
+    }
+
+    private static List<String> lines(Prometheus prometheus) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         prometheus.write(null, out);
         return out.toString(StandardCharsets.UTF_8).lines().toList();
@@ -37,6 +50,53 @@ final class PrometheusTest {
                 .noneMatch(line -> line.startsWith("jvm_memory")
                         || line.startsWith("znode_count_total")
                         || line.contains("_total_total"));
+    }
+
+    @Test
+    void quantilesCoverTheLastMinuteAndCountsTheWholeUptime() throws IOException {
+        Measurements measurements = new Measurements();
+        FixedSubject fixed = new FixedSubject(FixedSubject.LEADER);
+        ServerStats stats = (ServerStats) Proxy.newProxyInstance(
+                ServerStats.class.getClassLoader(),
+                new Class<?>[] {ServerStats.class},
+                (_, method, arguments) ->
+                        method.getName().equals("measurements") ? measurements : method.invoke(fixed, arguments));
+        QuantileWindow window = new QuantileWindow(stats);
+        Prometheus prometheus = new Prometheus(stats, window, false);
+        Runnable aMinutePasses = () -> IntStream.range(0, 6).forEach(_ -> window.advance());
+
+        IntStream.range(0, 1000).forEach(_ -> measurements.took(Metric.PROPOSAL_LATENCY, 100_000));
+        aMinutePasses.run();
+        measurements.took(Metric.PROPOSAL_LATENCY, 200_000_000);
+        assertThat(lines(prometheus)).contains("proposal_latency{quantile=\"0.99\"} 0.1");
+
+        window.advance();
+        assertThat(lines(prometheus))
+                .contains("proposal_latency{quantile=\"0.5\"} 200.703", "proposal_latency_count 1001");
+
+        aMinutePasses.run();
+        assertThat(lines(prometheus))
+                .contains(
+                        "proposal_latency{quantile=\"0.5\"} NaN",
+                        "proposal_latency_count 1001",
+                        "updatelatency{quantile=\"0.99\"} NaN",
+                        "ack_latency{key=\"2\",quantile=\"0.5\"} NaN",
+                        "write_per_namespace{key=\"app\",quantile=\"0.5\"} NaN");
+
+        measurements.reset();
+        measurements.took(Metric.PROPOSAL_LATENCY, 100_000);
+        assertThat(lines(prometheus)).contains("proposal_latency{quantile=\"0.99\"} 0.1");
+    }
+
+    /// Release 0.1.0 has it without a label, 0.2.0 with one.
+    @Test
+    void theQueueSizeOfLearnersExistsWithAndWithoutALabel() throws IOException {
+        assertThat(lines(false))
+                .contains(
+                        "learner_handler_qp_size{quantile=\"0.5\"} 0.0",
+                        "learner_handler_qp_size_count 0",
+                        "learner_handler_qp_size_sum 0.0",
+                        "learner_handler_qp_size_sum{key=\"2\"} 7.0");
     }
 
     @Test
@@ -75,7 +135,7 @@ final class PrometheusTest {
                 "application/vnd.google.protobuf;proto=io.prometheus.client.MetricFamily;encoding=delimited"
             })
     void whoeverAsksForTheBinaryFormatFirstGetsText(String accepted) throws IOException {
-        Prometheus prometheus = new Prometheus(new FixedSubject(FixedSubject.LEADER), true);
+        Prometheus prometheus = prometheus(true);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         prometheus.write(accepted, out);
         assertThat(out.toString(StandardCharsets.UTF_8)).contains("znode_count 5");

@@ -1,0 +1,62 @@
+package io.quorate.admin.metrics;
+
+import io.quorate.admin.ServerStats;
+import io.quorate.metrics.Distribution;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
+
+/// Limits the quantiles for Prometheus to the last 60 to 70 seconds.
+///
+/// Requests only add to histograms that cover the whole uptime. The window keeps earlier states of those and subtracts
+/// the oldest, so it costs a request nothing. May be used from any thread.
+public final class QuantileWindow {
+    /// How often {@link #advance} must be called.
+    public static final Duration STEP = Duration.ofSeconds(10);
+
+    private static final int STEPS = 6;
+
+    /// @param key empty unless the summary is one of a set
+    private record Series(String name, String key) {}
+
+    private final ServerStats stats;
+
+    /// Oldest first. At the start nothing is measured yet.
+    private final Deque<Map<Series, Distribution.Baseline>> baselines = new ArrayDeque<>();
+
+    public QuantileWindow(ServerStats stats) {
+        this.stats = stats;
+        baselines.add(Map.of());
+    }
+
+    public void advance() {
+        Map<Series, Distribution.Baseline> now = new HashMap<>();
+        Monitor.summaries(stats, stats.connections()).forEach((name, value) -> {
+            if (value instanceof Summary summary) {
+                put(new Series(name, ""), summary, now);
+            } else if (value instanceof SummarySet set) {
+                set.members().forEach((key, summary) -> put(new Series(name, key), summary, now));
+            }
+        });
+        synchronized (this) {
+            baselines.addLast(now);
+            if (baselines.size() > STEPS + 1) {
+                baselines.removeFirst();
+            }
+        }
+    }
+
+    private static void put(Series series, Summary summary, Map<Series, Distribution.Baseline> baseline) {
+        if (summary.distribution().count() > 0) {
+            baseline.put(series, summary.distribution().baseline());
+        }
+    }
+
+    /// The part of `all` that was measured within the window.
+    synchronized Distribution recent(String name, String key, Distribution all) {
+        Distribution.Baseline baseline = baselines.getFirst().get(new Series(name, key));
+        return baseline == null ? all : all.since(baseline);
+    }
+}

@@ -55,37 +55,99 @@ fi
 
 ZOO_LOG_DIR=${ZOO_LOG_DIR:-$ZOOKEEPER_PREFIX/logs}
 
-# written KEY [FILE]: the value of a key as it stands there; the last one wins, blanks around it do not count.
+# written KEY [FILE]: the value of a key in Java's properties syntax, in UTF-8; the last one wins.
 # setting KEY [FILE]: as the server reads it, without quotes around it or a comment behind it.
 written() { value_of "$1" "" "${2:-$ZOOCFG}"; }
 setting() { value_of "$1" bare "${2:-$ZOOCFG}"; }
 
+# Without its zero bytes, UTF-16 is readable enough to find and stop a server that was started before the file was saved.
 value_of() {
   {
-    awk -v key="$1" -v bare="$2" '
-      NR == 1 { sub(/^\357\273\277/, "") }
-      /^[ \t]*[#!]/ { next }
-      {
-        line = $0
-        sub(/\r$/, "", line)
-        sub(/^[ \t]+/, "", line)
-        if (substr(line, 1, length(key)) != key) next
-        line = substr(line, length(key) + 1)
-        if (line !~ /^[ \t]*[=:]/) next
-        sub(/^[ \t]*[=:][ \t]*/, "", line)
-        sub(/[ \t]+$/, "", line)
-        value = line
+    LC_ALL=C tr -d '\000' <"$3" | LC_ALL=C awk -v key="$1" -v bare="$2" '
+      function utf8(code) {
+        if (code < 128) return sprintf("%c", code)
+        if (code < 2048) return sprintf("%c%c", 192 + int(code / 64), 128 + code % 64)
+        return sprintf("%c%c%c", 224 + int(code / 4096), 128 + int(code / 64) % 64, 128 + code % 64)
       }
+      # What is not valid UTF-8 is ISO 8859-1.
+      function decoded(text,   rest, code, letter, at, result) {
+        rest = text
+        gsub(/[\302-\337][\200-\277]|[\340-\357][\200-\277][\200-\277]/, "", rest)
+        gsub(/[\360-\364][\200-\277][\200-\277][\200-\277]/, "", rest)
+        if (rest !~ /[\200-\377]/) return text
+        for (code = 1; code < 256; code++) letter[sprintf("%c", code)] = utf8(code)
+        for (at = 1; at <= length(text); at++) result = result letter[substr(text, at, 1)]
+        return result
+      }
+      function unescaped(text,   at, letter, code, digit, result) {
+        while ((at = index(text, "\\")) > 0) {
+          result = result substr(text, 1, at - 1)
+          letter = substr(text, at + 1, 1)
+          text = substr(text, at + 2)
+          if (letter == "u") {
+            code = 0
+            for (digit = 1; digit <= 4; digit++) code = code * 16 + index("123456789abcdef", tolower(substr(text, digit, 1)))
+            text = substr(text, 5)
+            letter = utf8(code)
+          } else if (letter ~ /[tnrf]/) letter = substr("\t\n\r\f", index("tnrf", letter), 1)
+          result = result letter
+        }
+        return result text
+      }
+      NR == 1 { sub(/^(\377\376|\376\377)/, "") }
+      { sub(/\r$/, ""); text = text $0 "\n" }
       END {
+        text = decoded(text)
+        if (bare) {
+          # Blanks and invisible characters that are copied along from web pages, and byte-order marks.
+          gsub(/\302\240|\342\200[\200-\212\257]|\342\201\237|\343\200\200/, " ", text)
+          gsub(/\342\200[\213-\217]|\342\201\240/, "", text)
+        }
+        gsub(/\357\273\277/, "", text)
+        count = split(text, lines, /[\r\n]/)
+        for (i = 1; i <= count; i++) {
+          line = lines[i]
+          sub(/^[ \t\f]+/, "", line)
+          if (line ~ /^[#!]/) continue
+          while (match(line, /\\+$/) && RLENGTH % 2) {
+            more = lines[++i]
+            sub(/^[ \t\f]+/, "", more)
+            line = substr(line, 1, length(line) - 1) more
+          }
+          if (substr(line, 1, length(key)) != key) continue
+          line = substr(line, length(key) + 1)
+          if (line !~ /^([ \t\f=:]|$)/) continue
+          sub(/^[ \t\f]*[=:]?/, "", line)
+          value = unescaped(line)
+          gsub(/^[ \t\f]+|[ \t\f]+$/, "", value)
+        }
         quote = substr(value, 1, 1)
         rest = substr(value, 2)
         end = index(rest, quote)
         if (bare && (quote == "\"" || quote == "\047")) {
           if (end && substr(rest, end + 1) ~ /^[ \t]*(#.*)?$/) value = substr(rest, 1, end - 1)
+          gsub(/^[ \t]+|[ \t]+$/, "", value)
         } else if (bare) sub(/[ \t]+#.*/, "", value)
         print value
-      }' <"$3"
+      }'
   } 2>/dev/null
+}
+
+# Whether a file starts with the byte-order mark of UTF-16, or has a zero byte in its first character.
+is_utf16() {
+  local LC_ALL=C start
+  { IFS= read -r -d '' -n 2 start <"$1"; } 2>/dev/null || return 1
+  case $start in
+    "" | ? | $'\377\376' | $'\376\377') return 0 ;;
+    *) return 1 ;;
+  esac
+}
+
+refuse_utf16() { # refuse_utf16 CODE: how it ends if the server could not read the configuration
+  if is_utf16 "$ZOOCFG"; then
+    echo "$ZOOCFG is saved as UTF-16, which the server cannot read: save it as UTF-8." >&2
+    exit "$1"
+  fi
 }
 
 # directory_of KEY: the same for a directory. Former starts took a comment for a part of the name, and data stay there.

@@ -46,6 +46,7 @@ if [ ! -r "$ZOOCFG" ]; then
   echo "Cannot read the configuration $ZOOCFG." >&2
   exit 1
 fi
+refuse_utf16 1
 data=$(directory_of dataDir)
 log=$(directory_of dataLogDir)
 log=${log:-$data}

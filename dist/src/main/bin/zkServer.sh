@@ -48,13 +48,15 @@ ZOO_LOG_FILE=${ZOO_LOG_FILE:-zookeeper-$user-server-$host.log}
 _ZOO_DAEMON_OUT=$ZOO_LOG_DIR/zookeeper-$user-server-$host.out
 
 prepare_directories() { # prepare_directories CODE: how it ends if the configuration cannot be used
-  local directory
+  local directory other
   if [ ! -r "$ZOOCFG" ]; then
     echo "There is no configuration $ZOOCFG to read: copy $ZOOKEEPER_PREFIX/conf/zoo_sample.cfg there and adapt it." >&2
     exit "$1"
   fi
+  refuse_utf16 "$1"
   if [ -z "$ZOO_DATADIR" ]; then
-    echo "dataDir is not set in $ZOOCFG." >&2
+    other=$(grep -aio '^[[:space:]]*datadir' "$ZOOCFG" | tr -d ' \t' | grep -vx -m 1 dataDir)
+    echo "dataDir is not set in $ZOOCFG.${other:+ It has $other, but keys are case-sensitive.}" >&2
     exit "$1"
   fi
   if [ -n "${ZOO_DATADIR_AUTOCREATE_DISABLE:-}" ]; then
@@ -70,7 +72,7 @@ prepare_directories() { # prepare_directories CODE: how it ends if the configura
 
 # The number in a file such as myid; nothing if there is none.
 number_in() {
-  tr -cs 0-9 '\n' 2>/dev/null <"$1" | grep -m 1 .
+  LC_ALL=C tr -d '\000' <"$1" | LC_ALL=C tr -cs 0-9 '\n' | grep -m 1 .
 } 2>/dev/null
 
 # For servers that are all started alike, as in containers, and are told by their surroundings who they are.
@@ -279,7 +281,7 @@ secure_srvr() {
 }
 
 status() {
-  local answer mode
+  local answer mode refusal
   client_address
   echo "Client port found: $PORT. Client address: $ADDRESS. Client SSL: $SSL."
   if [ "$SSL" = true ]; then
@@ -293,10 +295,14 @@ status() {
     return 0
   fi
   if [ "$SSL" = true ]; then
-    printf '%s\n' "$answer" | grep -m 1 'Exception' >&2
-    echo "The only client port is a TLS port. CLIENT_JVMFLAGS has to name whom to trust, and a key if the server asks for one:"
-    echo "  -Dzookeeper.ssl.trustStore.location=FILE -Dzookeeper.ssl.trustStore.password=PASSWORD"
-    echo "  -Dzookeeper.ssl.keyStore.location=FILE -Dzookeeper.ssl.keyStore.password=PASSWORD"
+    refusal=$(printf '%s\n' "$answer" | sed -n 's/.*RefusedException: //p')
+    if [ -n "$refusal" ]; then
+      echo "$refusal"
+      echo "The only client port is a TLS port. The client configuration is the file that QUORATE_CLIENT_CONFIGURATION names, or -D options in CLIENT_JVMFLAGS."
+      echo "Error contacting service. It is running, but TLS failed."
+      return 1
+    fi
+    printf '%s\n' "$answer" | grep -m 1 Exception >&2
   fi
   echo "Error contacting service. It is probably not running."
   return 1
@@ -326,6 +332,8 @@ case $verb in
     exec "$JAVA" -XX:TieredStopAtLevel=1 -cp "$CLASSPATH" io.quorate.runtime.QuorateMain version
     ;;
   restart)
+    # Before the running server is stopped.
+    refuse_utf16 1
     stop || exit 1
     sleep 3
     start

@@ -4,11 +4,39 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.LoggerContextListener;
+import ch.qos.logback.classic.util.LogbackMDCAdapter;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 import org.slf4j.LoggerFactory;
+import org.slf4j.spi.MDCAdapter;
 
 /// Sets the server's id for every line of the log, from all threads, also after Logback has reloaded its
-/// configuration.
+/// configuration. A pattern finds it as `%property{myid}`, and as ZooKeeper's `%X{myid}`.
 record LogServerId(String self) implements LoggerContextListener {
+    private static final String KEY = "myid";
+
+    /// Adds the id to the diagnostic context of every thread. `MDC.put` would reach the calling thread only.
+    @SuppressWarnings("unchecked") // the superclass returns a raw Map
+    private static final class SharedMdc extends LogbackMDCAdapter {
+        private final LoggerContext context;
+        private final MDCAdapter perThread;
+
+        SharedMdc(LoggerContext context) {
+            this.context = context;
+            this.perThread = context.getMDCAdapter();
+        }
+
+        /// Logback calls this for each line that it writes.
+        @Override
+        public Map<String, String> getPropertyMap() {
+            Map<String, String> all = new HashMap<>();
+            all.put(KEY, Objects.requireNonNullElse(context.getProperty(KEY), ""));
+            all.putAll(Objects.requireNonNullElse(perThread.getCopyOfContextMap(), Map.of()));
+            return all;
+        }
+    }
+
     static void set(String self) {
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
             new LogServerId(self).enter(context);
@@ -21,11 +49,14 @@ record LogServerId(String self) implements LoggerContextListener {
                 .forEach(context::removeListener);
         context.addListener(this);
         onReset(context);
+        if (!(context.getMDCAdapter() instanceof SharedMdc)) {
+            context.setMDCAdapter(new SharedMdc(context));
+        }
     }
 
     @Override
     public void onReset(LoggerContext context) {
-        context.putProperty("myid", self);
+        context.putProperty(KEY, self);
     }
 
     @Override

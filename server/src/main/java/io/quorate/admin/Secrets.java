@@ -57,7 +57,9 @@ public final class Secrets {
         List<String> shown = new ArrayList<>();
         for (Iterator<String> lines = settings.lines().iterator(); lines.hasNext(); ) {
             String line = lines.next();
-            while (lines.hasNext() && CONTINUED.matcher(line).find() && !COMMENT.matcher(line).lookingAt()) {
+            while (lines.hasNext()
+                    && CONTINUED.matcher(line).find()
+                    && !COMMENT.matcher(line).lookingAt()) {
                 line = line.substring(0, line.length() - 1) + lines.next().stripLeading();
             }
             shown.add(shownLine(line));

@@ -46,13 +46,28 @@ final class AnswersTest {
             Pattern.compile("_(per_namespace|learner_handler_qp_(size|time_ms))\\b");
 
     private static final List<String> WORDS = List.of(
-            "conf", "cons", "crst", "dirs", "dump", "gtmk", "hash", "isro", "ruok", "srst", "srvr", "stat", "wchc",
-            "wchp", "wchs");
+            "conf",
+            "cons",
+            "dirs",
+            "dump",
+            "gtmk",
+            "hash",
+            "isro",
+            "ruok",
+            "srvr",
+            "stat",
+            "stmk\0\0\0\0\0\0\1\62",
+            "wchc",
+            "wchp",
+            "wchs");
+
+    /// They come last, so that the others have numbers to show.
+    private static final List<String> RESETS = List.of("crst", "srst");
 
     private static final List<String> PAGES = List.of(
             "/configuration",
-            "/connection_stat_reset",
             "/connections",
+            "/connection_stat_reset",
             "/dirs",
             "/dump",
             "/get_trace_mask",
@@ -219,11 +234,16 @@ final class AnswersTest {
             }
             // Ours has the names of 3.9 as well, likewise numbers of its own.
             noteMissing("envi", keys(apache, "envi", '='), keys(quorate, "envi", '='), differences);
+            noteMissing("envi", memoryLines(apache), memoryLines(quorate), differences);
             noteMissing("mntr", keys(apache, "mntr", '\t'), keys(quorate, "mntr", '\t'), differences);
+            noteMissing("mntr", Layout.ofText(apache.ask("mntr")), Layout.ofText(quorate.ask("mntr")), differences);
             noteMissing("/monitor", page(apache, "/monitor"), page(quorate, "/monitor"), differences);
             noteMissing("/commands", commands(apache), commands(quorate), differences);
             for (String page : PAGES) {
                 note(page, page(apache, page), page(quorate, page), differences);
+            }
+            for (String word : RESETS) {
+                note(word, Layout.ofText(apache.ask(word)), Layout.ofText(quorate.ask(word)), differences);
             }
             differences.removeAll(INTENDED);
             differences.removeIf(NOT_COMPARED.asPredicate());
@@ -235,6 +255,13 @@ final class AnswersTest {
     private static void occupy(ZooKeeper client, String path) throws Exception {
         String _ = client.create(path, new byte[10], Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
         byte[] _ = client.getData(path, true, null);
+    }
+
+    /// The other values of `envi` are free text.
+    private static Set<String> memoryLines(Member member) throws IOException {
+        return Layout.ofText(member.ask("envi")).stream()
+                .filter(line -> line.contains(".memory."))
+                .collect(Collectors.toSet());
     }
 
     private static Set<String> keys(Member member, String word, char separator) throws IOException {

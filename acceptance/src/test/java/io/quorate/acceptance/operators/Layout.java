@@ -16,19 +16,27 @@ final class Layout {
             Pattern.compile("(Mon|Tue|Wed|Thu|Fri|Sat|Sun) [A-Z][a-z]{2} \\d+ [\\d:]+ \\S+ \\d{4}");
     private static final Pattern DIRECTORY = Pattern.compile("=/\\S+");
     private static final Pattern ID = Pattern.compile("0x\\p{XDigit}+");
-    private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)*");
-    private static final Pattern VERSION = Pattern.compile("(?<=version: ).*");
+    private static final Pattern DIGITS = Pattern.compile("\\d+");
+
+    /// In the form that parsers of `srvr` expect.
+    private static final Pattern VERSION =
+            Pattern.compile("\\d+\\.\\d+\\.\\d+-[A-Za-z0-9.-]+, built on \\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d UTC$");
+
+    /// Numbers that may be negative in one answer and positive in the next: digests, and -1 for none yet.
+    private static final Pattern SIGNED = Pattern.compile("(?<=^\\p{XDigit}{1,16}: |_size\\t)-");
 
     private Layout() {}
 
-    /// The lines that differ in more than numbers, dates and directories.
+    /// The lines that differ in more than digits, dates and directories. Signs and decimal points stay, as parsers
+    /// depend on them.
     static Set<String> ofText(String text) {
         return text.lines()
                 .map(line -> VERSION.matcher(line).replaceAll("VERSION"))
                 .map(line -> DATE.matcher(line).replaceAll("DATE"))
                 .map(line -> DIRECTORY.matcher(line).replaceAll("=DIRECTORY"))
                 .map(line -> ID.matcher(line).replaceAll("ID"))
-                .map(line -> NUMBER.matcher(line).replaceAll("N"))
+                .map(line -> SIGNED.matcher(line).replaceAll(""))
+                .map(line -> DIGITS.matcher(line).replaceAll("N"))
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
@@ -39,7 +47,7 @@ final class Layout {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /// One line for each value, as `connections[].session_id: NUMBER`.
+    /// One line for each value, as `connections[].session_id: INTEGER`.
     static Set<String> ofJson(String json) {
         var lines = new TreeSet<String>();
         try {
@@ -58,7 +66,7 @@ final class Layout {
             lines.add(place + ": ARRAY");
             value.forEach(element -> describe(place + "[]", element, lines));
         } else {
-            lines.add(place + ": " + value.getNodeType());
+            lines.add(place + ": " + (value.isIntegralNumber() ? "INTEGER" : value.getNodeType()));
         }
     }
 
@@ -67,6 +75,6 @@ final class Layout {
         if (name.startsWith("/")) {
             return "PATH";
         }
-        return NUMBER.matcher(name).matches() ? "N" : name;
+        return DIGITS.matcher(name).matches() ? "N" : name;
     }
 }

@@ -212,7 +212,7 @@ final class ServerFields {
                     .with("last_response_time", row.lastAnswerMillis())
                     .with("last_latency", row.lastLatencyMillis())
                     .with("min_latency", row.latency().minMillis())
-                    .with("avg_latency", Numbers.rounded(row.latency().averageMillis()))
+                    .with("avg_latency", (long) row.latency().averageMillis())
                     .with("max_latency", row.latency().maxMillis());
         }
         return fields;

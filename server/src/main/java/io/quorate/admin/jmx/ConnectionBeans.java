@@ -66,7 +66,8 @@ final class ConnectionBeans {
                 .shows(
                         "SourceIP",
                         String.class,
-                        () -> ConnectionLine.address(first).substring(1))
+                        () -> first.remote().getAddress().getHostAddress() + ":"
+                                + first.remote().getPort())
                 .shows("SessionId", String.class, () -> first.session().toString())
                 .shows("SessionTimeout", int.class, first::timeoutMillis)
                 .shows("StartedTime", String.class, () -> time(first.establishedMillis()))

@@ -4,6 +4,8 @@ import io.quorate.admin.Connections;
 import io.quorate.admin.metrics.Numbers;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
+import java.net.Inet6Address;
+import java.net.InetAddress;
 import org.jspecify.annotations.Nullable;
 
 /// A connection as `stat` (briefly) and `cons` print it.
@@ -16,7 +18,9 @@ public final class ConnectionLine {
     }
 
     public static String address(Connections.Row row) {
-        return "/" + row.remote().getAddress().getHostAddress() + ":"
+        InetAddress address = row.remote().getAddress();
+        String host = address.getHostAddress();
+        return "/" + (address instanceof Inet6Address ? "[" + host + "]" : host) + ":"
                 + row.remote().getPort();
     }
 
@@ -37,7 +41,8 @@ public final class ConnectionLine {
         line.append(",lresp=").append(row.lastAnswerMillis());
         line.append(",llat=").append(row.lastLatencyMillis());
         line.append(",minlat=").append(row.latency().minMillis());
-        line.append(",avglat=").append(Numbers.average(row.latency().averageMillis()));
+        // Whole, unlike the average of `srvr`; parsers accept nothing else.
+        line.append(",avglat=").append((long) row.latency().averageMillis());
         line.append(",maxlat=").append(row.latency().maxMillis());
         return line.append(')').toString();
     }

@@ -152,8 +152,10 @@ final class WebConnection extends ChannelDuplexHandler {
         HttpVersion version = understood ? request.protocolVersion() : HttpVersion.HTTP_1_1;
         try {
             WebResponse response = understood ? response(channel, request, body, answers) : refusal(request);
-            boolean goesOn =
-                    understood && !body.isLeft() && version.equals(HttpVersion.HTTP_1_1) && HttpUtil.isKeepAlive(request);
+            boolean goesOn = understood
+                    && !body.isLeft()
+                    && version.equals(HttpVersion.HTTP_1_1)
+                    && HttpUtil.isKeepAlive(request);
             WebOutput out = new WebOutput(channel, version, response, !goesOn);
             response.content().writeTo(out);
             out.close();
@@ -175,7 +177,9 @@ final class WebConnection extends ChannelDuplexHandler {
             translated = translate(channel, request, body);
         } catch (IllegalArgumentException e) {
             return WebResponse.text(
-                    400, "text/plain", "The URL has a % without two hexadecimal digits. Write a percent sign as %25.\n");
+                    400,
+                    "text/plain",
+                    "The URL has a % without two hexadecimal digits. Write a percent sign as %25.\n");
         }
         try {
             return answers.answer(translated);

@@ -76,7 +76,7 @@ final class FourLetterAnswersTest {
     void consSaysAllAboutConnectionsThatHaveASession() {
         assertThat(answer("cons", FixedSubject.ALONE)).isEqualTo("""
                  /127.0.0.1:50000[1](queued=1,recved=12,sent=11,sid=0x1000,lop=GETD,est=1700000000000,to=4000,\
-                lcxid=0x7,lzxid=0x2a,lresp=99,llat=3,minlat=0,avglat=1.2346,maxlat=5)
+                lcxid=0x7,lzxid=0x2a,lresp=99,llat=3,minlat=0,avglat=1,maxlat=5)
                  /127.0.0.1:50001[1](queued=0,recved=0,sent=0)
 
                 """);
@@ -154,6 +154,7 @@ final class FourLetterAnswersTest {
                         "zk_max_updatelatency\t4",
                         "zk_cnt_write_final_proc_time_ms\t0",
                         "zk_avg_2_learner_handler_qp_size\t7.0",
+                        "zk_avg_learner_handler_qp_size\t7.0",
                         "zk_max_2_learner_handler_qp_time_ms\t3",
                         "zk_p99_2_ack_latency\t4",
                         "zk_app_quota_bytes_limit_per_namespace\t109");

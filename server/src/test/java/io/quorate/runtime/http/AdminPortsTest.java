@@ -59,7 +59,7 @@ final class AdminPortsTest {
         Server server = Server.start(ConfigReader.read(List.of(file.toString()), new Properties()), exitCodes::add);
         servers.add(server);
         while (!server.status().serving()) {
-            Thread.yield();
+            Thread.onSpinWait();
         }
     }
 

@@ -39,7 +39,8 @@ public final class ConnectionTraffic {
     public void heard(Request request, int xid, int bytes, long nowNanos) {
         received++;
         lastOp = request.op();
-        lastXid = xid;
+        // Pings and the like have fixed negative xids, which ZooKeeper does not show.
+        lastXid = xid < 0 ? lastXid : xid;
         if (outstanding == startedNanos.length) {
             grow();
         }

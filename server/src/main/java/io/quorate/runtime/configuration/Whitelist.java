@@ -1,0 +1,62 @@
+package io.quorate.runtime.configuration;
+
+import io.quorate.admin.words.FourLetterAnswers;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/// The key `4lw.commands.whitelist`.
+public final class Whitelist {
+    private static final String KEY = "4lw.commands.whitelist";
+
+    /// Straight ones from shells and YAML files, typographic ones from web pages.
+    private static final Pattern QUOTES = Pattern.compile("[\"'\\u2018\\u2019\\u201c\\u201d]");
+
+    private Whitelist() {}
+
+    /// The words that are allowed, with those that always are.
+    static Set<String> read(Values values) {
+        Set<String> words = new LinkedHashSet<>(Set.of("srvr"));
+        if (Boolean.parseBoolean(values.property("readonlymode.enabled", "false"))) {
+            // How clients find a server that has a leader. They ask one that is alone, too.
+            words.add("isro");
+        }
+        String value = values.property(KEY, "");
+        Set<String> listed = words(value);
+        if (!listed.equals(split(value))) {
+            values.warn(KEY + "=" + value + " is read as " + (listed.isEmpty() ? "nothing" : String.join(",", listed))
+                    + ": write comments on lines of their own, and values without quotes.");
+        }
+        words.addAll(listed);
+        List<String> unknown =
+                words.stream().filter(word -> !isKnown(word)).sorted().toList();
+        if (!unknown.isEmpty()) {
+            values.warn(KEY + " names words that no server knows: " + String.join(", ", unknown)
+                    + ". Words are in lower case, with commas between them; * is all of them.");
+        }
+        return words;
+    }
+
+    /// The words of a value without quotes and a comment, and all that ZooKeeper allows for it: ZooKeeper only splits
+    /// at commas, also within a comment.
+    public static Set<String> words(String value) {
+        Set<String> words = split(QUOTES.matcher(value.split("#", 2)[0]).replaceAll(""));
+        split(value).stream().filter(Whitelist::isKnown).forEach(words::add);
+        return words;
+    }
+
+    private static boolean isKnown(String word) {
+        return word.equals("*") || FourLetterAnswers.KNOWN.contains(word);
+    }
+
+    private static Set<String> split(String value) {
+        Set<String> words = new LinkedHashSet<>();
+        for (String word : value.split(",", -1)) {
+            if (!word.isBlank()) {
+                words.add(word.trim());
+            }
+        }
+        return words;
+    }
+}

@@ -1,0 +1,117 @@
+package io.quorate.runtime;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.quorate.admin.words.FourLetterAnswers;
+import io.quorate.runtime.configuration.ConfigReader;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Properties;
+import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A whole server in this JVM, asked as `nc` asks: the word, then the end of the output.
+@Timeout(120)
+final class FourLetterWordsTest {
+    private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
+
+    @TempDir
+    Path directory;
+
+    private final Properties system = new Properties();
+    private final List<Server> servers = new ArrayList<>();
+    private final List<Integer> exitCodes = new ArrayList<>();
+
+    @AfterEach
+    void stop() {
+        servers.forEach(Server::close);
+        assertThat(exitCodes).isEmpty();
+    }
+
+    private int start(String settings) throws Exception {
+        Path file = Files.writeString(
+                directory.resolve("zoo.cfg"),
+                settings + "\nclientPort=0\npreAllocSize=64\nadmin.enableServer=false\ndataDir="
+                        + directory.resolve("data") + "\n");
+        Server server = Server.start(ConfigReader.read(List.of(file.toString()), system), exitCodes::add);
+        servers.add(server);
+        while (!server.status().serving()) {
+            Thread.onSpinWait();
+        }
+        return server.clientPort();
+    }
+
+    private static String ask(InetAddress host, int port, String word) throws IOException {
+        try (Socket socket = new Socket(host, port)) {
+            socket.getOutputStream().write(word.getBytes(UTF_8));
+            socket.shutdownOutput();
+            return new String(socket.getInputStream().readAllBytes(), UTF_8);
+        }
+    }
+
+    @Test
+    void aListWithBlanksAndMistakesAllowsItsWordsAndNoOthers() throws Exception {
+        system.setProperty("zookeeper.4lw.commands.whitelist", "one two,,, ?! , stat, ruok ,  ");
+        int port = start("");
+        for (String word : FourLetterAnswers.KNOWN) {
+            if (word.length() == 4) {
+                String reply = ask(LOOPBACK, port, word);
+                assertThat(reply).as(word).isNotEmpty();
+                assertThat(reply.equals(word + " is not executed because it is not in the whitelist.\n"))
+                        .as(word)
+                        .isEqualTo(!List.of("srvr", "stat", "ruok").contains(word));
+            }
+        }
+    }
+
+    @Test
+    void ensembleNamesMayHaveBlanksAroundThem() throws Exception {
+        system.setProperty("zookeeper.ensembleAuthName", " red,green, blue ");
+        int port = start("authProvider.1=org.apache.zookeeper.server.auth.EnsembleAuthenticationProvider");
+        for (String name : List.of("red", "green", "blue")) {
+            ZooKeeper client = new ZooKeeper("127.0.0.1:" + port, 30_000, _ -> {});
+            try {
+                client.addAuthInfo("ensemble", name.getBytes(UTF_8));
+                assertThat(client.exists("/", false)).as(name).isNotNull();
+            } finally {
+                client.close();
+            }
+        }
+    }
+
+    /// Like a ping, an auth packet has a fixed negative xid.
+    @Test
+    void consShowsTheLastXidThatAClientHasCounted() throws Exception {
+        int port = start("4lw.commands.whitelist=cons");
+        ZooKeeper client = new ZooKeeper("127.0.0.1:" + port, 30_000, _ -> {});
+        try {
+            assertThat(client.exists("/", false)).isNotNull();
+            client.addAuthInfo("digest", "a:b".getBytes(UTF_8));
+            String reply;
+            do {
+                reply = ask(LOOPBACK, port, "cons");
+            } while (reply.contains("lop=EXIS"));
+            assertThat(reply).contains(",lcxid=0x1,");
+        } finally {
+            client.close();
+        }
+    }
+
+    @Test
+    void anIpv6AddressIsInBrackets() throws Exception {
+        InetAddress host = InetAddress.getAllByName("::1")[0];
+        assumeTrue(NetworkInterface.getByInetAddress(host) != null, "this machine has no IPv6");
+        assertThat(ask(host, start("4lw.commands.whitelist=cons"), "cons")).startsWith(" /[0:0:0:0:0:0:0:1]:");
+    }
+}

@@ -9,20 +9,20 @@ import io.quorate.transport.tls.TlsSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
+import java.util.Set;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /// The keys about TLS. Those for clients begin with `ssl.`, those for the other servers with `ssl.quorum.`.
 final class TlsSection {
-    private static final Map<String, KeyFile.Form> FORMS = Map.of(
-            "jks", KeyFile.Form.JKS,
-            "pem", KeyFile.Form.PEM,
-            "p12", KeyFile.Form.PKCS12,
-            "pkcs12", KeyFile.Form.PKCS12,
-            "bcfks", KeyFile.Form.BCFKS);
+    /// Names of an `SSLContext` that stand for no version in particular.
+    private static final Set<String> ANY_VERSION = Set.of("tls", "ssl", "default");
 
     private final Values values;
     private final String prefix;
@@ -150,9 +150,37 @@ final class TlsSection {
                 .toList();
     }
 
-    private List<String> protocols() {
+    private List<String> protocols() throws InvalidConfigException {
         List<String> enabled = list("enabledProtocols");
-        return enabled.isEmpty() ? list("protocol") : enabled;
+        if (!enabled.isEmpty()) {
+            return enabled;
+        }
+        // In ZooKeeper this key names an SSLContext, which need not be a version.
+        List<String> named = list("protocol");
+        if (named.stream().allMatch(name -> ANY_VERSION.contains(name.toLowerCase(Locale.ROOT)))) {
+            return List.of();
+        }
+        List<String> offered = versionsOfJava();
+        List<String> versions = offered.stream()
+                .filter(version -> named.stream().anyMatch(version::equalsIgnoreCase))
+                .toList();
+        if (versions.isEmpty()) {
+            values.warn(Values.unused(
+                            prefix + "protocol", String.join(",", named), "TLS or one of " + String.join(", ", offered))
+                    + ". It counts as TLS.");
+        }
+        return versions;
+    }
+
+    /// Those that this Java has not disabled.
+    private List<String> versionsOfJava() throws InvalidConfigException {
+        try {
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(new KeyManager[0], new TrustManager[0], null);
+            return List.of(context.createSSLEngine().getEnabledProtocols());
+        } catch (GeneralSecurityException e) {
+            throw new InvalidConfigException(prefix + "protocol needs TLS, which this Java lacks: " + e.getMessage());
+        }
     }
 
     private TlsSettings.Proof proof() throws InvalidConfigException {
@@ -173,7 +201,12 @@ final class TlsSection {
             warnOfRest(store);
             return null;
         }
-        return new KeyFile(Path.of(location), form(store, location), password(store));
+        String passwordPath = values.property(prefix + store + ".passwordPath");
+        return new KeyFile(
+                Path.of(location),
+                form(store, location),
+                password(store),
+                passwordPath == null ? null : Path.of(passwordPath));
     }
 
     private void warnOfRest(String store) {
@@ -188,7 +221,7 @@ final class TlsSection {
         String key = prefix + store + ".type";
         String type = values.property(key);
         String word = type == null ? location.substring(location.lastIndexOf('.') + 1) : type;
-        KeyFile.Form form = FORMS.get(word.toLowerCase(Locale.ROOT));
+        KeyFile.Form form = KeyFile.Form.named(word);
         if (form == null) {
             throw type == null
                     ? InvalidConfigException.badValue(

@@ -1,81 +1,69 @@
 package io.quorate.transport.tls;
 
 import io.netty.buffer.UnpooledByteBufAllocator;
-import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslContextBuilder;
-import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.Security;
-import java.security.cert.CertPathValidator;
-import java.security.cert.PKIXBuilderParameters;
-import java.security.cert.PKIXRevocationChecker;
-import java.security.cert.PKIXRevocationChecker.Option;
-import java.security.cert.X509CertSelector;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.EnumSet;
-import java.util.HashMap;
-import java.util.List;
+import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import javax.net.ssl.CertPathTrustManagerParameters;
+import java.util.stream.Collectors;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
-import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The keys of {@link TlsSettings} as they are in their files now. New connections get what the files hold; those that
-/// stand go on with what they began with.
+/// The keys of {@link TlsSettings}, as their files hold them now. A new connection gets the last
+/// state of the files that was usable; open connections keep the one that they began with.
 public final class Certificates {
+    /// How long a new connection waits for the files to be checked. Only a hanging disk takes so long.
+    static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
+
     private static final Logger LOG = LoggerFactory.getLogger(Certificates.class);
-    private static final long BETWEEN_LOOKS_NANOS = TimeUnit.SECONDS.toNanos(1);
-
-    /// So long a new connection waits for files to be read, which mostly takes much less.
-    private static final Duration PATIENCE = Duration.ofMillis(50);
-
     private static final String REJECTS_RENEGOTIATION = "jdk.tls.rejectClientInitiatedRenegotiation";
 
     static {
-        // Up to TLS 1.2 whoever dials may begin a new handshake at any time, which costs a server far more than it
-        // costs
-        // them. As in ZooKeeper, an operator's own word counts. Java reads it at the first handshake.
+        // Up to TLS 1.2 a client may begin a new handshake at any time, which costs the server far more
+        // than the client. As in ZooKeeper, the operator's setting wins. Java reads it at the first handshake.
         if (System.getProperty(REJECTS_RENEGOTIATION) == null) {
             System.setProperty(REJECTS_RENEGOTIATION, "true");
         }
     }
 
-    /// What was made of the files when they held this.
-    private record Current(Map<KeyFile, byte[]> files, SslContext server, SslContext client) {}
-
     private final TlsSettings settings;
-    private volatile Current current;
-    private final AtomicBoolean looking = new AtomicBoolean();
-    private volatile long lastLookNanos = System.nanoTime();
+    private volatile Contexts current;
 
-    /// Why files that have changed could not be used, when that was last said.
-    private @Nullable String complaint;
+    // Guarded by this.
+    private @Nullable CompletableFuture<Void> nextCheck;
+    private boolean checking;
+    private long checkBeganNanos;
+
+    // These belong to the thread that checks. Unchanged files are not loaded again, usable or not.
+    private Map<KeyFile, StoreContent> lastRead;
+    private @Nullable Contexts lastLoaded;
+    private @Nullable String lastWarning;
 
     private Certificates(TlsSettings settings) throws UnusableKeysException {
         this.settings = settings;
-        current = read();
+        lastRead = read(settings);
+        current = new Contexts(settings, lastRead);
+        String invalidity = current.invalidity(Instant.now());
+        if (invalidity != null) {
+            // Other ports still work, and a renewal needs no restart.
+            LOG.warn("{} Clients and servers that verify it cannot connect.", invalidity);
+        }
     }
 
-    /// @throws UnusableKeysException if the files cannot be used
+    /// @throws UnusableKeysException if the files cannot be read, or a trial handshake with them fails
     public static Certificates of(TlsSettings settings) throws UnusableKeysException {
         return new Certificates(settings);
     }
 
-    /// For a connection that was accepted without Netty. Does not look whether the files have changed.
+    /// For a connection that was accepted without Netty. Does not check whether the files have changed.
     public SSLEngine engineFor(InetSocketAddress client) {
-        SSLEngine engine = current.server()
+        SSLEngine engine = serverContext()
                 .newEngine(UnpooledByteBufAllocator.DEFAULT, client.getAddress().getHostAddress(), client.getPort());
         checkNameOfClient(engine);
         return engine;
@@ -90,152 +78,101 @@ public final class Certificates {
         }
     }
 
-    SslContext forThoseWhoDial() {
-        lookNowAndThen();
-        return current.server();
+    SslContext serverContext() {
+        return current.accepting();
     }
 
-    SslContext forDialling() {
-        lookNowAndThen();
-        return current.client();
+    SslContext clientContext() {
+        return current.connecting();
     }
 
-    /// The first connection after a change gets what has changed: the old certificate may have expired. On a thread of
-    /// its own, as files may be slow and the calling thread serves others, too. Contents are compared, not times:
-    /// Kubernetes exchanges whole directories behind a link.
-    private void lookNowAndThen() {
-        if (System.nanoTime() - lastLookNanos > BETWEEN_LOOKS_NANOS && looking.compareAndSet(false, true)) {
-            Thread look = Thread.ofVirtual().name("certificates").start(this::look);
+    /// Checks the files for changes, without blocking. Calls that arrive during a check share the next
+    /// one, since the running one may have read the files before they changed.
+    ///
+    /// @return done when the contexts are as new as the files were at this call; at once if a check hangs
+    synchronized CompletableFuture<Void> refresh() {
+        if (!checking) {
+            // Not a virtual thread: a hanging file would block a carrier, which handshakes need.
+            Thread.ofPlatform().name("certificates").daemon().start(this::checkWhileWanted);
+            checking = true;
+            checkBeganNanos = System.nanoTime();
+        } else if (System.nanoTime() - checkBeganNanos > PATIENCE_NANOS) {
+            return CompletableFuture.completedFuture(null);
+        }
+        if (nextCheck == null) {
+            nextCheck = new CompletableFuture<>();
+        }
+        return nextCheck;
+    }
+
+    private synchronized @Nullable CompletableFuture<Void> beginCheck() {
+        CompletableFuture<Void> wanted = nextCheck;
+        nextCheck = null;
+        checking = wanted != null;
+        checkBeganNanos = System.nanoTime();
+        return wanted;
+    }
+
+    private void checkWhileWanted() {
+        for (CompletableFuture<Void> wanted = beginCheck(); wanted != null; wanted = beginCheck()) {
             try {
-                boolean unused = look.join(PATIENCE);
-            } catch (InterruptedException ignored) {
-                Thread.currentThread().interrupt();
+                check();
+            } catch (UnusableKeysException e) {
+                warn(String.valueOf(e.getMessage()));
+            } catch (RuntimeException e) {
+                // Security providers throw these at some damaged files. Later renewals must still be seen.
+                warn(settings.files() + " cannot be loaded: " + e + ".");
             }
+            wanted.complete(null);
         }
     }
 
-    private void look() {
-        try {
-            refresh();
-        } finally {
-            lastLookNanos = System.nanoTime();
-            looking.set(false);
+    private void check() throws UnusableKeysException {
+        Map<KeyFile, StoreContent> contents = read(settings);
+        if (contents.equals(current.contents())) {
+            lastWarning = null;
+            lastRead = current.contents();
+            return;
+        }
+        if (!contents.equals(lastRead)) {
+            lastRead = contents;
+            lastLoaded = null;
+            lastLoaded = new Contexts(settings, contents);
+        }
+        if (lastLoaded != null) {
+            adoptIfValid(lastLoaded);
         }
     }
 
-    private void refresh() {
-        try {
-            Map<KeyFile, byte[]> before = current.files();
-            List<String> changed = new ArrayList<>();
-            for (KeyFile file : settings.files()) {
-                if (!Arrays.equals(before.get(file), file.read())) {
-                    changed.add(file.toString());
-                }
-            }
-            if (!changed.isEmpty()) {
-                current = read();
-                LOG.info("Reloaded {}; new connections use it", String.join(", ", changed));
-            }
-            complaint = null;
-        } catch (IOException | UnusableKeysException e) {
-            if (!e.toString().equals(complaint)) {
-                complaint = e.toString();
-                LOG.warn("Certificates have changed and cannot be used, so the former ones stay in use: {}", complaint);
-            }
+    /// Runs at each check: a certificate that is not valid yet is adopted as soon as it is.
+    private void adoptIfValid(Contexts renewed) {
+        Instant now = Instant.now();
+        String invalidity = renewed.invalidity(now);
+        if (invalidity != null && current.invalidity(now) == null) {
+            warn(invalidity);
+            return;
+        }
+        String changed = renewed.contents().values().stream()
+                .filter(content -> !content.equals(current.contents().get(content.file())))
+                .map(content -> content.file().toString())
+                .collect(Collectors.joining(", "));
+        current = renewed;
+        lastWarning = null;
+        LOG.info("Reloaded {}; new connections use it", changed);
+    }
+
+    private void warn(String reason) {
+        if (!reason.equals(lastWarning)) {
+            lastWarning = reason;
+            LOG.warn("{} The former certificates stay in use.", reason);
         }
     }
 
-    private Current read() throws UnusableKeysException {
-        Map<KeyFile, byte[]> files = new HashMap<>();
-        return new Current(
-                files,
-                context(settings.accepting(), files, this::server),
-                context(settings.connecting(), files, this::client));
-    }
-
-    private interface Maker {
-        SslContext make(KeyFile file, byte[] keys, @Nullable TrustManagerFactory believed)
-                throws IOException, GeneralSecurityException;
-    }
-
-    /// @param files is given what is read
-    private SslContext context(TlsSettings.Stores stores, Map<KeyFile, byte[]> files, Maker maker)
-            throws UnusableKeysException {
-        try {
-            KeyFile trusted = stores.trusted();
-            TrustManagerFactory believed = trusted == null ? null : believed(trusted, read(trusted, files));
-            return maker.make(stores.keys(), read(stores.keys(), files), believed);
-        } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
-            throw new UnusableKeysException(stores, e);
+    private static Map<KeyFile, StoreContent> read(TlsSettings settings) throws UnusableKeysException {
+        Map<KeyFile, StoreContent> contents = new LinkedHashMap<>();
+        for (KeyFile file : settings.files()) {
+            contents.put(file, StoreContent.read(file));
         }
-    }
-
-    private static byte[] read(KeyFile file, Map<KeyFile, byte[]> files) throws IOException {
-        byte[] known = files.get(file);
-        byte[] content = known == null ? file.read() : known;
-        files.put(file, content);
-        return content;
-    }
-
-    private SslContext server(KeyFile file, byte[] keys, @Nullable TrustManagerFactory believed)
-            throws IOException, GeneralSecurityException {
-        return common(KeyMaterial.server(file, keys), believed)
-                .clientAuth(
-                        switch (settings.proof()) {
-                            case NONE -> ClientAuth.NONE;
-                            case WANT -> ClientAuth.OPTIONAL;
-                            case NEED -> ClientAuth.REQUIRE;
-                        })
-                .build();
-    }
-
-    private SslContext client(KeyFile file, byte[] keys, @Nullable TrustManagerFactory believed)
-            throws IOException, GeneralSecurityException {
-        return common(KeyMaterial.client(file, keys), believed)
-                .endpointIdentificationAlgorithm(settings.names().ofServers() ? "HTTPS" : null)
-                .build();
-    }
-
-    private SslContextBuilder common(SslContextBuilder builder, @Nullable TrustManagerFactory believed) {
-        if (!settings.protocols().isEmpty()) {
-            builder.protocols(settings.protocols());
-        }
-        if (!settings.ciphers().isEmpty()) {
-            builder.ciphers(settings.ciphers());
-        }
-        return believed == null ? builder : builder.trustManager(believed);
-    }
-
-    private TrustManagerFactory believed(KeyFile file, byte[] trusted) throws IOException, GeneralSecurityException {
-        KeyStore store = file.keyStore(trusted);
-        if (store.size() == 0) {
-            throw new GeneralSecurityException("there is no certificate in " + file);
-        }
-        TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
-        if (settings.revocation().isChecked()) {
-            factory.init(withRevocation(store));
-        } else {
-            factory.init(store);
-        }
-        return factory;
-    }
-
-    /// Asks in the order that the operator prefers. Authorities that run no service name a list, and the other way
-    /// round:
-    /// where the first says nothing the other is asked, and a certificate that neither knows of is not believed.
-    private CertPathTrustManagerParameters withRevocation(KeyStore store) throws GeneralSecurityException {
-        PKIXRevocationChecker checker =
-                (PKIXRevocationChecker) CertPathValidator.getInstance("PKIX").getRevocationChecker();
-        Set<Option> options = EnumSet.noneOf(Option.class);
-        if (!settings.revocation().services()) {
-            options.add(Option.PREFER_CRLS);
-        }
-        if ("true".equalsIgnoreCase(Security.getProperty("com.sun.security.onlyCheckRevocationOfEECert"))) {
-            options.add(Option.ONLY_END_ENTITY);
-        }
-        checker.setOptions(options);
-        PKIXBuilderParameters parameters = new PKIXBuilderParameters(store, new X509CertSelector());
-        parameters.addCertPathChecker(checker);
-        return new CertPathTrustManagerParameters(parameters);
+        return contents;
     }
 }

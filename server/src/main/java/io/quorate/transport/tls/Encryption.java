@@ -8,7 +8,10 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.Future;
+import io.netty.util.concurrent.Promise;
+import io.netty.util.concurrent.PromiseNotifier;
 import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.util.concurrent.Executor;
@@ -56,7 +59,7 @@ public final class Encryption {
         if (shown != null && alsoPlain) {
             channel.pipeline().addLast(new FirstByte(shown));
         } else if (shown != null) {
-            channel.pipeline().addLast(handler(shown, channel));
+            channel.pipeline().addLast(accepting(shown, channel));
         }
     }
 
@@ -69,26 +72,37 @@ public final class Encryption {
         if (shown == null || dialsPlain) {
             return null;
         }
-        SslHandler handler =
-                shown.forDialling().newHandler(channel.alloc(), host.getHostString(), host.getPort(), PROOFS);
-        channel.pipeline().addLast(handler);
+        Promise<Channel> proved = channel.eventLoop().newPromise();
+        channel.pipeline().addLast(new PendingTls(shown, () -> {
+            SslHandler handler =
+                    shown.clientContext().newHandler(channel.alloc(), host.getHostString(), host.getPort(), PROOFS);
+            var unused = PromiseNotifier.cascade(handler.handshakeFuture(), proved);
+            return handler;
+        }));
         // A connection that was dialled is not read from until somebody wants to; the proof must be.
         channel.read();
-        return handler.handshakeFuture();
+        return proved;
     }
 
-    private static SslHandler handler(Certificates shown, Channel channel) {
-        if (!(channel.remoteAddress() instanceof InetSocketAddress remote)) {
-            return shown.forThoseWhoDial().newHandler(channel.alloc(), PROOFS);
+    private static PendingTls accepting(Certificates shown, Channel channel) {
+        // A channel that has closed during the wait may no longer know this.
+        SocketAddress remote = channel.remoteAddress();
+        return new PendingTls(shown, () -> handler(shown, channel, remote));
+    }
+
+    private static SslHandler handler(Certificates shown, Channel channel, SocketAddress address) {
+        if (!(address instanceof InetSocketAddress remote)) {
+            return shown.serverContext().newHandler(channel.alloc(), PROOFS);
         }
-        SslHandler handler = shown.forThoseWhoDial()
+        SslHandler handler = shown.serverContext()
                 .newHandler(channel.alloc(), remote.getAddress().getHostAddress(), remote.getPort(), PROOFS);
         shown.checkNameOfClient(handler.engine());
         return handler;
     }
 
     public static boolean isOn(Channel channel) {
-        return channel.pipeline().get(SslHandler.class) != null;
+        return channel.pipeline().get(SslHandler.class) != null
+                || channel.pipeline().get(PendingTls.class) != null;
     }
 
     /// The subject of the certificate that the other side has shown, as RFC 2253 writes it; null if it has shown none.
@@ -134,7 +148,7 @@ public final class Encryption {
             if (message instanceof ByteBuf bytes && bytes.isReadable()) {
                 ChannelPipeline pipeline = context.pipeline();
                 if (bytes.getUnsignedByte(bytes.readerIndex()) == HANDSHAKE) {
-                    pipeline.addAfter(context.name(), null, handler(shown, context.channel()));
+                    pipeline.addAfter(context.name(), null, accepting(shown, context.channel()));
                 }
                 context.fireChannelRead(message);
                 pipeline.remove(this);

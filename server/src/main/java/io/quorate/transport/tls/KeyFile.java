@@ -1,51 +1,41 @@
 package io.quorate.transport.tls;
 
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// A file with certificates, and with a private key if it is the server's own.
+/// A key store or a trust store: a file with certificates, and with a private key if it is a key store.
 ///
-/// @param form how it is written
 /// @param password of the file and of the key in it; null if there is none
-public record KeyFile(Path path, Form form, @Nullable String password) {
-    /// As ZooKeeper calls them.
+/// @param passwordPath a file with the password, which is read with the store and overrides `password`
+public record KeyFile(
+        Path path,
+        Form form,
+        @Nullable String password,
+        @Nullable Path passwordPath) {
+    /// The types of stores, by ZooKeeper's names.
     public enum Form {
         JKS,
         PEM,
         PKCS12,
-        BCFKS
-    }
+        BCFKS;
 
-    byte[] read() throws IOException {
-        return Files.readAllBytes(path);
-    }
-
-    /// @param content of this file
-    KeyStore keyStore(byte[] content) throws GeneralSecurityException, IOException {
-        if (form == Form.PEM) {
-            return certificates(content);
+        /// @param word a type or the ending of a file, in any case
+        /// @return null if it is unknown
+        public static @Nullable Form named(String word) {
+            return switch (word.toLowerCase(Locale.ROOT)) {
+                case "jks" -> JKS;
+                case "pem" -> PEM;
+                case "p12", "pkcs12" -> PKCS12;
+                case "bcfks" -> BCFKS;
+                default -> null;
+            };
         }
-        KeyStore store = KeyStore.getInstance(form.name());
-        store.load(new ByteArrayInputStream(content), password == null ? null : password.toCharArray());
-        return store;
     }
 
-    private static KeyStore certificates(byte[] content) throws GeneralSecurityException, IOException {
-        KeyStore store = KeyStore.getInstance(Form.PKCS12.name());
-        store.load(null, null);
-        int number = 0;
-        for (Certificate certificate :
-                CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(content))) {
-            store.setCertificateEntry(String.valueOf(number++), certificate);
-        }
-        return store;
+    /// Without a password file.
+    public KeyFile(Path path, Form form, @Nullable String password) {
+        this(path, form, password, null);
     }
 
     /// Without the password.

@@ -1,16 +1,16 @@
 package io.quorate.transport.tls;
 
-/// Certificates or a key that a server cannot start with. The message is one sentence for the operator.
+/// A key store or a trust store cannot be used. The message names the file and the cause, for the operator.
 public final class UnusableKeysException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    UnusableKeysException(TlsSettings.Stores stores, Exception cause) {
-        super(
-                "TLS cannot be had with the keys in %s and the trusted certificates in %s: %s. Are path, type and password right?"
-                        .formatted(
-                                stores.keys(),
-                                stores.trusted() == null ? "this Java" : stores.trusted(),
-                                cause.getMessage() == null ? cause.toString() : cause.getMessage()),
-                cause);
+    UnusableKeysException(String message, Exception cause) {
+        super(message, cause);
+    }
+
+    /// @param failure the beginning of the sentence, which the message of `cause` ends
+    static UnusableKeysException of(String failure, Exception cause) {
+        String reason = cause.getMessage() == null ? cause.toString() : cause.getMessage();
+        return new UnusableKeysException(failure + ": " + reason + (reason.endsWith(".") ? "" : "."), cause);
     }
 }

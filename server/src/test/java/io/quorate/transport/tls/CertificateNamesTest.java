@@ -13,7 +13,7 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
-import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.concurrent.Future;
 import io.quorate.transport.EventLoops;
 import java.net.InetAddress;
@@ -66,8 +66,17 @@ final class CertificateNamesTest {
         EventLoops.end(LOOPS);
     }
 
-    /// Failures are what is looked for.
-    private static final class Silence extends ChannelInboundHandlerAdapter {
+    /// Of a handshake. Failures are expected, and not logged.
+    private static final class Outcome extends ChannelInboundHandlerAdapter {
+        final CompletableFuture<Boolean> accepted = new CompletableFuture<>();
+
+        @Override
+        public void userEventTriggered(ChannelHandlerContext context, Object event) {
+            if (event instanceof SslHandshakeCompletionEvent handshake) {
+                accepted.complete(handshake.isSuccess());
+            }
+        }
+
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {}
     }
@@ -96,7 +105,7 @@ final class CertificateNamesTest {
                 List.of(),
                 new TlsSettings.Names(ofServers, ofClients),
                 new TlsSettings.Revocation(false, false))));
-        CompletableFuture<Future<Channel>> arrived = new CompletableFuture<>();
+        Outcome arrived = new Outcome();
         Channel port = new ServerBootstrap()
                 .group(LOOPS)
                 .channel(NioServerSocketChannel.class)
@@ -104,9 +113,7 @@ final class CertificateNamesTest {
                     @Override
                     protected void initChannel(Channel channel) {
                         encryption.accept(channel);
-                        channel.pipeline().addLast(new Silence());
-                        arrived.complete(
-                                channel.pipeline().get(SslHandler.class).handshakeFuture());
+                        channel.pipeline().addLast(arrived);
                     }
                 })
                 .bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
@@ -125,9 +132,9 @@ final class CertificateNamesTest {
                 .channel();
         try {
             Future<Channel> proof = Objects.requireNonNull(encryption.dialled(connection, address));
-            connection.pipeline().addLast(new Silence());
+            connection.pipeline().addLast(new Outcome());
             boolean byDialler = proof.await().isSuccess();
-            boolean byListener = arrived.get().await().isSuccess();
+            boolean byListener = arrived.accepted.get();
             assertThat(byDialler && byListener).isEqualTo(accepted);
         } finally {
             connection.close().sync();

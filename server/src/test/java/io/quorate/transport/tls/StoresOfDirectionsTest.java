@@ -9,8 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,7 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// Two servers that show one certificate when they accept a connection, and another one when they open it.
 final class StoresOfDirectionsTest {
     private static final String PASSWORD = "password";
-    private static final long BETWEEN_LOOKS_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     @TempDir
     private Path directory;
@@ -49,8 +46,8 @@ final class StoresOfDirectionsTest {
     ///
     /// @return whom the accepting side sees, and whom the connecting one
     private static List<String> seen(Certificates certificates) throws Exception {
-        SslHandler accepting = certificates.forThoseWhoDial().newHandler(ByteBufAllocator.DEFAULT);
-        SslHandler connecting = certificates.forDialling().newHandler(ByteBufAllocator.DEFAULT);
+        SslHandler accepting = certificates.serverContext().newHandler(ByteBufAllocator.DEFAULT);
+        SslHandler connecting = certificates.clientContext().newHandler(ByteBufAllocator.DEFAULT);
         EmbeddedChannel server = new EmbeddedChannel(accepting);
         EmbeddedChannel client = new EmbeddedChannel(connecting);
         try {
@@ -92,8 +89,7 @@ final class StoresOfDirectionsTest {
         assertThat(seen(certificates)).containsExactly("CN=connecting", "CN=accepting");
 
         Path _ = Files.move(store("renewed").path(), connecting.path(), StandardCopyOption.REPLACE_EXISTING);
-        while (!seen(certificates).equals(List.of("CN=renewed", "CN=accepting"))) {
-            LockSupport.parkNanos(BETWEEN_LOOKS_NANOS);
-        }
+        certificates.refresh().get();
+        assertThat(seen(certificates)).containsExactly("CN=renewed", "CN=accepting");
     }
 }

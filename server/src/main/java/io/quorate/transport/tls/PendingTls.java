@@ -1,0 +1,112 @@
+package io.quorate.transport.tls;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelDuplexHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPromise;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.concurrent.Future;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Holds the place of the `SslHandler` while the stores are checked for a renewal, so that the first
+/// connection after one gets the new certificate and the event loop never waits for a file.
+///
+/// It keeps what arrives meanwhile. Any other event, a write above all, ends the wait at once: the
+/// `SslHandler` sees everything, in order, and nothing leaves unencrypted.
+final class PendingTls extends ChannelDuplexHandler {
+    /// A peer sends its first handshake message and then waits; that is far smaller.
+    private static final int MAX_HELD_BYTES = 64 * 1024;
+
+    private final Certificates certificates;
+    private final Supplier<SslHandler> handler;
+    private final Queue<ByteBuf> held = new ArrayDeque<>();
+    private int heldBytes;
+    private boolean ended;
+    private @Nullable Future<?> timeout;
+
+    /// @param handler called once, on the event loop
+    PendingTls(Certificates certificates, Supplier<SslHandler> handler) {
+        this.certificates = certificates;
+        this.handler = handler;
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext context) {
+        timeout = context.executor().schedule(() -> end(context), Certificates.PATIENCE_NANOS, TimeUnit.NANOSECONDS);
+        var unused = certificates.refresh().thenRunAsync(() -> end(context), context.executor());
+    }
+
+    @Override
+    public void handlerRemoved(ChannelHandlerContext context) {
+        ended = true;
+        if (timeout != null) {
+            timeout.cancel(false);
+        }
+        for (ByteBuf bytes = held.poll(); bytes != null; bytes = held.poll()) {
+            bytes.release();
+        }
+    }
+
+    private void end(ChannelHandlerContext context) {
+        if (ended) {
+            return;
+        }
+        ended = true;
+        SslHandler tls;
+        try {
+            tls = handler.get();
+        } catch (RuntimeException e) {
+            // The connection must not go on without encryption.
+            var unused = context.close();
+            context.fireExceptionCaught(e);
+            return;
+        }
+        Queue<ByteBuf> arrived = new ArrayDeque<>(held);
+        held.clear();
+        // From here on, what this context passes on in either direction goes to the new handler.
+        context.pipeline().replace(this, null, tls);
+        if (!arrived.isEmpty()) {
+            arrived.forEach(context::fireChannelRead);
+            context.fireChannelReadComplete();
+        }
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        ByteBuf bytes = (ByteBuf) message;
+        held.add(bytes);
+        heldBytes += bytes.capacity();
+        if (heldBytes > MAX_HELD_BYTES) {
+            end(context);
+        }
+    }
+
+    @Override
+    public void channelReadComplete(ChannelHandlerContext context) {
+        if (held.isEmpty()) {
+            context.fireChannelReadComplete();
+        }
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        end(context);
+        context.fireUserEventTriggered(event);
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+        end(context);
+        context.fireChannelInactive();
+    }
+
+    @Override
+    public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
+        end(context);
+        var unused = context.write(message, promise);
+    }
+}

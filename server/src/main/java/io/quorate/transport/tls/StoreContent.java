@@ -1,0 +1,82 @@
+package io.quorate.transport.tls;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// The bytes and the password of a store at one moment. A renewal is detected by these, not by
+/// modification times: Kubernetes exchanges whole directories behind a link.
+final class StoreContent {
+    /// Java's own list of authorities has about 200 KB.
+    private static final int MAX_BYTES = 16 << 20;
+
+    private final KeyFile file;
+    private final byte[] bytes;
+    private final String password;
+
+    private StoreContent(KeyFile file, byte[] bytes, String password) {
+        this.file = file;
+        this.bytes = bytes;
+        this.password = password;
+    }
+
+    static StoreContent read(KeyFile file) throws UnusableKeysException {
+        byte[] bytes = read(file.path(), "The store ");
+        Path passwordPath = file.passwordPath();
+        if (passwordPath == null) {
+            return new StoreContent(file, bytes, Objects.requireNonNullElse(file.password(), ""));
+        }
+        String text = new String(read(passwordPath, "The password file "), StandardCharsets.UTF_8);
+        return new StoreContent(file, bytes, text.endsWith("\n") ? text.substring(0, text.length() - 1) : text);
+    }
+
+    private static byte[] read(Path path, String kind) throws UnusableKeysException {
+        try (InputStream in = Files.newInputStream(path)) {
+            byte[] bytes = in.readNBytes(MAX_BYTES + 1);
+            if (bytes.length > MAX_BYTES) {
+                throw new IOException("it is larger than " + (MAX_BYTES >> 20) + " MB");
+            }
+            return bytes;
+        } catch (NoSuchFileException e) {
+            throw new UnusableKeysException(kind + path + " does not exist.", e);
+        } catch (AccessDeniedException e) {
+            throw new UnusableKeysException(kind + path + " cannot be read: permission denied.", e);
+        } catch (IOException e) {
+            throw UnusableKeysException.of(kind + path + " cannot be read", e);
+        }
+    }
+
+    KeyFile file() {
+        return file;
+    }
+
+    /// Not a copy: callers only read it.
+    byte[] bytes() {
+        return bytes;
+    }
+
+    /// Empty if there is none.
+    String password() {
+        return password;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof StoreContent content
+                && file.equals(content.file)
+                && Arrays.equals(bytes, content.bytes)
+                && password.equals(content.password);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(file, Arrays.hashCode(bytes), password);
+    }
+}

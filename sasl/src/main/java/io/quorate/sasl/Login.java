@@ -3,39 +3,30 @@ package io.quorate.sasl;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import javax.security.auth.Subject;
 import javax.security.auth.kerberos.KerberosPrincipal;
 import javax.security.auth.kerberos.KerberosTicket;
-import javax.security.auth.login.AppConfigurationEntry;
-import javax.security.auth.login.Configuration;
-import javax.security.auth.login.LoginContext;
-import javax.security.auth.login.LoginException;
 import javax.security.sasl.SaslException;
 import org.jspecify.annotations.Nullable;
 
 /// Who this process is, as a section of the JAAS configuration says (`java.security.auth.login.config`).
 ///
-/// With the module that ZooKeeper calls `DigestLoginModule` the section holds names and passwords, and nothing
-/// has to be logged in to. With any other it is a Kerberos login, whose ticket is renewed when four fifths of its
-/// life are over.
+/// As in ZooKeeper, the modules' names do not decide the mechanism. A login that gives a Kerberos
+/// principal uses Kerberos, and its ticket is renewed after four fifths of its lifetime. One that gives
+/// no principal uses the names and passwords of the section.
 public final class Login implements AutoCloseable {
-    private static final String CONFIG = "java.security.auth.login.config";
-
-    /// Whatever its package: the class need not be there, only what the section says to it.
-    private static final String DIGEST_MODULE = "DigestLoginModule";
-
-    private static final String USER = "user_";
     private static final double RENEWAL_AFTER = 0.8;
     private static final double JITTER = 0.05;
     private static final long SECONDS_FOR_KINIT = 30;
 
-    private final String section;
+    private final Section section;
     private final Map<String, String> options;
     private final LoginListener listener;
     private final Renewal renewal;
@@ -50,9 +41,9 @@ public final class Login implements AutoCloseable {
         public static final Renewal USUAL = new Renewal("/usr/bin/kinit", Duration.ofMinutes(1));
     }
 
-    private Login(String section, Map<String, String> options, Renewal renewal, LoginListener listener) {
+    private Login(Section section, Map<String, String> options, Renewal renewal, LoginListener listener) {
         this.section = section;
-        this.options = Map.copyOf(options);
+        this.options = new ConcurrentHashMap<>(options);
         this.renewal = renewal;
         this.listener = listener;
     }
@@ -61,12 +52,17 @@ public final class Login implements AutoCloseable {
     ///
     /// @throws LoginFailure if there is one that cannot be read
     public static @Nullable Mechanism mechanismOf(String section) throws LoginFailure {
-        AppConfigurationEntry entry = entry(section);
-        return entry == null ? null : mechanismOf(entry);
+        Section found = Section.named(section);
+        return found == null ? null : found.expectedMechanism();
     }
 
-    private static Mechanism mechanismOf(AppConfigurationEntry entry) {
-        return entry.getLoginModuleName().endsWith(DIGEST_MODULE) ? Mechanism.DIGEST_MD5 : Mechanism.GSSAPI;
+    /// A client's login with this password, without a JAAS configuration.
+    public static Login withPassword(String user, String password) {
+        return new Login(
+                new Section("(password)", List.of()),
+                Map.of("username", user, "password", password),
+                Renewal.USUAL,
+                ignored -> {});
     }
 
     /// Logs in, as in release 0.1.0.
@@ -82,43 +78,41 @@ public final class Login implements AutoCloseable {
     ///
     /// @throws LoginFailure if the section is missing or does not lead anywhere
     public static Login of(String section, Renewal renewal, LoginListener listener) throws LoginFailure {
-        AppConfigurationEntry entry = entry(section);
-        if (entry == null) {
+        Section found = Section.named(section);
+        if (found == null) {
             throw new LoginFailure("There is no section " + section + " in the JAAS configuration ("
-                    + System.getProperty(CONFIG, "-D" + CONFIG + " names none") + ").");
+                    + System.getProperty(Section.CONFIG, "-D" + Section.CONFIG + " names none") + ").");
         }
-        var options = new HashMap<String, String>();
-        entry.getOptions().forEach((key, value) -> options.put(key, String.valueOf(value)));
-        Login login = new Login(section, options, renewal, listener);
-        if (mechanismOf(entry) == Mechanism.GSSAPI) {
-            try {
-                login.subject = login.newSubject();
-            } catch (LoginFailure e) {
-                listener.attempted(LoginListener.Attempt.LOGIN, login.user(), false);
-                throw e;
-            }
-            login.renewing = Thread.ofVirtual().name("kerberos-renewal").start(login::renew);
+        Login login = new Login(found, found.options(), renewal, listener);
+        try {
+            login.begin();
+        } catch (LoginFailure e) {
+            listener.attempted(LoginListener.Attempt.LOGIN, login.user(), false);
+            throw e;
         }
         listener.attempted(LoginListener.Attempt.LOGIN, login.user(), true);
         return login;
     }
 
-    private static @Nullable AppConfigurationEntry entry(String section) throws LoginFailure {
-        if (System.getProperty(CONFIG) == null) {
-            return null;
-        }
-        try {
-            AppConfigurationEntry[] entries = Configuration.getConfiguration().getAppConfigurationEntry(section);
-            return entries == null || entries.length == 0 ? null : entries[0];
-        } catch (SecurityException e) {
-            throw new LoginFailure(
-                    "The JAAS configuration " + System.getProperty(CONFIG) + " cannot be read: " + e.getMessage(), e);
+    private void begin() throws LoginFailure {
+        Subject first = section.login();
+        if (first.getPrincipals().isEmpty() && !section.namesKerberos()) {
+            // A module may take name and password from elsewhere than its options.
+            first.getPublicCredentials(String.class).stream()
+                    .findFirst()
+                    .ifPresent(user -> options.put("username", user));
+            first.getPrivateCredentials(String.class).stream()
+                    .findFirst()
+                    .ifPresent(password -> options.put("password", password));
+        } else {
+            subject = ofKerberos(first);
+            renewing = Thread.ofVirtual().name("kerberos-renewal").start(this::renew);
         }
     }
 
     /// What the section calls itself.
     public String section() {
-        return section;
+        return section.name();
     }
 
     public Mechanism mechanism() {
@@ -134,7 +128,7 @@ public final class Login implements AutoCloseable {
     /// The password of a user who may come in; null if nobody is called like that.
     @Nullable
     String passwordOf(String user) {
-        return options.get(USER + user);
+        return options.get(Section.USER + user);
     }
 
     /// Who this process is to Kerberos; null with passwords.
@@ -171,21 +165,13 @@ public final class Login implements AutoCloseable {
         }
     }
 
-    private Subject newSubject() throws LoginFailure {
-        try {
-            LoginContext context = new LoginContext(section);
-            context.login();
-            Subject found = context.getSubject();
-            if (found.getPrincipals(KerberosPrincipal.class).isEmpty()) {
-                throw new LoginFailure("The section " + section + " of the JAAS configuration gives no Kerberos"
-                        + " principal; expected the module com.sun.security.auth.module.Krb5LoginModule, or ZooKeeper's"
-                        + " DigestLoginModule with names and passwords.");
-            }
-            return found;
-        } catch (LoginException | SecurityException e) {
-            throw new LoginFailure(
-                    "The login of section " + section + " of the JAAS configuration fails: " + e.getMessage(), e);
+    private Subject ofKerberos(Subject found) throws LoginFailure {
+        if (found.getPrincipals(KerberosPrincipal.class).isEmpty()) {
+            throw new LoginFailure("The section " + section() + " of the JAAS configuration gives no Kerberos"
+                    + " principal; expected the module com.sun.security.auth.module.Krb5LoginModule, or one for"
+                    + " names and passwords, such as ZooKeeper's DigestLoginModule.");
         }
+        return found;
     }
 
     // ---- renewal
@@ -210,7 +196,7 @@ public final class Login implements AutoCloseable {
                 renewCache();
             }
             // Another subject, so that whoever uses the old one just now is not disturbed.
-            subject = newSubject();
+            subject = ofKerberos(section.login());
             listener.attempted(LoginListener.Attempt.TICKET_RENEWAL, user(), true);
             listener.said("The Kerberos ticket of " + principal() + " has been renewed.");
         } catch (LoginFailure | IOException e) {
@@ -262,6 +248,6 @@ public final class Login implements AutoCloseable {
 
     @Override
     public String toString() {
-        return "Login[section=" + section + ", mechanism=" + mechanism() + ", options=" + options.keySet() + "]";
+        return "Login[section=" + section() + ", mechanism=" + mechanism() + ", options=" + options.keySet() + "]";
     }
 }

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Both sides of an exchange by passwords, in one thread.
 final class ExchangeTest {
@@ -33,6 +35,20 @@ final class ExchangeTest {
                 Nameless { any.DigestLoginModule required password="wonder"; };
                 Broken { com.sun.security.auth.module.Krb5LoginModule required useKeyTab=true
                   keyTab="/nowhere" principal="a@B"; };
+                PlainServer { org.apache.kafka.common.security.plain.PlainLoginModule required
+                  username="admin" password="root" user_admin="root" user_alice="wonder"; };
+                PlainClient { org.apache.kafka.common.security.plain.PlainLoginModule required
+                  username="alice" password="wonder"; };
+                ScramServer { org.apache.kafka.common.security.scram.ScramLoginModule required user_alice="wonder"; };
+                ScramClient { org.apache.kafka.common.security.scram.ScramLoginModule required
+                  username="alice" password="wonder"; };
+                OwnServer { io.quorate.sasl.VaultModule required user_alice="wonder"; };
+                OwnClient { io.quorate.sasl.VaultModule required entry="alice"; };
+                TwoModules { any.DigestLoginModule required user_alice="former" user_bob="builder";
+                  io.quorate.sasl.VaultModule required user_alice="wonder"; };
+                Sufficient { any.DigestLoginModule sufficient user_alice="wonder"; no.SuchModule required; };
+                Absent { no.SuchModule required user_alice="wonder"; };
+                Unix { com.sun.security.auth.module.UnixLoginModule required; };
                 """);
         System.setProperty("java.security.auth.login.config", file.toString());
     }
@@ -43,8 +59,12 @@ final class ExchangeTest {
 
     /// @return what the server calls the client
     private static String talk(String clientSection, Map<String, String> more) throws Exception {
-        try (ServerExchange server = ServerExchange.begin(login("Server"), Service.CLIENTS, more, NAMES);
-                ClientExchange client = ClientExchange.begin(login(clientSection), Service.CLIENTS, "")) {
+        return talk(login("Server"), login(clientSection), more);
+    }
+
+    private static String talk(Login ofServer, Login ofClient, Map<String, String> more) throws Exception {
+        try (ServerExchange server = ServerExchange.begin(ofServer, Service.CLIENTS, more, NAMES);
+                ClientExchange client = ClientExchange.begin(ofClient, Service.CLIENTS, "")) {
             byte[] said = client.opening();
             while (said != null) {
                 byte[] answer = server.answer(said);
@@ -60,6 +80,27 @@ final class ExchangeTest {
     void whoKnowsThePasswordIsKnown() throws Exception {
         assertThat(talk("Alice", Map.of())).isEqualTo("alice");
         assertThat(talk("Super", Map.of("super", "secret"))).isEqualTo("super");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "PlainServer, PlainClient",
+        "ScramServer, ScramClient",
+        "OwnServer, OwnClient",
+        "TwoModules, Alice",
+        "Sufficient, Alice"
+    })
+    void anyModuleWithoutAPrincipalMeansPasswords(String server, String client) throws Exception {
+        assertThat(Login.mechanismOf(server)).isEqualTo(Mechanism.DIGEST_MD5);
+        assertThat(talk(login(server), login(client), Map.of())).isEqualTo("alice");
+        assertThatThrownBy(() -> talk(login(server), login("Mallory"), Map.of()))
+                .isInstanceOf(SaslException.class);
+    }
+
+    @Test
+    void aPasswordNeedsNoSection() throws Exception {
+        assertThat(talk(login("TwoModules"), Login.withPassword("bob", "builder"), Map.of()))
+                .isEqualTo("bob");
     }
 
     @Test
@@ -160,5 +201,7 @@ final class ExchangeTest {
         assertThat(Login.mechanismOf("Missing")).isNull();
         assertThatThrownBy(() -> login("Missing")).hasMessageStartingWith("There is no section Missing");
         assertThatThrownBy(() -> login("Broken")).hasMessageStartingWith("The login of section Broken");
+        assertThatThrownBy(() -> login("Absent")).hasMessageContainingAll("section Absent", "no.SuchModule");
+        assertThatThrownBy(() -> login("Unix")).hasMessageContaining("gives no Kerberos principal");
     }
 }

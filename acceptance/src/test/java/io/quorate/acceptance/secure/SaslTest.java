@@ -180,6 +180,22 @@ final class SaslTest {
                 peers(List.of(follower, leader, follower), QuorumSasl.REQUIRED).startLedBy(2));
     }
 
+    /// Guides for Kafka name its modules in ZooKeeper's sections, too. Its jar is not needed for that.
+    @Test
+    void kafkasModulesServeInEverySection() throws Exception {
+        Files.writeString(jaas, """
+                Server { %1$s.plain.PlainLoginModule required username="admin" password="root" user_alice="wonder"; };
+                Client { %1$s.scram.ScramLoginModule required username="alice" password="wonder"; };
+                QuorumServer { %1$s.scram.ScramLoginModule required user_peer="among peers"; };
+                QuorumLearner { %1$s.plain.PlainLoginModule required username="peer" password="among peers"; };
+                """.formatted("org.apache.kafka.common.security"));
+        String address =
+                ensemble(List.of(QUORATE, QUORATE), QuorumSasl.REQUIRED).start().connectString();
+
+        assertThat(Persona.of(QUORATE, jaas, "Client").run(address, "whoami").succeeded())
+                .contains("sasl: alice");
+    }
+
     @Test
     void aServerThatOnlyGuessesStaysAlone() throws Exception {
         Ensemble ensemble = peers(List.of(QUORATE, QUORATE, QUORATE), QuorumSasl.REQUIRED);

@@ -1,0 +1,105 @@
+package io.quorate.sasl;
+
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import javax.security.auth.Subject;
+import javax.security.auth.login.AppConfigurationEntry;
+import javax.security.auth.login.Configuration;
+import javax.security.auth.login.LoginContext;
+import javax.security.auth.login.LoginException;
+import org.jspecify.annotations.Nullable;
+
+/// A section of the JAAS configuration (`java.security.auth.login.config`), with its modules.
+record Section(String name, List<AppConfigurationEntry> modules) {
+    static final String CONFIG = "java.security.auth.login.config";
+
+    /// The beginning of an option that gives a user's password.
+    static final String USER = "user_";
+
+    /// ZooKeeper's module, in any package, and Kafka's two. They only pass their options on, so
+    /// their classes need not be on the class path.
+    private static final List<String> PASSWORD_MODULES = List.of(
+            "DigestLoginModule",
+            "org.apache.kafka.common.security.plain.PlainLoginModule",
+            "org.apache.kafka.common.security.scram.ScramLoginModule");
+
+    /// Null if no JAAS configuration is named, or it has no such section.
+    ///
+    /// @throws LoginFailure if the configuration cannot be read
+    static @Nullable Section named(String name) throws LoginFailure {
+        if (System.getProperty(CONFIG) == null) {
+            return null;
+        }
+        try {
+            AppConfigurationEntry[] modules = Configuration.getConfiguration().getAppConfigurationEntry(name);
+            return modules == null || modules.length == 0 ? null : new Section(name, Arrays.asList(modules));
+        } catch (SecurityException e) {
+            throw new LoginFailure(
+                    "The JAAS configuration " + System.getProperty(CONFIG) + " cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    /// Of all modules. As in ZooKeeper, the last one decides a user's password, and the first one the rest.
+    Map<String, String> options() {
+        Map<String, String> options = new HashMap<>();
+        for (AppConfigurationEntry module : modules) {
+            module.getOptions().forEach((key, value) -> {
+                if (key.startsWith(USER) || !options.containsKey(key)) {
+                    options.put(key, String.valueOf(value));
+                }
+            });
+        }
+        return options;
+    }
+
+    /// Without a login, which alone can tell what an unknown module does.
+    Mechanism expectedMechanism() {
+        boolean hasUsers = options().keySet().stream().anyMatch(key -> key.startsWith(USER));
+        return others().findAny().isEmpty() || (hasUsers && !namesKerberos()) ? Mechanism.DIGEST_MD5 : Mechanism.GSSAPI;
+    }
+
+    boolean namesKerberos() {
+        return others().anyMatch(module -> module.getLoginModuleName().endsWith("Krb5LoginModule"));
+    }
+
+    /// Runs the modules that do more than pass on passwords. The subject is empty if there are none.
+    Subject login() throws LoginFailure {
+        Subject subject = new Subject();
+        AppConfigurationEntry[] others = others().toArray(AppConfigurationEntry[]::new);
+        if (others.length == 0) {
+            return subject;
+        }
+        Configuration onlyOthers = new Configuration() {
+            @Override
+            public AppConfigurationEntry[] getAppConfigurationEntry(String ignored) {
+                return others;
+            }
+        };
+        try {
+            // Only the first form uses the security property auth.login.defaultCallbackHandler.
+            LoginContext context = others.length == modules.size()
+                    ? new LoginContext(name, subject)
+                    : new LoginContext(name, subject, null, onlyOthers);
+            context.login();
+            return subject;
+        } catch (LoginException | SecurityException e) {
+            throw new LoginFailure(
+                    "The login of section " + name + " of the JAAS configuration fails: " + e.getMessage(), e);
+        }
+    }
+
+    /// A password module always succeeds, so nothing runs after one that is `sufficient`.
+    private Stream<AppConfigurationEntry> others() {
+        return modules.stream()
+                .takeWhile(module -> !isForPasswords(module)
+                        || !AppConfigurationEntry.LoginModuleControlFlag.SUFFICIENT.equals(module.getControlFlag()))
+                .filter(module -> !isForPasswords(module));
+    }
+
+    private static boolean isForPasswords(AppConfigurationEntry module) {
+        return PASSWORD_MODULES.stream().anyMatch(module.getLoginModuleName()::endsWith);
+    }
+}

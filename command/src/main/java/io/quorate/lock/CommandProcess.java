@@ -3,46 +3,72 @@ package io.quorate.lock;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
-/// A command and the processes that it starts. They end with this JVM, even if the JVM is killed: nobody else may get
-/// the lock while they run.
+/// A command and its workers: all processes that it starts, also those whose parent has ended.
 final class CommandProcess {
+    private static final long MIN_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long MAX_POLL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /// A process of another user cannot be killed at all.
+    private static final int KILL_ROUNDS = 20;
+
     private final Process process;
-    private final Watchdog watchdog;
-    private List<ProcessHandle> told = List.of();
+    private final CommandMarks marks;
+    private List<ProcessHandle> known;
+    private boolean terminated;
+    private long pollNanos = MIN_POLL_NANOS;
 
-    private CommandProcess(Process process, Watchdog watchdog) {
-        this.process = process;
-        this.watchdog = watchdog;
-    }
-
-    /// With the input and output of this process.
-    static CommandProcess start(List<String> command, Map<String, String> variables) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
+    /// Starts the command with the input and output of this process.
+    CommandProcess(List<String> command, Map<String, String> variables, CommandMarks marks) throws IOException {
+        ProcessBuilder builder = marks.mark(command).inheritIO();
         builder.environment().putAll(variables);
-        Watchdog watchdog = Watchdog.start(builder.environment());
-        try {
-            Process process = builder.start();
-            watchdog.watch(process);
-            return new CommandProcess(process, watchdog);
-        } catch (IOException e) {
-            watchdog.dismiss();
-            throw e;
-        }
+        this.marks = marks;
+        this.process = builder.start();
+        this.known = List.of(process.toHandle());
     }
 
-    /// @return whether the command has ended
-    boolean await(long nanos) throws InterruptedException {
-        if (!process.waitFor(nanos, TimeUnit.NANOSECONDS)) {
+    /// The result of the last search.
+    List<ProcessHandle> known() {
+        return known;
+    }
+
+    boolean isTerminated() {
+        return terminated;
+    }
+
+    /// @return whether the command itself has ended
+    boolean awaitExit(long nanos) throws InterruptedException {
+        return process.waitFor(nanos, TimeUnit.NANOSECONDS);
+    }
+
+    /// Waits for the command and its workers. Daemons count only after {@link #terminate}: starting one may be the
+    /// purpose of the command.
+    ///
+    /// @return whether all have ended
+    boolean awaitAll(long nanos) throws InterruptedException {
+        long deadline = System.nanoTime() + nanos;
+        if (!awaitExit(nanos)) {
             return false;
         }
-        watchdog.dismiss();
+        while (hasWorkers()) {
+            long left = deadline - System.nanoTime();
+            TimeUnit.NANOSECONDS.sleep(Math.min(left, pollNanos));
+            if (left <= pollNanos) {
+                return false;
+            }
+            pollNanos = Math.min(2 * pollNanos, MAX_POLL_NANOS);
+        }
         return true;
+    }
+
+    /// Searches twice: one search misses the child of a process that forks and ends just then.
+    private boolean hasWorkers() {
+        if (search(terminated).isEmpty()) {
+            search(terminated);
+        }
+        return !known.isEmpty();
     }
 
     /// 128 and the number of the signal if one has ended the command.
@@ -50,25 +76,36 @@ final class CommandProcess {
         return process.exitValue();
     }
 
-    /// Sends TERM to the command and its descendants.
+    /// Sends TERM to all.
     void terminate() {
-        told = Stream.concat(Stream.of(process.toHandle()), process.descendants())
-                .toList();
-        told.forEach(ProcessHandle::destroy);
+        terminated = true;
+        pollNanos = MIN_POLL_NANOS;
+        search(true).forEach(ProcessHandle::destroy);
     }
 
-    /// Waits until all that were told to end have ended, and kills those that have not after `nanos`.
-    void awaitTerminated(long nanos) {
-        try {
-            CompletableFuture.allOf(told.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new))
-                    .get(nanos, TimeUnit.NANOSECONDS);
-        } catch (InterruptedException | TimeoutException ignored) {
-            // Also what they have started since.
-            Stream.concat(told.stream(), told.stream().flatMap(ProcessHandle::descendants))
-                    .toList()
-                    .forEach(ProcessHandle::destroyForcibly);
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("waiting for a process never fails", e);
+    /// Sends KILL to all, also to those that are started meanwhile.
+    void kill() {
+        for (int round = 0; round < KILL_ROUNDS && !known.isEmpty(); round++) {
+            known.forEach(ProcessHandle::destroyForcibly);
+            search(true);
         }
+    }
+
+    private List<ProcessHandle> search(boolean withDaemons) {
+        Stream<ProcessHandle> found;
+        try {
+            found = marks.find(known).stream()
+                    .filter(one -> withDaemons || one.attached())
+                    .map(CommandMarks.Found::process);
+        } catch (IOException ignored) {
+            // For example, there is no memory for another process.
+            found = known.stream().filter(ProcessHandle::isAlive).flatMap(CommandProcess::withDescendants);
+        }
+        known = found.distinct().toList();
+        return known;
+    }
+
+    private static Stream<ProcessHandle> withDescendants(ProcessHandle top) {
+        return Stream.concat(Stream.of(top), top.descendants());
     }
 }

@@ -8,11 +8,12 @@ import io.quorate.client.RequestException;
 final class Lease {
     private final ZnodeLock lock;
 
-    private volatile long confirmedNanos = System.nanoTime();
+    private volatile long confirmedNanos;
     private volatile boolean lost;
 
     Lease(ZnodeLock lock) {
         this.lock = lock;
+        this.confirmedNanos = lock.acquiredNanos();
     }
 
     /// Asks for a confirmation and does not wait for it.

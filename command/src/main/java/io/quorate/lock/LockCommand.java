@@ -200,12 +200,11 @@ public final class LockCommand implements Callable<Integer> {
         signals.commandRuns(true);
         int exitCode;
         try {
-            exitCode = new LockedCommand(lock, path, err).run(command);
+            exitCode = new LockedCommand(lock, path, err).run(command, () -> signals.commandRuns(false));
         } catch (IOException e) {
             err.println(e.getMessage());
             return NOT_STARTED;
         }
-        signals.commandRuns(false);
         if (exitCode != FAILED) {
             keep(TimeUnit.SECONDS.toNanos(atLeastSeconds) - (System.nanoTime() - begin));
         }

@@ -7,54 +7,148 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /// Runs a command for as long as this process has the lock.
+///
+/// Times are in twelfths of the session timeout, from the last confirmation of the lock. A client needs up to 8 to
+/// notice that a server hangs, and then some time to find another.
+///
+/// | | TERM | KILL |
+/// | --- | --- | --- |
+/// | this process | 9 | 10 |
+/// | the watchdog, if this process does not run | 9.5 | 10.5 |
 final class LockedCommand {
-    /// How long descendants of a command that was told to end may outlive it.
+    private static final int PARTS = 12;
+    private static final int PARTS_UNTIL_LOST = 9;
+
+    /// How long workers may outlive a command that was told to end.
     private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final ZnodeLock lock;
     private final String path;
     private final PrintWriter err;
+    private final long partNanos;
+    private final Lease lease;
 
     LockedCommand(ZnodeLock lock, String path, PrintWriter err) {
         this.lock = lock;
         this.path = path;
         this.err = err;
+        this.partNanos = TimeUnit.MILLISECONDS.toNanos(lock.client().sessionTimeoutMillis()) / PARTS;
+        this.lease = new Lease(lock);
     }
 
-    /// An interrupt of this thread ends the command.
+    /// Returns when the command and its workers have ended. An interrupt of this thread ends them.
     ///
+    /// @param exited is called when the command itself has ended
     /// @return the exit code of the command, or {@link LockCommand#FAILED} if the lock was lost
     /// @throws IOException if the command cannot be started
-    int run(List<String> command) throws IOException {
-        Lease lease = new Lease(lock);
-        CommandProcess process = CommandProcess.start(
-                command, Map.of("QUORATE_LOCK", path, "QUORATE_LOCK_ZXID", Long.toString(lock.zxid())));
-        // A client needs up to two thirds of the timeout to notice that a server has hung, and then some time to find
-        // another. The command has ended when the session expires.
-        long part = TimeUnit.MILLISECONDS.toNanos(lock.client().sessionTimeoutMillis()) / 12;
-        while (true) {
+    int run(List<String> command, Runnable exited) throws IOException {
+        CommandMarks marks = CommandMarks.random();
+        Watchdog watchdog = new Watchdog(marks);
+        heartbeat(watchdog, List.of());
+        if (leftNanos() <= 0) {
+            watchdog.close();
+            say(loss() + " The command was not started.");
+            return LockCommand.FAILED;
+        }
+        CommandProcess process;
+        try {
+            process = new CommandProcess(
+                    command, Map.of("QUORATE_LOCK", path, "QUORATE_LOCK_ZXID", Long.toString(lock.zxid())), marks);
+        } catch (IOException e) {
+            watchdog.close();
+            throw e;
+        }
+        boolean held = awaitExit(process, watchdog);
+        exited.run();
+        held = held && awaitWorkers(process, watchdog) && !watchdog.hasFired();
+        if (!held) {
+            stop(process, watchdog);
+        }
+        // Not after an unexpected exception: then the watchdog stops the command.
+        watchdog.close();
+        return held ? process.exitCode() : LockCommand.FAILED;
+    }
+
+    /// @return false if the lock is lost
+    private boolean awaitExit(CommandProcess process, Watchdog watchdog) {
+        do {
+            heartbeat(watchdog, process.known());
             try {
-                if (process.await(part)) {
-                    process.awaitTerminated(GRACE_NANOS);
-                    return process.exitCode();
+                if (process.awaitExit(Math.min(partNanos, leftNanos()))) {
+                    return true;
                 }
             } catch (InterruptedException ignored) {
                 process.terminate();
-                continue;
             }
-            lease.renew();
-            if (lease.isLost() || lease.unconfirmedNanos() >= 9 * part) {
-                err.println(
-                        lease.isLost()
-                                ? "Lost " + path + ": its znode is gone. Stopping the command."
-                                : "Lost " + path + ": no server has confirmed it for "
-                                        + TimeUnit.NANOSECONDS.toSeconds(lease.unconfirmedNanos())
-                                        + " s. Stopping the command.");
-                err.flush();
+        } while (renew(watchdog));
+        return false;
+    }
+
+    /// @return false if the lock is lost
+    private boolean awaitWorkers(CommandProcess process, Watchdog watchdog) {
+        long begin = System.nanoTime();
+        boolean told = false;
+        do {
+            heartbeat(watchdog, process.known());
+            try {
+                if (process.awaitAll(Math.min(partNanos, leftNanos()))) {
+                    return true;
+                }
+            } catch (InterruptedException ignored) {
                 process.terminate();
-                process.awaitTerminated(part);
-                return LockCommand.FAILED;
+                begin = System.nanoTime();
             }
+            if (process.isTerminated() && System.nanoTime() - begin >= GRACE_NANOS) {
+                process.kill();
+            } else if (!process.isTerminated() && !told) {
+                told = true;
+                say("The command has ended. Keeping " + path + " until the processes that it started have ended: "
+                        + String.join(", ", CommandMarks.pids(process.known()))
+                        + ". To leave a daemon running, start it with setsid.");
+            }
+        } while (renew(watchdog));
+        return false;
+    }
+
+    private boolean renew(Watchdog watchdog) {
+        lease.renew();
+        return !lease.isLost() && leftNanos() > 0 && !watchdog.hasFired();
+    }
+
+    private long leftNanos() {
+        return PARTS_UNTIL_LOST * partNanos - lease.unconfirmedNanos();
+    }
+
+    private void heartbeat(Watchdog watchdog, List<ProcessHandle> known) {
+        watchdog.heartbeat(leftNanos() + partNanos / 2, partNanos, known);
+    }
+
+    private void stop(CommandProcess process, Watchdog watchdog) {
+        // If this blocks, the watchdog stops the command.
+        say(loss() + " Stopping the command.");
+        // After a pause of this process, no time may be left.
+        long graceNanos = Math.clamp(leftNanos() + partNanos, 0, partNanos);
+        long deadline = System.nanoTime() + graceNanos;
+        // Postponed, so that the command does not get a second TERM while it ends.
+        watchdog.heartbeat(graceNanos + partNanos / 2, 0, process.known());
+        process.terminate();
+        try {
+            process.awaitAll(deadline - System.nanoTime());
+        } catch (InterruptedException ignored) {
+            // A signal for this process shortens the wait.
         }
+        process.kill();
+    }
+
+    private String loss() {
+        return lease.isLost()
+                ? "Lost " + path + ": its znode is gone."
+                : "Lost " + path + ": no server has confirmed it for "
+                        + TimeUnit.NANOSECONDS.toSeconds(lease.unconfirmedNanos()) + " s.";
+    }
+
+    private void say(String sentence) {
+        err.println(sentence);
+        err.flush();
     }
 }

@@ -3,77 +3,63 @@ package io.quorate.lock;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.io.IOException;
-import java.io.OutputStream;
-import java.util.Map;
-import java.util.UUID;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
 
-/// A process that stops a command and its descendants when this JVM dies. It starts before the command: the JVM can be
-/// killed at any moment.
-final class Watchdog {
-    private static final String VARIABLE = "QUORATE_LOCK_ID";
+/// A process that stops all processes of a command when this JVM dies, or misses a heartbeat because it is stopped
+/// or hangs. It starts before the command: the JVM can be killed at any moment.
+final class Watchdog implements AutoCloseable {
+    /// For `read -t`, which does not wait at all with 0.
+    private static final long MIN_DELAY_MILLIS = 10;
 
-    /// Reads three lines: an entry of the command's environment, its process id, and one when it has ended. The input
-    /// ends early when the JVM dies. If it ends before the process id, the entry identifies the command.
-    private static final String SCRIPT = """
-            trap '' HUP INT TERM
-            read -r entry || exit
-            read -r command && read -r ended && exit
-            marked() {
-              if [ -r /proc/self/environ ]; then
-                grep -ls "$entry" /proc/[0-9]*/environ | cut -d / -f 3
-              else
-                ps -AEww -o pid= -o command= | while read -r process words; do
-                  case $words in *"$entry"*) echo "$process" ;; esac
-                done
-              fi
-            }
-            below() {
-              for child in $(ps -A -o pid= -o ppid= | awk -v parent="$1" '$2 == parent { print $1 }'); do
-                below "$child"
-              done
-              echo "$1"
-            }
-            told=$(for process in ${command:-$(marked)}; do below "$process"; done)
-            kill -TERM $told
-            sleep 5
-            kill -KILL $(for process in $told ${command:-$(marked)}; do below "$process"; done)
-            """;
+    private final CommandMarks marks;
+    private Process process;
+    private boolean fired;
 
-    private final OutputStream input;
-
-    private Watchdog(OutputStream input) {
-        this.input = input;
+    Watchdog(CommandMarks marks) throws IOException {
+        this.marks = marks;
+        this.process = marks.startWatchdog();
     }
 
-    /// @param environment of the command that is about to start; it gets one more variable
-    static Watchdog start(Map<String, String> environment) throws IOException {
-        Process process = new ProcessBuilder("/bin/sh", "-c", SCRIPT, "quorate-lock")
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
-                .start();
-        var watchdog = new Watchdog(process.getOutputStream());
-        String id = UUID.randomUUID().toString();
-        environment.put(VARIABLE, id);
-        watchdog.send(VARIABLE + "=" + id);
-        return watchdog;
-    }
-
-    void watch(Process command) {
-        send(Long.toString(command.pid()));
-    }
-
-    /// Ends the watchdog, after the command has ended or has failed to start.
-    void dismiss() {
-        // Two lines, as it may still wait for the process id.
-        send("\n");
-    }
-
-    private void send(String line) {
+    /// Replaces the previous deadline, and a watchdog that was killed.
+    ///
+    /// @param delayNanos until the watchdog sends TERM, unless there is another heartbeat
+    /// @param graceNanos from TERM to KILL
+    /// @param known processes of the command, which may have lost their marks
+    void heartbeat(long delayNanos, long graceNanos, List<ProcessHandle> known) {
         try {
-            input.write((line + "\n").getBytes(US_ASCII));
-            input.flush();
+            if (!process.isAlive() && !hasFired()) {
+                process = marks.startWatchdog();
+            }
+            send(Math.max(MIN_DELAY_MILLIS, TimeUnit.NANOSECONDS.toMillis(delayNanos)) + " "
+                    + TimeUnit.NANOSECONDS.toMillis(graceNanos) + " " + String.join(" ", CommandMarks.pids(known)));
         } catch (IOException ignored) {
-            // The watchdog was killed.
+            // The next heartbeat starts another one.
+        }
+    }
+
+    /// Whether it has begun to stop the command.
+    boolean hasFired() {
+        try {
+            fired |= process.getInputStream().available() > 0;
+        } catch (IOException ignored) {
+            // It has ended without a word.
+        }
+        return fired;
+    }
+
+    private void send(String line) throws IOException {
+        process.getOutputStream().write((line + "\n").getBytes(US_ASCII));
+        process.getOutputStream().flush();
+    }
+
+    /// Ends the watchdog and leaves the processes alone.
+    @Override
+    public void close() {
+        try {
+            send("");
+        } catch (IOException ignored) {
+            // It has ended already.
         }
     }
 }

@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
@@ -42,6 +43,7 @@ final class ZnodeLock implements AutoCloseable {
     private List<String> znodes = List.of();
 
     private long zxid;
+    private long acquiredNanos;
 
     private ZnodeLock(String path, String owner, Client client, Semaphore events) {
         this.path = path;
@@ -83,9 +85,13 @@ final class ZnodeLock implements AutoCloseable {
                             .filter(this::isMine)
                             .map(this::znode)
                             .toList();
-                    zxid = Client.await(client.exists(znodes.getFirst(), false))
-                            .map(Stat::czxid)
-                            .orElse(0L);
+                    acquiredNanos = System.nanoTime();
+                    Client.await(client.sync(path));
+                    Optional<Stat> stat = Client.await(client.exists(znodes.getFirst(), false));
+                    if (stat.isEmpty()) {
+                        continue;
+                    }
+                    zxid = stat.get().czxid();
                     return true;
                 }
                 if (!told) {
@@ -109,6 +115,11 @@ final class ZnodeLock implements AutoCloseable {
     /// can reject their late writes.
     long zxid() {
         return zxid;
+    }
+
+    /// When the request was sent that first confirmed the lock. This process may have been stopped since.
+    long acquiredNanos() {
+        return acquiredNanos;
     }
 
     /// Whether this contender still has the lock. Asks the leader, as a server without one may not know that the

@@ -1,6 +1,7 @@
 package io.quorate.lock;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.quorate.apache.ApacheServer;
 import io.quorate.client.Client;
@@ -33,6 +34,7 @@ final class LockedCommandTest {
     private ApacheServer server;
     private ClientSettings settings;
     private final StringWriter err = new StringWriter();
+    private final List<ProcessHandle> started = new ArrayList<>();
 
     @BeforeEach
     void startServer() {
@@ -42,6 +44,7 @@ final class LockedCommandTest {
 
     @AfterEach
     void stopServer() {
+        started.forEach(ProcessHandle::destroyForcibly);
         server.close();
     }
 
@@ -52,7 +55,7 @@ final class LockedCommandTest {
     }
 
     private int run(ZnodeLock lock, String script) throws IOException {
-        return new LockedCommand(lock, PATH, new PrintWriter(err, true)).run(List.of("sh", "-c", script));
+        return new LockedCommand(lock, PATH, new PrintWriter(err, true)).run(List.of("sh", "-c", script), () -> {});
     }
 
     @Test
@@ -144,6 +147,105 @@ final class LockedCommandTest {
             } finally {
                 command.get().destroyForcibly();
             }
+        }
+    }
+
+    /// A command that ignores TERM, with two workers whose parent has ended. It prints the three process ids.
+    private static final String STUBBORN = """
+            trap '' TERM
+            (sleep 1000 & echo $!)
+            (%s sleep 1000 & echo $!)
+            echo $$
+            exec sleep 1000
+            """.formatted(Files.exists(Path.of("/proc/self/limits")) ? "env -i setsid" : "");
+
+    private List<ProcessHandle> processes(Process owner, int count) throws IOException {
+        started.add(owner.toHandle());
+        List<ProcessHandle> processes = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            processes.add(command(owner.inputReader()));
+        }
+        started.addAll(processes);
+        return processes;
+    }
+
+    /// A process whose parent is stopped stays as a zombie, which has no command.
+    private static boolean runs(ProcessHandle process) {
+        return process.isAlive() && process.info().command().isPresent();
+    }
+
+    private static void signal(String name, Process process) throws Exception {
+        assertThat(new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid())
+                        .start()
+                        .waitFor())
+                .isZero();
+    }
+
+    private void theNextOwnerFindsNoneOf(List<ProcessHandle> processes) throws InterruptedException {
+        try (ZnodeLock next = ZnodeLock.open(settings, PATH, "next")) {
+            assertThat(next.acquire(TimeUnit.MINUTES.toNanos(1), ignored -> {})).isTrue();
+            assertThat(processes).noneMatch(LockedCommandTest::runs);
+        }
+    }
+
+    @Test
+    void theCommandAndItsWorkersEndBeforeTheSessionOfAStoppedOwner() throws Exception {
+        Process owner = lockInAProcess(STUBBORN);
+        List<ProcessHandle> processes = processes(owner, 3);
+        signal("STOP", owner);
+        theNextOwnerFindsNoneOf(processes);
+        signal("CONT", owner);
+        assertThat(owner.waitFor()).isEqualTo(LockCommand.FAILED);
+    }
+
+    @Test
+    void theCommandAndItsWorkersEndBeforeTheSessionOfAKilledOwner() throws Exception {
+        Process owner = lockInAProcess(STUBBORN);
+        List<ProcessHandle> processes = processes(owner, 3);
+        signal("KILL", owner);
+        theNextOwnerFindsNoneOf(processes);
+    }
+
+    @Test
+    void workersEndWithACommandThatIsToldToEnd() throws Exception {
+        Process owner = lockInAProcess("(sleep 1000 & echo $!); exec sleep 1000");
+        List<ProcessHandle> worker = processes(owner, 1);
+        signal("TERM", owner);
+        theNextOwnerFindsNoneOf(worker);
+        assertThat(owner.waitFor()).isEqualTo(128 + 15);
+    }
+
+    /// The worker ends only after the message that the lock is kept for it.
+    @Test
+    void theLockIsKeptForAWorkerThatOutlivesTheCommandButNotForADaemon() throws Exception {
+        Path said = directory.resolve("said");
+        Path done = directory.resolve("done");
+        Path daemon = directory.resolve("daemon");
+        String script = """
+                perl -MPOSIX -e 'setsid; open F, ">", shift; print F $$; close F; sleep 1000' '%1$s' >&- 2>&- &
+                until [ -s '%1$s' ]; do sleep 0.1; done
+                (for i in $(seq 600); do [ -s '%2$s' ] || sleep 0.1; done; touch '%3$s') >&- 2>&- &
+                exit 7
+                """.formatted(daemon, said, done);
+        try (ZnodeLock lock = acquired();
+                PrintWriter messages = new PrintWriter(Files.newBufferedWriter(said))) {
+            int exitCode = new LockedCommand(lock, PATH, messages).run(List.of("sh", "-c", script), () -> {});
+            started.add(
+                    ProcessHandle.of(Long.parseLong(Files.readString(daemon))).orElseThrow());
+            assertThat(exitCode).isEqualTo(7);
+        }
+        assertThat(done).exists();
+        assertThat(said).content().startsWith("The command has ended. Keeping /locks/report until");
+        assertThat(started).allMatch(LockedCommandTest::runs);
+    }
+
+    @Test
+    void aCommandThatDoesNotExistIsNotStarted() throws Exception {
+        try (ZnodeLock lock = acquired()) {
+            assertThatIOException()
+                    .isThrownBy(() ->
+                            new LockedCommand(lock, PATH, new PrintWriter(err)).run(List.of("no-such-command"), () -> {}))
+                    .withMessageContaining("no-such-command");
         }
     }
 

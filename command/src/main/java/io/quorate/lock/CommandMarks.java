@@ -1,0 +1,130 @@
+package io.quorate.lock;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.regex.Pattern;
+
+/// What all processes of one command inherit, so that they are found after their parent has ended. A process group
+/// would not do: daemons leave it, and an interactive command would lose its terminal.
+///
+/// @param id in an environment variable
+/// @param limit the soft limit of file locks, on Linux only, which ignores it. It also marks processes that clear or
+///     overwrite their environment, as `env -i`, nginx and PostgreSQL do.
+record CommandMarks(String id, long limit) {
+    private static final String VARIABLE = "QUORATE_LOCK_ID";
+    private static final long MIN_LIMIT = 1_000_000_000L;
+    private static final long MAX_LIMIT = 4_000_000_000L;
+    private static final Pattern NO_HARD_LIMIT = Pattern.compile("Max file locks +\\S+ +unlimited");
+    private static final String SCRIPT = script();
+
+    /// @param attached false for a daemon, which has a session of its own
+    record Found(ProcessHandle process, boolean attached) {}
+
+    static CommandMarks random() {
+        return new CommandMarks(
+                UUID.randomUUID().toString(), ThreadLocalRandom.current().nextLong(MIN_LIMIT, MAX_LIMIT));
+    }
+
+    /// A builder for `command` with these marks.
+    ProcessBuilder mark(List<String> command) {
+        List<String> words = new ArrayList<>();
+        // A missing command must fail here, and not with an exit code of prlimit.
+        if (canSetLimit() && isProgram(command.getFirst())) {
+            words.addAll(List.of("prlimit", "--locks=" + limit + ":", "--"));
+        }
+        words.addAll(command);
+        ProcessBuilder builder = new ProcessBuilder(words);
+        // Under two locks, a command belongs to both.
+        builder.environment().merge(VARIABLE, id, (outer, inner) -> outer + "," + inner);
+        return builder;
+    }
+
+    private static boolean canSetLimit() {
+        try {
+            return NO_HARD_LIMIT
+                            .matcher(Files.readString(Path.of("/proc/self/limits")))
+                            .find()
+                    && isProgram("prlimit");
+        } catch (IOException ignored) {
+            return false;
+        }
+    }
+
+    private static boolean isProgram(String name) {
+        String directories = name.contains("/") ? "" : System.getenv().getOrDefault("PATH", "");
+        return Arrays.stream(directories.split(":", -1))
+                .map(directory -> directory.isEmpty() ? new File(name) : new File(directory, name))
+                .anyMatch(file -> file.isFile() && file.canExecute());
+    }
+
+    /// The marked processes, those of `known` that still run, and the descendants of both.
+    List<Found> find(List<ProcessHandle> known) throws IOException {
+        List<String> words = new ArrayList<>(List.of("bash", "-c", SCRIPT, "quorate-lock", "list"));
+        words.addAll(pids(known));
+        Process search = start(words);
+        search.getOutputStream().close();
+        List<Found> found = new ArrayList<>();
+        try (InputStream lines = search.getInputStream()) {
+            for (String line :
+                    new String(lines.readAllBytes(), US_ASCII).lines().toList()) {
+                ProcessHandle.of(Long.parseLong(line.substring(0, line.indexOf(' '))))
+                        .ifPresent(process -> found.add(new Found(process, line.endsWith(" 1"))));
+            }
+        }
+        if (search.onExit().join().exitValue() != 0) {
+            throw new IOException("the search for processes has failed");
+        }
+        return found;
+    }
+
+    /// Without those that have ended, as their ids can be given to other processes.
+    static List<String> pids(List<ProcessHandle> processes) {
+        return processes.stream()
+                .filter(ProcessHandle::isAlive)
+                .map(process -> Long.toString(process.pid()))
+                .toList();
+    }
+
+    /// In a session of its own if possible, so that it survives a STOP or KILL for the process group of this JVM.
+    Process startWatchdog() throws IOException {
+        List<String> words = new ArrayList<>(isProgram("setsid") ? List.of("setsid") : List.of());
+        words.addAll(List.of("bash", "-c", SCRIPT, "quorate-lock", "watch"));
+        return start(words);
+    }
+
+    private Process start(List<String> words) throws IOException {
+        if (!isProgram("bash")) {
+            throw new IOException("quorate lock needs bash to watch the command, and there is none on the PATH.");
+        }
+        ProcessBuilder builder = new ProcessBuilder(words).redirectError(ProcessBuilder.Redirect.DISCARD);
+        // Variables such as BASH_ENV and SHELLOPTS would change the script.
+        builder.environment().keySet().retainAll(List.of("PATH"));
+        Process process = builder.start();
+        // As an argument, the id would mark the script itself in the output of ps.
+        OutputStream input = process.getOutputStream();
+        input.write((id + " " + limit + "\n").getBytes(US_ASCII));
+        input.flush();
+        return process;
+    }
+
+    private static String script() {
+        try (InputStream in = Objects.requireNonNull(CommandMarks.class.getResourceAsStream("processes.sh"))) {
+            return new String(in.readAllBytes(), US_ASCII);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read processes.sh from the class path", e);
+        }
+    }
+}

@@ -40,7 +40,7 @@ export function explain(error) {
   if (!(error instanceof RequestError)) {
     return error instanceof TypeError ? t('The server does not reply') : error.message;
   }
-  return SENTENCES[error.failure] ? tell(SENTENCES[error.failure], error.values) : error.message;
+  return SENTENCES[error.failure] ? tell(SENTENCES[error.failure], error.values) : t(error.message);
 }
 
 /// Runs an action and shows its outcome.

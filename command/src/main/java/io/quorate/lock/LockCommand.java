@@ -6,9 +6,12 @@ import io.quorate.client.ConnectionState;
 import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
 import io.quorate.client.ZnodePath;
+import io.quorate.command.ClientConfiguration;
+import io.quorate.command.ClientOption;
 import io.quorate.command.CommandException;
 import io.quorate.command.ServerOption;
-import io.quorate.shell.ClientConfiguration;
+import io.quorate.probe.Probe;
+import io.quorate.probe.RunningServer;
 import io.quorate.shell.format.FailureText;
 import io.quorate.shell.session.CommandFailedException;
 import io.quorate.shell.session.Credentials;
@@ -16,9 +19,9 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -99,16 +102,12 @@ public final class LockCommand implements Callable<Integer> {
     @Option(
             names = "--auth",
             paramLabel = "USER:PASSWORD",
-            defaultValue = "${env:QUORATE_AUTH:-}",
             description =
                     "An identity for ACLs, with the scheme digest (default: QUORATE_AUTH, which ps does not show).")
     private String credentials = "";
 
-    @Option(
-            names = "--client-configuration",
-            paramLabel = "FILE",
-            description = "Properties of the client, for TLS and SASL, as for the shell.")
-    private @Nullable Path configuration;
+    @Mixin
+    private ClientOption clientOption = new ClientOption();
 
     @Option(
             names = {"--quiet", "-q"},
@@ -124,22 +123,21 @@ public final class LockCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         PrintWriter err = spec.commandLine().getErr();
-        String wrong = wrong();
-        if (wrong != null) {
-            err.println(wrong);
-            return INVALID;
-        }
         ClientSettings settings;
         try {
-            settings = ClientConfiguration.read(configuration)
+            ClientConfiguration configuration = clientOption.read();
+            credentials = Objects.requireNonNullElse(configuration.credentials(credentials), "");
+            String wrong = wrong();
+            if (wrong != null) {
+                err.println(wrong);
+                return INVALID;
+            }
+            settings = configuration
+                    .sessions()
                     .apply(ClientSettings.of(servers.connectString())
                             .withSessionTimeout(Duration.ofSeconds(sessionSeconds)));
         } catch (CommandException e) {
             err.println(e.sentence());
-            return INVALID;
-        } catch (IOException e) {
-            err.println("Cannot use the client configuration" + (configuration == null ? "" : " " + configuration)
-                    + ": " + e.getMessage());
             return INVALID;
         }
         while (true) {
@@ -148,7 +146,10 @@ public final class LockCommand implements Callable<Integer> {
             } catch (RequestException e) {
                 // The session can only expire here while it waits for the lock. It queues again.
                 if (!e.is(Failure.SESSION_EXPIRED)) {
-                    err.println(FailureText.of(e));
+                    err.println(
+                            e.is(Failure.SESSION_CLOSED_REQUIRE_AUTH)
+                                    ? ClientConfiguration.AUTHENTICATION_ADVICE
+                                    : FailureText.of(e));
                     return FAILED;
                 }
             }
@@ -184,7 +185,7 @@ public final class LockCommand implements Callable<Integer> {
         try (ZnodeLock lock = ZnodeLock.open(settings, path, owner());
                 StopSignals signals = StopSignals.interrupt(Thread.currentThread())) {
             try {
-                return connect(lock.client(), err) ? runLocked(lock, signals, err) : FAILED;
+                return connect(lock.client(), settings, err) ? runLocked(lock, signals, err) : FAILED;
             } catch (InterruptedException ignored) {
                 return signals.exitCode();
             }
@@ -227,13 +228,23 @@ public final class LockCommand implements Callable<Integer> {
         }
     }
 
-    private boolean connect(Client client, PrintWriter err) throws InterruptedException {
+    private boolean connect(Client client, ClientSettings settings, PrintWriter err) throws InterruptedException {
         ConnectionState state = client.awaitConnected(GREETING_MILLIS);
         if (!state.isConnected() && !state.isFinal()) {
+            List<RunningServer> asked =
+                    RunningServer.askBriefly(settings.servers().servers(), Probe.with(settings.tls()));
+            RunningServer.refusals(asked).forEach(err::println);
+            if (asked.stream().allMatch(RunningServer::refuses)) {
+                return false;
+            }
             err.println("No server answers yet (" + client.unanswered() + "). Still trying.");
             err.flush();
             boolean limited = noWait || waitSeconds != null;
             state = client.awaitConnected(limited ? TimeUnit.SECONDS.toMillis(sessionSeconds) : Long.MAX_VALUE);
+        }
+        if (state == ConnectionState.AUTH_FAILED) {
+            err.println("The server rejects the SASL login. Check the section Client of the JAAS configuration.");
+            return false;
         }
         if (!state.isConnected()) {
             err.println("No server answers: " + client.unanswered());

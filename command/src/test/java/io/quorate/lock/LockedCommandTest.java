@@ -151,7 +151,8 @@ final class LockedCommandTest {
     }
 
     /// A command that ignores TERM, with two workers whose parent has ended. It prints the three process ids.
-    private static final String STUBBORN = """
+    private static final String STUBBORN =
+            """
             trap '' TERM
             (sleep 1000 & echo $!)
             (%s sleep 1000 & echo $!)
@@ -243,8 +244,8 @@ final class LockedCommandTest {
     void aCommandThatDoesNotExistIsNotStarted() throws Exception {
         try (ZnodeLock lock = acquired()) {
             assertThatIOException()
-                    .isThrownBy(() ->
-                            new LockedCommand(lock, PATH, new PrintWriter(err)).run(List.of("no-such-command"), () -> {}))
+                    .isThrownBy(() -> new LockedCommand(lock, PATH, new PrintWriter(err))
+                            .run(List.of("no-such-command"), () -> {}))
                     .withMessageContaining("no-such-command");
         }
     }

@@ -5,7 +5,6 @@ import io.quorate.admin.ServerStats;
 import io.quorate.auth.Authentication;
 import io.quorate.auth.DigestScheme;
 import io.quorate.client.Client;
-import io.quorate.client.ConnectString;
 import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
 import io.quorate.model.Identity;
@@ -30,17 +29,18 @@ final class ZnodeRoutes implements AutoCloseable {
     private static final int REQUEST_BYTES = 1024;
 
     private final ServerStats stats;
-    private final Supplier<String> clients;
     private final ServerConfig config;
     private final VisitorSessions sessions;
     private final HistoryPage history;
 
-    /// @param clients the client address of this server: `host:port`
     ZnodeRoutes(ServerStats stats, Supplier<String> clients, ServerConfig config) {
+        this(stats, new VisitorSessions(clients), config);
+    }
+
+    ZnodeRoutes(ServerStats stats, VisitorSessions sessions, ServerConfig config) {
         this.stats = stats;
-        this.clients = clients;
         this.config = config;
-        this.sessions = new VisitorSessions(clients);
+        this.sessions = sessions;
         this.history = new HistoryPage(config.directories().logs());
     }
 
@@ -160,7 +160,7 @@ final class ZnodeRoutes implements AutoCloseable {
         throw new HttpErrorException(400, "This server has no digest authentication.");
     }
 
-    private Visitor visitor(WebRequest request) throws HttpErrorException {
+    private Visitor visitor(WebRequest request) throws HttpErrorException, InterruptedException {
         var status = stats.status();
         if (!status.serving() && !status.readOnly()) {
             throw new HttpErrorException(
@@ -169,9 +169,7 @@ final class ZnodeRoutes implements AutoCloseable {
                     "This server has no contact with a quorum, so it serves no znodes.",
                     new Fields());
         }
-        String credentials = Visitor.credentials(request);
-        String host = ConnectString.parse(clients.get()).servers().getFirst().host();
-        return Visitor.of(sessions.session(credentials), config.auth(), credentials, host);
+        return sessions.visitor(request, config.auth());
     }
 
     private int mostDataBytes() {

@@ -5,7 +5,7 @@ import io.quorate.client.ConnectString;
 import io.quorate.client.RequestException;
 import io.quorate.client.ServerAddress;
 import io.quorate.model.Stat;
-import io.quorate.probe.FourLetterWord;
+import io.quorate.probe.ServerEntry;
 import io.quorate.protocol.client.Response;
 import io.quorate.shell.format.DataText;
 import io.quorate.shell.format.TimeText;
@@ -16,9 +16,11 @@ import io.quorate.shell.session.ExitCode;
 import io.quorate.shell.session.ShellSession;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -56,7 +58,7 @@ final class OwnerCommand {
         List<String> silent = new ArrayList<>();
         for (ServerAddress server : servers(shell)) {
             try {
-                String reply = FourLetterWord.ask(server, "cons", TIMEOUT_MILLIS);
+                String reply = shell.probe().ask(server, "cons", TIMEOUT_MILLIS);
                 if (reply.contains("not in the whitelist")) {
                     silent.add(server + " does not allow cons (4lw.commands.whitelist)");
                 }
@@ -92,9 +94,7 @@ final class OwnerCommand {
         try {
             Response.Data found = shell.await(client.getData(CONFIG, false));
             String config = found.data() == null ? "" : DataText.text(found.data());
-            String addresses = EnsembleCommands.forClients(config);
-            for (String address :
-                    addresses.substring(addresses.indexOf(' ') + 1).split(",", 0)) {
+            for (String address : shell.probe().requiresTls() ? secureAddresses(config) : plainAddresses(config)) {
                 // A server that listens on all addresses does not tell its own.
                 if (!address.isBlank() && !address.startsWith("0.0.0.0:")) {
                     servers.add(ServerAddress.parse(address.strip()));
@@ -107,6 +107,24 @@ final class OwnerCommand {
             servers.addAll(ConnectString.parse(shell.servers()).servers());
         }
         return servers;
+    }
+
+    private static List<String> plainAddresses(String config) {
+        String addresses = EnsembleCommands.forClients(config);
+        return List.of(addresses.substring(addresses.indexOf(' ') + 1).split(",", 0));
+    }
+
+    /// An address without a host stands for the host of its server.
+    private static List<String> secureAddresses(String config) {
+        Map<String, String> lines = new HashMap<>();
+        config.lines()
+                .map(line -> line.split("=", 2))
+                .filter(halves -> halves.length == 2)
+                .forEach(halves -> lines.put(halves[0], halves[1]));
+        return ServerEntry.in(lines).stream()
+                .map(server -> server.secureClientAddress()
+                        .replaceFirst("^(0\\.0\\.0\\.0:)?(?=\\d+$)", Matcher.quoteReplacement(server.host() + ":")))
+                .toList();
     }
 
     private static Optional<Owner> find(String session, String reply, ServerAddress server) {

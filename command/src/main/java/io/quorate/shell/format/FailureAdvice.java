@@ -2,6 +2,7 @@ package io.quorate.shell.format;
 
 import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
+import io.quorate.command.ClientConfiguration;
 
 /// The error messages of `quorate shell`: what happened, to which znode, and what to do.
 public final class FailureAdvice {
@@ -35,7 +36,8 @@ public final class FailureAdvice {
             case REQUEST_TIMEOUT -> "No reply in time" + detail(e, failure) + ".";
             case SESSION_EXPIRED ->
                 "The session has ended" + detail(e, failure) + ". The next command opens a new one.";
-            case AUTH_FAILED, SESSION_CLOSED_REQUIRE_AUTH ->
+            case SESSION_CLOSED_REQUIRE_AUTH -> ClientConfiguration.AUTHENTICATION_ADVICE;
+            case AUTH_FAILED ->
                 "The server rejects the credentials and has closed the session. `connect` opens a new one.";
             case RECONFIG_DISABLED -> "The servers do not allow this. Set reconfigEnabled=true in their configuration.";
             case NO_WATCHER -> "There is no such watch on " + path + ".";

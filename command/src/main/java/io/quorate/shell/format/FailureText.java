@@ -2,6 +2,7 @@ package io.quorate.shell.format;
 
 import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
+import io.quorate.command.ClientConfiguration;
 
 /// The error messages of the shell. Scripts match them, including the blanks before colons.
 public final class FailureText {
@@ -15,6 +16,8 @@ public final class FailureText {
         }
         String path = e.path();
         return switch (failure) {
+            case SESSION_CLOSED_REQUIRE_AUTH ->
+                message + System.lineSeparator() + ClientConfiguration.AUTHENTICATION_ADVICE;
             case NO_NODE -> "Node does not exist: " + path;
             case NO_CHILDREN_FOR_EPHEMERALS -> "Ephemerals cannot have children: " + path;
             case NODE_EXISTS -> "Node already exists: " + path;
@@ -44,7 +47,6 @@ public final class FailureText {
                     NO_WATCHER,
                     REQUEST_TIMEOUT,
                     RECONFIG_DISABLED,
-                    SESSION_CLOSED_REQUIRE_AUTH,
                     THROTTLED_OP -> message;
         };
     }

@@ -7,6 +7,7 @@ import io.quorate.client.ConnectionState;
 import io.quorate.client.RequestException;
 import io.quorate.client.ServerAddress;
 import io.quorate.client.WatchEvent;
+import io.quorate.probe.Probe;
 import io.quorate.shell.format.JsonLine;
 import java.io.PrintStream;
 import java.util.List;
@@ -255,6 +256,11 @@ public final class ShellSession implements AutoCloseable {
         } catch (IllegalArgumentException e) {
             throw new CommandFailedException(String.valueOf(e.getMessage()));
         }
+    }
+
+    /// For four-letter words, with the TLS settings of the session.
+    public Probe probe() {
+        return Probe.with(settingsFor(servers).tls());
     }
 
     /// Opens a separate session with other servers. The caller closes it.

@@ -34,7 +34,7 @@ final class Console implements ConsolePages {
     Console(ServerStats stats, RecentEvents events, Supplier<String> clients, ServerConfig config) {
         this.events = events;
         this.ensemble = new EnsemblePage(stats, config.admin().changes());
-        this.znodes = new ZnodeRoutes(stats, clients, config);
+        this.znodes = new ZnodeRoutes(stats, new VisitorSessions(clients), config);
         this.sessions = new SessionsPage(stats);
         this.signIn = new PasswordCheck(stats, config.auth());
         this.backups = new BackupPage(config);

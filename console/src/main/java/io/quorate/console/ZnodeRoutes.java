@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The requests of the znode page.
@@ -32,10 +31,6 @@ final class ZnodeRoutes implements AutoCloseable {
     private final ServerConfig config;
     private final VisitorSessions sessions;
     private final HistoryPage history;
-
-    ZnodeRoutes(ServerStats stats, Supplier<String> clients, ServerConfig config) {
-        this(stats, new VisitorSessions(clients), config);
-    }
 
     ZnodeRoutes(ServerStats stats, VisitorSessions sessions, ServerConfig config) {
         this.stats = stats;

@@ -86,7 +86,10 @@ public final class WebPort implements AutoCloseable {
         Optional<WebConnection> longest = admitted.keySet().stream()
                 .filter(WebConnection::isWaitingForPeer)
                 .max(Comparator.comparingLong(connection -> nowNanos - connection.lastProgressNanos()));
-        longest.map(admitted::remove).ifPresent(Channel::close);
+        // Removed at once, since closing a TLS connection may take seconds.
+        longest.map(admitted::remove).ifPresent(channel -> {
+            var unused = channel.close();
+        });
         return longest.isPresent();
     }
 

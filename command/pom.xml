@@ -99,31 +99,43 @@
         </includes>
       </resource>
     </resources>
-    <plugins>
-      <!-- The commit that `quorate version` names. The build does not need Git, or a repository. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-antrun-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>commit</id>
-            <phase>initialize</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <exportAntProperties>true</exportAntProperties>
-              <target>
-                <!-- With git-dir, a repository above the sources is not taken for ours. -->
-                <exec executable="git" dir="${project.basedir}/.." failifexecutionfails="false"
-                      outputproperty="git.commit" errorproperty="git.error">
-                  <arg line="--git-dir=.git describe --always --dirty --abbrev=12 --exclude=*"/>
-                </exec>
-              </target>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
   </build>
+
+  <profiles>
+    <!-- The commit that `quorate version` names. The build needs neither a repository nor Git. -->
+    <profile>
+      <id>commit</id>
+      <activation>
+        <file>
+          <exists>${basedir}/../.git</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>commit</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <exportAntProperties>true</exportAntProperties>
+                  <target>
+                    <exec executable="git" dir="${project.basedir}/.." failifexecutionfails="false"
+                          outputproperty="git.commit" errorproperty="git.error">
+                      <arg line="describe --always --dirty --abbrev=12 --exclude=*"/>
+                    </exec>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -27,11 +27,10 @@
       <groupId>io.quorate</groupId>
       <artifactId>quorate-client</artifactId>
     </dependency>
-    <!-- A server that is started by a command has it. -->
+    <!-- A server that is started by a command has it, and the shell reads exported files with it. -->
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>quorate-console</artifactId>
-      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>

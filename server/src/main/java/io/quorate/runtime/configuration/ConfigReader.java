@@ -1,6 +1,5 @@
 package io.quorate.runtime.configuration;
 
-import io.quorate.admin.words.FourLetterAnswers;
 import io.quorate.auth.AuthSettings;
 import io.quorate.model.ServerId;
 import io.quorate.replica.ServiceSettings;
@@ -11,11 +10,9 @@ import io.quorate.runtime.configuration.ServerConfig.Timing;
 import io.quorate.transport.clients.TransportSettings;
 import io.quorate.zab.quorum.Member;
 import java.nio.file.Path;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -151,7 +148,7 @@ public final class ConfigReader {
                 storage,
                 auth,
                 znodes,
-                fourLetterWords(),
+                Whitelist.read(values),
                 AdminSection.read(values),
                 MonitoringSection.read(values),
                 values.warnings());
@@ -249,28 +246,5 @@ public final class ConfigReader {
             values.warn(key + "=" + bytes + " is more than fits into a buffer; " + MOST_FRAME_BYTES + " counts.");
         }
         return Math.min(bytes, MOST_FRAME_BYTES);
-    }
-
-    private Set<String> fourLetterWords() {
-        Set<String> words = new LinkedHashSet<>(Set.of("srvr"));
-        if (Boolean.parseBoolean(values.property("readonlymode.enabled", "false"))) {
-            // How clients find a server that has a leader. They ask one that is alone, too.
-            words.add("isro");
-        }
-        String key = "4lw.commands.whitelist";
-        for (String word : values.property(key, "").split(",", -1)) {
-            if (!word.isBlank()) {
-                words.add(word.trim());
-            }
-        }
-        List<String> unknown = words.stream()
-                .filter(word -> !word.equals("*") && !FourLetterAnswers.KNOWN.contains(word))
-                .sorted()
-                .toList();
-        if (!unknown.isEmpty()) {
-            values.warn(key + " names words that no server knows: " + String.join(", ", unknown)
-                    + ". Words are in lower case, with commas between them; * is all of them.");
-        }
-        return words;
     }
 }

@@ -2,10 +2,14 @@ package io.quorate.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.PeerMessage;
+import io.quorate.replica.leader.Learner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -119,6 +123,49 @@ class MissedTxnsTest {
         comesBack();
         assertThat(rounds).hasSize(1);
         assertThat(how()).isEqualTo("snap");
+    }
+
+    @Test
+    void aBackupGetsTheLogFilesAlthoughAServerGotASnapshot() {
+        oneIsAwayWhileMuchIsWritten(0.01);
+        comesBack();
+        backupArrives();
+        assertThat(ensemble.runUntil(() -> !rounds.isEmpty(), 5)).isTrue();
+        assertThat(rounds.getFirst().from()).isEqualTo(Zxid.of(1, 2));
+    }
+
+    @Test
+    void aBackupWaitsForTheLogFilesHoweverLongTheyTake() {
+        oneIsAwayWhileMuchIsWritten();
+        ensemble.stuckSurveys = true;
+        backupArrives();
+        assertThat(ensemble.runUntil(
+                        () -> ensemble.trace.stream()
+                                .anyMatch(line -> line.contains(" 1000000") || line.contains("=1000000")),
+                        40))
+                .as("it is synchronised or dropped")
+                .isFalse();
+    }
+
+    @Test
+    void aBackupGetsASnapshotAtTheNextTryIfTheLogFilesBreakOff() {
+        oneIsAwayWhileMuchIsWritten();
+        ensemble.logsAreDamaged = true;
+        backupArrives();
+        assertThat(ensemble.runUntil(() -> false, 1)).isFalse();
+        backupArrives();
+        away = Learner.FIRST_BACKUP_ID;
+        assertThat(ensemble.runUntil(() -> how().equals("snap"), 5)).isTrue();
+        assertThat(rounds).hasSize(1);
+    }
+
+    private void backupArrives() {
+        TestEnsemble.Server leader = Objects.requireNonNull(ensemble.leader());
+        LinkId link = new LinkId(1000 + ensemble.trace.size());
+        var id = new ServerId(Learner.FIRST_BACKUP_ID);
+        leader.post(new Event.LearnerArrived(link));
+        leader.post(new Event.FromLearner(link, new PeerMessage.LearnerInfo(true, 0, id, Learner.PROTOCOL_VERSION, 0)));
+        leader.post(new Event.FromLearner(link, new PeerMessage.AckEpoch(Zxid.of(1, 2), OptionalLong.empty())));
     }
 
     private void comesBack() {

@@ -14,6 +14,9 @@ public final class Learner {
     /// The version of the leader–learner protocol since 3.4.
     public static final int PROTOCOL_VERSION = 0x10000;
 
+    /// `quorate backup` is an observer with an id from here on, far above those of members.
+    public static final long FIRST_BACKUP_ID = 1_000_000;
+
     /// How far the learner has come.
     public enum Stage {
         ARRIVED,
@@ -111,6 +114,11 @@ public final class Learner {
     /// It is told what is committed, and not asked.
     public boolean isObserver() {
         return observer;
+    }
+
+    /// A backup needs every txn, where a server only needs the present state.
+    boolean isBackup() {
+        return observer && !saysWhatItReads && server != null && server.value() >= FIRST_BACKUP_ID;
     }
 
     public Stage stage() {

@@ -162,7 +162,7 @@ public final class LearnerSynchronizer {
             case Event.LogUnproven(var ignored, String why)
             when catchesUp -> {
                 // It will come again with some of what it was sent, or with nothing of it.
-                turns.unproven(learner.base());
+                turns.unproven(learner, learner.base());
                 self.warn("Closed the link to server %s, which was being sent what it missed: %s"
                         .formatted(learner.server(), why));
                 drop.accept(learner);
@@ -184,18 +184,25 @@ public final class LearnerSynchronizer {
     }
 
     private void lookElsewhere(Learner learner, String why) {
-        turns.unproven(learner.lastZxid());
+        turns.unproven(learner, learner.lastZxid());
         learner.how(why);
         learner.reached(Learner.Stage.PROMISED);
         again.accept(learner);
     }
 
-    /// A learner waits `initLimit` for the first word. Who has not got it after half of that gets a snapshot.
+    /// A learner waits `initLimit` for the first word. If it is not served within half of that, it gets a snapshot.
+    /// A backup waits as long as it takes, and is pinged meanwhile.
     public void timePassed() {
         unfinished.expire(learners, self.nowNanos());
         long late = self.nowNanos() - self.ticksNanos(self.settings().initLimitTicks()) / 2;
         for (Learner learner : List.copyOf(learners)) {
-            if (learner.stage() == Learner.Stage.SURVEYED && learner.isSilentSince(late)) {
+            if (learner.stage() != Learner.Stage.SURVEYED || !learner.isSilentSince(late)) {
+                continue;
+            }
+            if (learner.isBackup()) {
+                learner.moved(self.nowNanos());
+                send(learner, new PeerMessage.LeaderPing(self.history().lastLogged()));
+            } else {
                 lookElsewhere(learner, "the log files took too long to read");
             }
         }

@@ -12,8 +12,6 @@ import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.Stage;
 import io.quorate.acceptance.harness.StockClient;
-import java.io.RandomAccessFile;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -108,48 +106,5 @@ final class BackupTest {
                 .succeeded();
         assertThat(quorate("snapshot", snapshot, "--below", "/flood").succeeded())
                 .contains("children: 99");
-    }
-
-    @Test
-    void damageIsToldAndNothingIsMadeOfIt() throws Exception {
-        Ensemble ensemble = stage.ensemble(QUORATE).start();
-        try (StockClient client = StockClient.connect(ensemble)) {
-            Flood.create(client.zk(), "/flood", 100);
-            assertThat(quorate("backup", archive(), "--server", ensemble.connectString())
-                            .succeeded())
-                    .contains("Complete");
-            Flood.create(client.zk(), "/more", 100);
-            assertThat(quorate("backup", archive(), "--server", ensemble.connectString())
-                            .succeeded())
-                    .contains("Complete");
-        }
-        Path files = archive().resolve("chapter-1/version-2");
-        Path first;
-        try (Stream<Path> logs = Files.list(files)) {
-            first = logs.filter(path -> path.getFileName().toString().startsWith("log."))
-                    .sorted()
-                    .findFirst()
-                    .orElseThrow();
-        }
-        try (var log = new RandomAccessFile(first.toFile(), "rw")) {
-            log.seek(1500);
-            log.write(new byte[] {1, 2, 3, 4, 5});
-        }
-        assertThat(quorate("backup", "verify", archive()).exitCode()).isEqualTo(1);
-        Path target = stage.directory().resolve("target");
-        Outcome refused = quorate("restore", archive(), "--to", target);
-        assertThat(refused.exitCode()).isEqualTo(1);
-        assertThat(refused.err()).contains(first.toString());
-        assertThat(target).doesNotExist();
-    }
-
-    @Test
-    void whatIsMissingIsAskedFor() {
-        assertThat(quorate("backup").err()).contains("Where to?");
-        assertThat(quorate("backup", archive()).err()).contains("No servers are known.");
-        assertThat(quorate("restore", archive(), "--to", "x").err()).contains("There is no backup in");
-        assertThat(quorate("restore", archive(), "--at", "yesterday", "--to", "x")
-                        .err())
-                .contains("'yesterday' is neither a zxid");
     }
 }

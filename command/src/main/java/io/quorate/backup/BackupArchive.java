@@ -1,46 +1,72 @@
 package io.quorate.backup;
 
+import io.quorate.command.CommandException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/// The backup of one ensemble, in chapters: data directories, each with a history without gaps.
+/// The backup of one ensemble, in chapters, each with a history without gaps.
 ///
-/// A new chapter begins when the ensemble no longer has the txns that follow the last one, or has discarded its end.
+/// A new chapter begins when the last one is full or damaged, and when the ensemble's history does not continue it.
 record BackupArchive(Path directory) {
     private static final String CHAPTER = "chapter-";
 
     /// The oldest first.
-    List<Path> chapters() throws IOException {
+    List<Chapter> chapters() throws IOException {
         if (!Files.isDirectory(directory)) {
             return List.of();
         }
-        List<Path> chapters = new ArrayList<>();
         try (Stream<Path> content = Files.list(directory)) {
-            content.filter(path -> path.getFileName().toString().matches(CHAPTER + "\\d{1,9}"))
-                    .forEach(chapters::add);
+            return content.filter(path -> path.getFileName().toString().matches(CHAPTER + "\\d{1,9}"))
+                    .map(Chapter::new)
+                    .sorted(Comparator.comparingInt(BackupArchive::number))
+                    .toList();
         }
-        chapters.sort(Comparator.comparingInt(BackupArchive::number));
-        return chapters;
     }
 
-    private static int number(Path chapter) {
-        return Integer.parseInt(chapter.getFileName().toString().substring(CHAPTER.length()));
+    private static int number(Chapter chapter) {
+        return Integer.parseInt(chapter.name().substring(CHAPTER.length()));
     }
 
     /// The chapter that is being written.
-    Path last() throws IOException {
-        List<Path> chapters = chapters();
+    Chapter last() throws IOException {
+        List<Chapter> chapters = chapters();
         return chapters.isEmpty() ? begin() : chapters.getLast();
     }
 
-    Path begin() throws IOException {
-        List<Path> chapters = chapters();
-        int next = chapters.isEmpty() ? 1 : number(chapters.getLast()) + 1;
-        return Files.createDirectories(directory.resolve(CHAPTER + next));
+    Chapter begin() throws IOException {
+        List<Chapter> chapters = chapters();
+        Path next = directory.resolve(CHAPTER + (chapters.isEmpty() ? 1 : number(chapters.getLast()) + 1));
+        Chapter.DISK.createDirectories(next);
+        ChapterIndex.EMPTY.write(Chapter.DISK, next);
+        return new Chapter(next);
+    }
+
+    /// Of the last chapter before `chapter` that is not empty; null if there is none.
+    @Nullable
+    Span spanBefore(Chapter chapter) throws IOException, CommandException {
+        for (Chapter earlier : chapters().reversed()) {
+            Span span = number(earlier) < number(chapter) ? earlier.index().span() : null;
+            if (span != null) {
+                return span;
+            }
+        }
+        return null;
+    }
+
+    long highestEpoch() throws IOException {
+        long highest = 0;
+        for (Chapter chapter : chapters()) {
+            highest = Math.max(highest, Chapter.highestEpoch(chapter.files()));
+        }
+        return highest;
+    }
+
+    CommandException noBackup() {
+        return new CommandException("There is no backup in " + directory + ".");
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.backup;
 
-import io.quorate.backup.HistoryReplay.DamagedArchiveException;
+import io.quorate.command.ClientConfiguration;
+import io.quorate.command.ClientOption;
 import io.quorate.command.CommandException;
 import io.quorate.command.ConfigOption;
 import io.quorate.command.ServerList;
@@ -53,6 +54,9 @@ public final class BackupCommand implements Callable<Integer> {
     @Mixin
     private ConfigOption configuration = new ConfigOption();
 
+    @Mixin
+    private ClientOption client = new ClientOption();
+
     @Option(
             names = {"--server", "-s"},
             paramLabel = "HOST:PORT[,...]",
@@ -61,6 +65,14 @@ public final class BackupCommand implements Callable<Integer> {
 
     @Option(names = "--follow", description = "Keep running and copy each change within moments, until Ctrl-C.")
     private boolean follow;
+
+    @Option(
+            names = "--chapter-size",
+            paramLabel = "MIB",
+            description =
+                    "Begin a new chapter after so many MiB of changes, or twice the size of the tree if that is more"
+                            + " (default: 256).")
+    private int chapterMib = 256;
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -77,7 +89,7 @@ public final class BackupCommand implements Callable<Integer> {
             return 0;
         } catch (CommandException e) {
             return complain(e.sentence());
-        } catch (StorageFailure | DamagedArchiveException e) {
+        } catch (StorageFailure e) {
             return complain(String.valueOf(e.getMessage()));
         }
     }
@@ -85,16 +97,26 @@ public final class BackupCommand implements Callable<Integer> {
     /// @return the last txn that is there now
     private Zxid write(BackupArchive archive, Consumer<String> news)
             throws IOException, InterruptedException, CommandException {
-        List<InetSocketAddress> leaders = quorumPorts();
-        Zxid last = new BackupWriter(archive, leaders, security(), news).write(follow);
-        if (last.equals(Zxid.UNKNOWN)) {
-            throw new CommandException("No leader answers at " + leaders
-                    + ". Does the ensemble have one, and can its quorum port be reached from here?");
+        if (chapterMib < 1) {
+            throw new CommandException("--chapter-size is " + chapterMib + ", expected 1 or more.");
         }
-        return last;
+        ClientConfiguration secured = client.read();
+        BackupWriter.Source source = new BackupWriter.Source(quorumPorts(secured), security(secured), localLog());
+        try (BackupWriter writer = new BackupWriter(archive, source, (long) chapterMib << 20, news)) {
+            return writer.write(follow);
+        }
     }
 
-    private void stream() throws IOException, InterruptedException, CommandException, DamagedArchiveException {
+    /// Where the server of the configuration has its log files, if it is on this machine.
+    private @Nullable Path localLog() throws IOException {
+        Path config = configuration.file();
+        Path log = config == null
+                ? null
+                : ConfiguredServer.read(config, null, null).log();
+        return log == null ? null : log.resolve(ConfiguredServer.VERSION_DIRECTORY);
+    }
+
+    private void stream() throws IOException, InterruptedException, CommandException {
         if (follow) {
             throw new CommandException("--follow cannot write a snapshot to standard output: name a directory.");
         }
@@ -115,8 +137,9 @@ public final class BackupCommand implements Callable<Integer> {
         spec.commandLine().getOut().flush();
     }
 
-    private List<InetSocketAddress> quorumPorts() throws IOException, InterruptedException, CommandException {
-        List<ServerEntry> members = members();
+    private List<InetSocketAddress> quorumPorts(ClientConfiguration secured)
+            throws IOException, InterruptedException, CommandException {
+        List<ServerEntry> members = members(secured);
         if (members.isEmpty()) {
             throw new CommandException(
                     "No servers are known. Name a configuration that lists them (--config ZOO_CFG), or"
@@ -130,8 +153,8 @@ public final class BackupCommand implements Callable<Integer> {
     }
 
     /// The same protection as between the servers of the configuration.
-    private PeerSecurity security() throws CommandException {
-        Path config = configuration.file();
+    private PeerSecurity security(ClientConfiguration secured) throws CommandException {
+        Path config = configuration.file() != null ? configuration.file() : secured.file();
         if (config == null) {
             return PeerSecurity.NONE;
         }
@@ -143,7 +166,8 @@ public final class BackupCommand implements Callable<Integer> {
         }
     }
 
-    private List<ServerEntry> members() throws IOException, InterruptedException, CommandException {
+    private List<ServerEntry> members(ClientConfiguration secured)
+            throws IOException, InterruptedException, CommandException {
         Path config = configuration.file();
         if (config != null) {
             return ConfiguredServer.read(config, null, null).servers();
@@ -151,10 +175,15 @@ public final class BackupCommand implements Callable<Integer> {
         if (servers == null) {
             return List.of();
         }
-        return RunningServer.ask(ServerList.parse(servers)).stream()
-                .map(RunningServer::members)
-                .filter(members -> !members.isEmpty())
-                .findFirst()
-                .orElse(List.of());
+        List<RunningServer> asked = RunningServer.ask(ServerList.parse(servers), secured.probe());
+        for (RunningServer server : asked) {
+            if (!server.members().isEmpty()) {
+                return server.members();
+            }
+        }
+        if (!RunningServer.refusals(asked).isEmpty()) {
+            throw new CommandException(String.join("\n", RunningServer.refusals(asked)));
+        }
+        return List.of();
     }
 }

@@ -7,179 +7,268 @@ import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.replica.Event;
 import io.quorate.replica.LinkId;
-import io.quorate.storage.DataDirectory;
+import io.quorate.replica.leader.Learner;
 import io.quorate.transport.quorum.QuorumPort;
 import io.quorate.tree.Tree;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Follows a leader as an observer over one connection, and writes every committed txn into a chapter.
+/// Follows a leader as an observer over one connection, and writes its txns into a chapter.
+///
+/// A leader places a learner by a zxid alone, and another history may have the same zxids. So the backup asks for its
+/// own last txn again, and continues only if it gets the same.
 final class BackupObserver {
-    enum End {
-        /// All txns up to now are written, and the backup does not follow.
-        COMPLETE,
+    /// Why the connection has ended.
+    sealed interface End {
+        /// All txns up to now are written, and the backup does not follow, or the chapter is full.
+        record Complete() implements End {}
+
         /// The connection was lost or could not be made.
-        LOST,
-        /// The leader's history does not continue the end of this chapter.
-        OTHER_HISTORY
+        record Lost() implements End {}
+
+        /// The leader cannot or will not send the txns that were asked for, only its state at `zxid`.
+        record OnlySnapshot(Zxid zxid) implements End {}
+
+        /// The leader's history is not that of the chapter.
+        record OtherHistory(String why) implements End {}
     }
 
+    /// What the backup does with what happens on the connection.
+    interface Listener {
+        void report(String message);
+
+        void received(LoggedTxn txn);
+
+        /// The leader has sent the txn with which the chapter's snapshot ends.
+        void snapshotDated(long millis) throws IOException;
+
+        /// Asked whenever the chapter is up to date.
+        boolean follows();
+    }
+
+    private static final LinkId LINK = new LinkId(-1);
     private static final int DIAL_MILLIS = 10_000;
 
     /// Leaders ping twice in a tick.
-    private static final int PATIENCE_MILLIS = 60_000;
+    private static final int READ_TIMEOUT_MILLIS = 60_000;
 
-    /// Larger than the ids of servers, so that it is no member's: an ensemble distinguishes its members by them.
-    private final ServerId self =
-            new ServerId(1_000_000 + ProcessHandle.current().pid());
+    /// How often a backup that follows records that it is still up to date.
+    private static final int CONFIRM_EVERY_MILLIS = 5_000;
+
+    private static final Pattern SERVER_LINE = Pattern.compile("(?m)^server\\.(\\d{1,18})=");
 
     private final QuorumPort port;
     private final ReceivedEvents received;
-    private final LinkId link;
-    private final DataDirectory chapter;
-    private final Consumer<String> report;
+    private final ChapterWriter chapter;
+    private final Listener listener;
 
     /// Proposed and not committed yet.
     private final ArrayDeque<LoggedTxn> proposed = new ArrayDeque<>();
 
-    private Zxid last;
+    /// The end of the history as the leader is told it.
+    private final Zxid asked;
+
+    private boolean awaitsLastTxn;
+
+    /// Whether the leader is known to have the history of the chapter, and not only its zxid.
+    private boolean sameHistory;
+
+    private boolean upToDate;
     private long epoch;
-    private boolean unflushed;
+    private List<Long> servers = List.of();
+
+    /// All that was committed before this time is sent before UPTODATE.
+    private long askedAtMillis;
+
+    private long snapshotAtMillis;
+    private long confirmedAtMillis;
     private @Nullable End end;
 
-    /// @param link negative, and not used before
-    /// @param last the end of the chapter, which has been loaded
-    /// @param report receives messages for the user
+    /// @param repeatsLastTxn false if the leader no longer has it; then the digest of the next txn is the proof
     BackupObserver(
             QuorumPort port,
             ReceivedEvents received,
-            LinkId link,
-            DataDirectory chapter,
-            Zxid last,
-            Consumer<String> report) {
+            ChapterWriter chapter,
+            boolean repeatsLastTxn,
+            Listener listener) {
         this.port = port;
         this.received = received;
-        this.link = link;
         this.chapter = chapter;
-        this.last = last;
-        this.report = report;
+        this.listener = listener;
+        Zxid last = chapter.isEmpty() ? Zxid.ZERO : chapter.last();
+        awaitsLastTxn = repeatsLastTxn && !last.isEpochStart();
+        if (awaitsLastTxn) {
+            asked = new Zxid(last.value() - 1);
+        } else {
+            // Zero asks for a snapshot. The backup of an ensemble that had no txn yet wants them all.
+            asked = repeatsLastTxn && !chapter.isEmpty() && last.equals(Zxid.ZERO) ? Zxid.startOf(1) : last;
+        }
+        sameHistory = last.equals(Zxid.ZERO);
     }
 
     /// Blocks until the end.
     ///
     /// @param leaders quorum ports to try; only a leader's is open
-    /// @param follow whether to continue after all txns up to now are written
-    End run(List<InetSocketAddress> leaders, boolean follow) throws InterruptedException {
-        port.dial(link, leaders, DIAL_MILLIS);
+    End run(List<InetSocketAddress> leaders) throws IOException, InterruptedException {
+        port.dial(LINK, leaders, DIAL_MILLIS);
         port.flush();
         while (end == null) {
-            Event event = received.next(PATIENCE_MILLIS);
-            if (event != null) {
-                handle(event, follow);
+            Event event = received.next(READ_TIMEOUT_MILLIS);
+            if (event == null) {
+                end = new End.Lost();
+            } else {
+                handle(event);
             }
-            boolean overflowed = received.isFull() && received.isEmpty();
-            if (end == null && (event == null || overflowed)) {
-                end = End.LOST;
-            }
-            if (end != null || received.isEmpty()) {
-                flush();
+            if (end != null || (upToDate && received.isEmpty())) {
+                chapter.flush();
             }
             port.flush();
         }
-        port.drop(link);
+        port.drop(LINK);
         port.flush();
         return end;
     }
 
-    Zxid last() {
-        return last;
+    /// Whether the leader has confirmed the chapter on this connection.
+    boolean wasUpToDate() {
+        return upToDate;
     }
 
-    private void handle(Event event, boolean follow) {
+    private void handle(Event event) throws IOException {
         switch (event) {
-            case Event.LeaderDialled ignored ->
-                send(new PeerMessage.LearnerInfo(
-                        true, chapter.epochs().accepted(), self, PeerCodec.PROTOCOL_VERSION, 0));
-            case Event.FromLeader(var ignored, var message) -> handle(message, follow);
-            case Event.SnapshotReceived(var ignored, Tree tree) -> install(tree);
-            case Event.LinkLost ignored -> end = End.LOST;
+            case Event.LeaderDialled ignored -> {
+                ServerId self = new ServerId(
+                        Learner.FIRST_BACKUP_ID + ProcessHandle.current().pid());
+                send(new PeerMessage.LearnerInfo(true, 0, self, PeerCodec.PROTOCOL_VERSION, 0));
+            }
+            case Event.FromLeader(var ignored, var message) -> handle(message);
+            case Event.SnapshotReceived(var ignored, Tree tree) -> {
+                chapter.install(tree, snapshotAtMillis);
+                listener.report("Received " + tree.znodeCount() + " znodes as they were at " + tree.zxid() + ".");
+            }
+            case Event.LinkLost ignored -> end = new End.Lost();
             default -> {
                 // For members of the ensemble only.
             }
         }
     }
 
-    private void handle(PeerMessage.FromLeader message, boolean follow) {
+    private void handle(PeerMessage.FromLeader message) throws IOException {
         switch (message) {
-            case PeerMessage.LeaderInfo info -> promise(info.newEpoch());
-            case PeerMessage.Trunc(Zxid zxid) -> end = last.isAtMost(zxid) ? end : End.OTHER_HISTORY;
-            case PeerMessage.Snap ignored -> end = last.equals(Zxid.ZERO) ? end : End.OTHER_HISTORY;
+            case PeerMessage.LeaderInfo info -> {
+                epoch = info.newEpoch();
+                askedAtMillis = System.currentTimeMillis();
+                send(new PeerMessage.AckEpoch(asked, OptionalLong.empty()));
+            }
+            case PeerMessage.Diff ignored -> {
+                if (chapter.isEmpty()) {
+                    // The ensemble has no txn yet.
+                    chapter.install(Tree.fresh(), askedAtMillis);
+                }
+            }
+            case PeerMessage.Trunc(Zxid zxid) -> {
+                if (asked.isAfter(zxid)) {
+                    end = lacksLastTxn();
+                }
+            }
+            case PeerMessage.Snap snap -> {
+                snapshotAtMillis = System.currentTimeMillis();
+                end = chapter.isEmpty() ? null : new End.OnlySnapshot(snap.zxid());
+            }
             case PeerMessage.Proposal(LoggedTxn txn) -> proposed.add(txn);
             case PeerMessage.Commit(Zxid zxid) -> commit(zxid);
             case PeerMessage.CommitAndActivate(Zxid zxid, var ignored) -> commit(zxid);
             case PeerMessage.Inform(LoggedTxn txn) -> write(txn);
             case PeerMessage.InformAndActivate(LoggedTxn txn, var ignored) -> write(txn);
-            case PeerMessage.NewLeader ignored -> {
-                flush();
-                chapter.epochs().save(chapter.epochs().accepted(), epoch);
+            case PeerMessage.NewLeader(var ignored, String config) -> {
+                servers = SERVER_LINE
+                        .matcher(config)
+                        .results()
+                        .map(line -> Long.valueOf(line.group(1)))
+                        .sorted()
+                        .toList();
                 send(new PeerMessage.Ack(Zxid.startOf(epoch)));
             }
-            case PeerMessage.UpToDate ignored -> {
-                report.accept("In step with the leader of epoch " + epoch + " at " + last + ".");
-                end = follow ? end : End.COMPLETE;
-            }
-            case PeerMessage.LeaderPing(Zxid zxid) -> send(new PeerMessage.LearnerPing(zxid, Map.of()));
+            case PeerMessage.UpToDate ignored -> onUpToDate();
+            case PeerMessage.LeaderPing(Zxid zxid) -> onPing(zxid);
             // These carry no txn.
-            case PeerMessage.Diff ignored -> {}
             case PeerMessage.Revalidated ignored -> {}
             case PeerMessage.Synced ignored -> {}
             case PeerMessage.Unrecognised ignored -> {}
         }
     }
 
-    private void promise(long newEpoch) {
-        long accepted = chapter.epochs().accepted();
-        long current = chapter.epochs().current();
-        epoch = newEpoch;
-        if (newEpoch > accepted) {
-            chapter.epochs().save(newEpoch, current);
-        }
-        send(new PeerMessage.AckEpoch(last, newEpoch > accepted ? OptionalLong.of(current) : OptionalLong.empty()));
-    }
-
-    private void install(Tree tree) {
-        chapter.installSnapshot(tree);
-        last = tree.zxid();
-        report.accept("Received " + tree.znodeCount() + " znodes as they were at " + last + ".");
-    }
-
-    private void commit(Zxid zxid) {
-        while (!proposed.isEmpty() && proposed.getFirst().zxid().isAtMost(zxid)) {
+    private void commit(Zxid zxid) throws IOException {
+        while (end == null && !proposed.isEmpty() && proposed.getFirst().zxid().isAtMost(zxid)) {
             write(proposed.removeFirst());
         }
     }
 
-    private void write(LoggedTxn txn) {
-        if (txn.zxid().isAfter(last)) {
-            chapter.log().append(txn);
-            last = txn.zxid();
-            unflushed = true;
+    private void write(LoggedTxn txn) throws IOException {
+        if (awaitsLastTxn && txn.zxid().isAfter(asked)) {
+            compareWithLastTxn(txn);
+        } else if (txn.zxid().isAfter(chapter.last())) {
+            String fault = chapter.append(txn, upToDate);
+            end = fault == null ? null : new End.OtherHistory(fault);
+            sameHistory = true;
+            listener.received(txn);
         }
     }
 
-    private void flush() {
-        if (unflushed) {
-            Zxid unused = chapter.log().flush();
-            unflushed = false;
+    private void compareWithLastTxn(LoggedTxn txn) throws IOException {
+        awaitsLastTxn = false;
+        sameHistory = chapter.history().endsWith(txn);
+        if (!sameHistory) {
+            end = lacksLastTxn();
+        } else if (chapter.history().lastTxn() == null) {
+            listener.snapshotDated(txn.header().timeMillis());
         }
+    }
+
+    private End lacksLastTxn() {
+        return new End.OtherHistory("the leader does not have the same txn " + chapter.last());
+    }
+
+    private void onUpToDate() throws IOException {
+        if (awaitsLastTxn) {
+            end = lacksLastTxn();
+        } else if (!chapter.history().isExact()) {
+            end = new End.OtherHistory(HistoryReplay.disagreement(chapter.last()));
+        } else {
+            upToDate = true;
+            chapter.saveEpochs(epoch);
+            confirm(askedAtMillis);
+            listener.report("In step with the leader of epoch " + epoch + " at " + chapter.last() + ".");
+        }
+    }
+
+    private void onPing(Zxid lastProposed) throws IOException {
+        if (!upToDate) {
+            return;
+        }
+        send(new PeerMessage.LearnerPing(lastProposed, Map.of()));
+        long now = System.currentTimeMillis();
+        if (Math.abs(now - confirmedAtMillis) >= CONFIRM_EVERY_MILLIS) {
+            // A ping that has waited in a queue, or that tells of txns to come, says nothing about the present.
+            boolean isCurrent =
+                    received.isEmpty() && (lastProposed.isAtMost(chapter.last()) || lastProposed.isEpochStart());
+            confirm(isCurrent ? now : 0);
+        }
+    }
+
+    private void confirm(long millis) throws IOException {
+        chapter.confirm(sameHistory ? millis : 0, servers);
+        confirmedAtMillis = System.currentTimeMillis();
+        end = listener.follows() ? null : new End.Complete();
     }
 
     private void send(PeerMessage message) {
-        port.send(link, message);
+        port.send(LINK, message);
     }
 }

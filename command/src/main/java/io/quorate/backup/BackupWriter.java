@@ -1,112 +1,238 @@
 package io.quorate.backup;
 
+import io.quorate.backup.BackupObserver.End;
+import io.quorate.command.CommandException;
+import io.quorate.command.Progress;
 import io.quorate.model.Zxid;
-import io.quorate.replica.LinkId;
+import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.runtime.disk.TreeReceiver;
-import io.quorate.runtime.disk.TreeRecovery;
-import io.quorate.storage.DataDirectory;
-import io.quorate.storage.RealDisk;
-import io.quorate.storage.StorageSettings;
 import io.quorate.storage.inspection.DataFileReader;
 import io.quorate.transport.PeerSecurity;
 import io.quorate.transport.SocketLoops;
 import io.quorate.transport.quorum.QuorumPort;
 import io.quorate.transport.quorum.QuorumSettings;
-import io.quorate.tree.Tree;
 import io.quorate.tree.TreeBuilder;
 import io.quorate.tree.TtlForms;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
-/// Writes the history of an ensemble into an archive, with a new {@link BackupObserver} for each connection.
-final class BackupWriter {
+/// Writes the history of an ensemble into an archive, with a new {@link BackupObserver} for each connection, and
+/// decides when a chapter begins.
+final class BackupWriter implements AutoCloseable, BackupObserver.Listener {
+    /// Where the history comes from.
+    ///
+    /// @param leaders the quorum ports of all members
+    /// @param localLog the log directory of a server on this machine; null if none is known
+    record Source(
+            List<InetSocketAddress> leaders,
+            PeerSecurity security,
+            @Nullable Path localLog) {}
+
     private static final int PAUSE_MILLIS = 1_000;
 
     /// An election takes less time than so many attempts.
-    private static final int MOST_FAILURES = 10;
+    private static final int MAX_FAILURES = 10;
 
-    private static final long PREALLOCATED_BYTES = 1 << 20;
+    /// Under load, a ZooKeeper leader may be too far ahead again after each copy from the local log.
+    private static final int MAX_LOCAL_COPIES = 5;
 
     /// Reads records of any `jute.maxbuffer`, and accepts no connections.
     private static final QuorumSettings QUORUM = new QuorumSettings(
             List.of(new InetSocketAddress(0)), List.of(), DataFileReader.LONGEST_RECORD_BYTES, 1 << 20, 1, 100);
 
-    /// How a connection ended, and the first and last zxid of the chapter.
-    private record Connection(BackupObserver.End end, Zxid begin, Zxid last) {}
-
     private final BackupArchive archive;
-    private final List<InetSocketAddress> leaders;
-    private final PeerSecurity security;
+    private final Source source;
+    private final long chapterBytes;
     private final Consumer<String> report;
+    private final Progress progress = Progress.onTerminal();
+    private ChapterWriter chapter;
+    private boolean follow;
+    private String lastReport = "";
 
-    /// @param leaders the quorum ports of all members
+    // Since the chapter was last up to date.
+    private int failures;
+    private int localCopies;
+    private boolean repeatsLastTxn = true;
+
+    private final AtomicLong receivedTxns = new AtomicLong();
+    private volatile long receivedUpToMillis;
+
+    /// @param chapterBytes how many bytes of txns a chapter has before the next one begins
     /// @param report receives messages for the user
-    BackupWriter(
-            BackupArchive archive, List<InetSocketAddress> leaders, PeerSecurity security, Consumer<String> report) {
-        this.security = security;
+    BackupWriter(BackupArchive archive, Source source, long chapterBytes, Consumer<String> report)
+            throws IOException, CommandException {
         this.archive = archive;
-        this.leaders = List.copyOf(leaders);
+        this.source = source;
+        this.chapterBytes = chapterBytes;
         this.report = report;
+        Chapter last = archive.last();
+        progress.show(() -> "Reading " + last.name());
+        try {
+            chapter = ChapterWriter.open(last);
+        } catch (CommandException damage) {
+            chapter = ChapterWriter.open(archive.begin());
+            report(last.name() + " cannot be continued (" + damage.sentence() + "): "
+                    + chapter.chapter().name() + " begins.");
+        } finally {
+            progress.hide();
+        }
     }
 
     /// Blocks until all txns up to now are written; with `follow`, for ever.
     ///
-    /// @return the end of the archive; {@link Zxid#UNKNOWN} if no leader could be found
-    Zxid write(boolean follow) throws IOException, InterruptedException {
-        int failures = 0;
-        while (follow || failures < MOST_FAILURES) {
-            Connection outcome = write(archive.last(), follow);
-            switch (outcome.end()) {
-                case COMPLETE -> {
-                    return outcome.last();
+    /// @return the end of the archive
+    Zxid write(boolean follow) throws IOException, InterruptedException, CommandException {
+        this.follow = follow;
+        while (follow || failures < MAX_FAILURES) {
+            Zxid before = chapter.last();
+            boolean wasEmpty = chapter.isEmpty();
+            switch (connect()) {
+                case End.Complete() -> {
+                    if (!follow) {
+                        return finish();
+                    }
+                    continueInNewChapter();
                 }
-                case OTHER_HISTORY ->
-                    report.accept("The ensemble's history does not continue " + outcome.last() + ": "
-                            + archive.begin().getFileName() + " begins.");
-                case LOST -> {
-                    failures = outcome.last().equals(outcome.begin()) ? failures + 1 : 0;
+                case End.OnlySnapshot(Zxid zxid) -> findTxnsUpTo(zxid);
+                case End.OtherHistory(String why) -> {
+                    if (wasEmpty && (chapter.isEmpty() || chapter.history().lastTxn() == null)) {
+                        // Another snapshot would end alike.
+                        throw new CommandException("The leader's txns do not fit its own snapshot: " + why
+                                + ". Compare the servers with 'quorate doctor --server', and restart the leader.");
+                    }
+                    beginChapter(why);
+                }
+                case End.Lost() -> {
+                    failures = chapter.last().equals(before) ? failures + 1 : 0;
                     if (failures == 1) {
-                        report.accept("No leader answers; trying again.");
+                        report("No leader answers; trying again.");
                     }
                     Thread.sleep(PAUSE_MILLIS);
                 }
             }
         }
-        return Zxid.UNKNOWN;
+        throw new CommandException("No leader answers at " + source.leaders()
+                + ". Does the ensemble have one, and can its quorum port be reached from here? If the servers use sslQuorum or quorum SASL, give their ssl.quorum.* and"
+                + " quorum.auth.* keys with --config or --client-configuration.");
     }
 
-    private Connection write(Path chapter, boolean follow) throws InterruptedException {
+    private Zxid finish() throws IOException, InterruptedException, CommandException {
+        Zxid last = chapter.last();
+        if (chapter.isFull(chapterBytes)) {
+            continueInNewChapter();
+        } else if (chapter.isUndated() && connect() instanceof End.Complete) {
+            // A snapshot has no time. The second connection has asked for its last txn, which has one.
+            last = chapter.last();
+        }
+        return last;
+    }
+
+    private End connect() throws IOException, InterruptedException {
+        progress.show(this::progressText);
         ReceivedEvents received = new ReceivedEvents();
-        try (DataDirectory directory = DataDirectory.open(new RealDisk(), chapter, chapter, files());
-                SocketLoops loops = new SocketLoops(1);
-                QuorumPort port = new QuorumPort(
-                        loops,
-                        QUORUM,
-                        security,
-                        received,
-                        zxid -> new TreeReceiver(zxid, new TreeBuilder(TtlForms.MARKED)))) {
-            Tree before = directory.load(new TreeRecovery(TtlForms.MARKED)).state();
-            BackupObserver observer =
-                    new BackupObserver(port, received, new LinkId(-1), directory, before.zxid(), report);
-            BackupObserver.End end = observer.run(leaders, follow);
-            return new Connection(end, before.zxid(), observer.last());
+        try (SocketLoops loops = new SocketLoops(1);
+                QuorumPort port = new QuorumPort(loops, QUORUM, source.security(), received, this::receiveSnapshot);
+                received) {
+            BackupObserver observer = new BackupObserver(port, received, chapter, repeatsLastTxn, this);
+            End end = observer.run(source.leaders());
+            if (observer.wasUpToDate()) {
+                failures = 0;
+                localCopies = 0;
+                repeatsLastTxn = true;
+            }
+            return end;
         }
     }
 
-    private static StorageSettings files() {
-        StorageSettings usual = StorageSettings.defaults();
-        return new StorageSettings(
-                PREALLOCATED_BYTES,
-                0,
-                true,
-                1,
-                DataFileReader.LONGEST_RECORD_BYTES,
-                true,
-                true,
-                false,
-                usual.snapshots());
+    private TreeReceiver receiveSnapshot(Zxid zxid) {
+        long began = System.nanoTime();
+        progress.show(() ->
+                "Receiving the snapshot at " + zxid + " since " + (System.nanoTime() - began) / 1_000_000_000 + " s");
+        return new TreeReceiver(zxid, new TreeBuilder(TtlForms.MARKED));
+    }
+
+    private String progressText() {
+        return receivedTxns.get() == 0
+                ? "Waiting for the leader"
+                : receivedTxns + " txns copied, up to " + Instant.ofEpochMilli(receivedUpToMillis);
+    }
+
+    /// A snapshot is the last resort: what happened between the end of the chapter and it could not be restored.
+    private void findTxnsUpTo(Zxid zxid) throws IOException, CommandException {
+        Path localLog = source.localLog();
+        progress.show(this::progressText);
+        if (localLog != null
+                && localCopies++ < MAX_LOCAL_COPIES
+                && LocalLog.copy(localLog, chapter, zxid, this::received)) {
+            repeatsLastTxn = true;
+        } else if (repeatsLastTxn) {
+            repeatsLastTxn = false;
+        } else {
+            beginChapter("the leader sends a snapshot in place of the txns after it");
+        }
+    }
+
+    private void beginChapter(String why) throws IOException, CommandException {
+        Zxid last = chapter.last();
+        ChapterWriter next = ChapterWriter.open(archive.begin());
+        chapter.close();
+        chapter = next;
+        report("The ensemble's history does not continue " + last + " (" + why + "): "
+                + next.chapter().name() + " begins. The time in between cannot be restored.");
+    }
+
+    private void continueInNewChapter() throws IOException, CommandException {
+        try (ChapterWriter full = chapter) {
+            chapter = ChapterWriter.open(archive.begin());
+            String name = chapter.chapter().name();
+            progress.show(() -> "Writing the snapshot of " + name);
+            chapter.continueAfter(full);
+            report(full.chapter().name() + " is full: " + name + " continues it.");
+        }
+    }
+
+    @Override
+    public void report(String message) {
+        progress.hide();
+        if (follow || !message.equals(lastReport)) {
+            report.accept(message);
+        }
+        lastReport = message;
+    }
+
+    @Override
+    public void received(LoggedTxn txn) {
+        receivedUpToMillis = txn.header().timeMillis();
+        receivedTxns.incrementAndGet();
+    }
+
+    @Override
+    public void snapshotDated(long millis) throws IOException {
+        try {
+            Span before = archive.spanBefore(chapter.chapter());
+            // An ensemble that went back to an older state has not had that state all the time since.
+            if (before == null || (chapter.last().isAfter(before.last()) && millis > before.untilMillis())) {
+                chapter.backdate(millis);
+            }
+        } catch (CommandException ignored) {
+            // The chapter before is damaged, which `verify` tells. The time of the snapshot's arrival stays.
+        }
+    }
+
+    @Override
+    public boolean follows() {
+        return follow && !chapter.isFull(chapterBytes);
+    }
+
+    @Override
+    public void close() {
+        progress.close();
+        chapter.close();
     }
 }

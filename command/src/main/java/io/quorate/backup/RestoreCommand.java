@@ -1,19 +1,25 @@
 package io.quorate.backup;
 
-import io.quorate.backup.HistoryReplay.DamagedArchiveException;
+import io.quorate.command.CommandException;
 import io.quorate.command.PointInTime;
+import io.quorate.command.Progress;
 import io.quorate.command.ServerLogging;
-import io.quorate.installation.ConfiguredServer;
+import io.quorate.model.ServerId;
+import io.quorate.model.Zxid;
 import io.quorate.storage.StorageFailure;
 import io.quorate.tree.Tree;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -23,11 +29,13 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = {
             "Makes data directories for servers of Quorate or Apache ZooKeeper, with all znodes as they were at a point in"
-                    + " time.",
-            "For an ensemble, make one for each server, and start all servers with them: a server with newer data would"
-                    + " win the election. Restart clients that have seen later changes."
+                    + " time. A moment that the backup does not have is refused.",
+            "For an ensemble, stop all servers and their clients, and restore the same moment for each server."
         })
 public final class RestoreCommand implements Callable<Integer> {
+    /// A restored history begins at a multiple of this, and at least half of it above the backup's epochs. So it is
+    /// also above the elections since the last backup, and restores on several machines choose the same epoch.
+    private static final long EPOCH_STEP = 1000;
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -38,43 +46,188 @@ public final class RestoreCommand implements Callable<Integer> {
     @Option(
             names = "--at",
             paramLabel = "MOMENT",
-            defaultValue = "end",
             description = "A zxid (0x10000002a), a time (2026-12-19T22:00:00), or end (default).")
-    private String at = "end";
+    private @Nullable String at;
+
+    @Option(
+            names = "--before",
+            paramLabel = "MOMENT",
+            description = "The last state before a zxid or a time, such as one that 'quorate history' shows.")
+    private @Nullable String before;
+
+    @Option(
+            names = {"--config", "-c"},
+            paramLabel = "ZOO_CFG",
+            description = "Restore into the dataDir and dataLogDir of this stopped server. Can be given several times.")
+    private List<Path> configs = List.of();
 
     @Option(
             names = "--to",
             paramLabel = "DATA_DIR",
-            required = true,
             description = "The dataDir of a stopped server. Can be given several times.")
-    private List<Path> targets = List.of();
+    private List<Path> directories = List.of();
+
+    @Option(
+            names = "--myid",
+            paramLabel = "ID",
+            description = "Write this myid. Give it once for each server, in their order. If you restore all members"
+                    + " into new directories, the default is their ids in ascending order.")
+    private List<Long> ids = List.of();
+
+    @Option(
+            names = "--epoch",
+            paramLabel = "EPOCH",
+            description = "The epoch at which the restored history begins; the same for all servers. Default: the next"
+                    + " multiple of 1000 well above all epochs of the backup.")
+    private @Nullable Long epoch;
 
     @Override
     public Integer call() throws IOException {
+        checkArguments();
         try {
             ServerLogging.turnOff();
-            PointInTime moment = PointInTime.parse(at);
-            for (Path target : targets) {
-                if (Files.exists(target.resolve(ConfiguredServer.VERSION_DIRECTORY))) {
-                    return complain(target.resolve(ConfiguredServer.VERSION_DIRECTORY)
-                            + " exists. Move it away first; it may be needed.");
-                }
-            }
-            HistoryReplay replay = HistoryReplay.of(new BackupArchive(directory), moment);
-            Tree tree = replay.tree();
-            for (Path target : targets) {
-                replay.writeTo(target);
-                spec.commandLine().getOut().println(target + ": " + tree.znodeCount() + " znodes as of " + tree.zxid());
-            }
-            spec.commandLine().getOut().flush();
+            restore(before != null ? PointInTime.parse(before).previous() : PointInTime.parse(at == null ? "end" : at));
             return 0;
-        } catch (IllegalArgumentException | DamagedArchiveException | StorageFailure e) {
-            return complain(String.valueOf(e.getMessage()));
+        } catch (CommandException | IllegalArgumentException | StorageFailure e) {
+            warn(String.valueOf(e.getMessage()));
+            return 1;
         }
     }
 
-    private int complain(String sentence) {
+    private void checkArguments() {
+        int servers = configs.size() + directories.size();
+        String complaint = null;
+        if (servers == 0) {
+            complaint = "Where to? Name each server with --config ZOO_CFG or --to DATA_DIR.";
+        } else if (at != null && before != null) {
+            complaint = "Give --at or --before, not both.";
+        } else if (!ids.isEmpty() && (ids.size() != servers || (!configs.isEmpty() && !directories.isEmpty()))) {
+            complaint = "Give --myid once for each --config, or once for each --to.";
+        }
+        if (complaint != null) {
+            throw new ParameterException(spec.commandLine(), complaint);
+        }
+    }
+
+    private void restore(PointInTime moment) throws IOException, CommandException {
+        List<RestoreTarget> targets = targets();
+        BackupArchive archive = new BackupArchive(directory);
+        try (Progress progress = Progress.onTerminal()) {
+            RestoredState state = RestoredState.of(archive, moment, progress);
+            progress.hide();
+            List<Long> newIds = newIds(targets, state.servers());
+            Zxid zxid = state.tree().zxid();
+            long firstEpoch = firstEpoch(archive, state, targets);
+            // With a zxid above all that there was, no server replays an old log over it or sends a difference to it.
+            // The counter tells restores of different moments apart.
+            Tree restored = state.tree().as(Zxid.of(firstEpoch, zxid.counter()));
+            for (int i = 0; i < targets.size(); i++) {
+                RestoreTarget target = targets.get(i);
+                progress.show(() -> "Writing " + target.data());
+                target.write(restored);
+                progress.hide();
+                say(target.data() + ": " + restored.znodeCount() + " znodes as of " + zxid);
+                identify(target, newIds.isEmpty() ? null : newIds.get(i));
+            }
+            say("Restored the state of " + state.since() + ", zxid " + zxid + ". The new history begins at epoch "
+                    + firstEpoch + ".");
+            if (moment.millis() != null && state.span().endsBefore(moment)) {
+                warn("The backup ends at " + Instant.ofEpochMilli(state.span().untilMillis()) + ", before " + moment
+                        + ": changes in between are not restored.");
+            }
+        }
+    }
+
+    /// @throws CommandException if one of them is not empty
+    private List<RestoreTarget> targets() throws IOException, CommandException {
+        List<RestoreTarget> targets = new ArrayList<>();
+        for (Path config : configs) {
+            targets.add(RestoreTarget.ofConfig(config));
+        }
+        directories.forEach(data -> targets.add(new RestoreTarget(data, data)));
+        List<Path> occupied = new ArrayList<>();
+        List<Path> named = new ArrayList<>();
+        for (RestoreTarget target : targets) {
+            Path data = target.data().toAbsolutePath().normalize();
+            if (named.contains(data)) {
+                throw new CommandException(data + " is named twice. For servers on other machines, restore there.");
+            }
+            named.add(data);
+            occupied.addAll(target.occupied());
+        }
+        if (!occupied.isEmpty()) {
+            throw new CommandException(occupied.stream()
+                    .map(files -> files + " exists. Move it away first; it may be needed.")
+                    .collect(Collectors.joining("\n")));
+        }
+        return targets;
+    }
+
+    /// One for each target; empty if no `myid` is to be written.
+    private List<Long> newIds(List<RestoreTarget> targets, List<Long> members) throws CommandException {
+        boolean allNew = true;
+        for (int i = 0; i < targets.size(); i++) {
+            ServerId present = targets.get(i).id();
+            allNew &= present == null;
+            if (present != null && !ids.isEmpty() && present.value() != ids.get(i)) {
+                throw new CommandException(targets.get(i).data() + " has the myid " + present.value() + ", not "
+                        + ids.get(i) + ". Check the order of --myid, or delete the file.");
+            }
+        }
+        return ids.isEmpty() && allNew && members.size() == targets.size() ? members : ids;
+    }
+
+    private void identify(RestoreTarget target, @Nullable Long id) throws IOException, CommandException {
+        if (target.id() != null) {
+            return;
+        }
+        if (id == null) {
+            warn(target.data() + " has no myid. A member of an ensemble needs one: echo ID > "
+                    + target.data().resolve("myid"));
+        } else {
+            target.writeId(id);
+            say(target.data() + ": myid is " + id);
+        }
+    }
+
+    private long firstEpoch(BackupArchive archive, RestoredState state, List<RestoreTarget> targets)
+            throws IOException, CommandException {
+        long known = Math.max(archive.highestEpoch(), state.tree().zxid().epoch());
+        if (epoch != null) {
+            if (epoch <= known || epoch >= Integer.MAX_VALUE) {
+                throw new CommandException("--epoch is " + epoch + ", expected more than " + known
+                        + ", the highest epoch of the backup, and less than " + Integer.MAX_VALUE + ".");
+            }
+            return epoch;
+        }
+        long former = 0;
+        for (RestoreTarget target : targets) {
+            former = Math.max(former, target.highestFormerEpoch());
+        }
+        if (former < epochAbove(known)) {
+            return epochAbove(known);
+        }
+        if (targets.size() >= state.servers().size() && targets.size() > 1) {
+            return epochAbove(former);
+        }
+        // A server that is restored with a higher epoch than the others would win an election with its old state.
+        warn("The files that were moved aside have reached epoch " + former
+                + ", which the backup does not know. To keep" + " zxids rising, restore all servers again with --epoch "
+                + epochAbove(former) + ".");
+        return epochAbove(known);
+    }
+
+    private static long epochAbove(long used) {
+        return ((used + EPOCH_STEP / 2) / EPOCH_STEP + 1) * EPOCH_STEP;
+    }
+
+    private void say(String sentence) {
+        spec.commandLine().getOut().println(sentence);
+        spec.commandLine().getOut().flush();
+    }
+
+    private void warn(String sentence) {
         spec.commandLine().getErr().println(sentence);
-        return 1;
+        spec.commandLine().getErr().flush();
     }
 }

@@ -1,15 +1,15 @@
 package io.quorate.backup;
 
-import io.quorate.backup.HistoryReplay.DamagedArchiveException;
+import io.quorate.command.CommandException;
 import io.quorate.command.PointInTime;
-import io.quorate.installation.ConfiguredServer;
+import io.quorate.command.Progress;
+import io.quorate.storage.snapshot.SnapshotFile;
+import io.quorate.storage.snapshot.SnapshotForm;
+import io.quorate.tree.Tree;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.List;
-import java.util.stream.Stream;
 
 /// A backup in a temporary directory, to be copied as one snapshot.
 final class TemporaryBackup implements AutoCloseable {
@@ -22,26 +22,19 @@ final class TemporaryBackup implements AutoCloseable {
     }
 
     /// Writes its last state as a snapshot that any server can start with.
-    void copyTo(OutputStream out) throws IOException, DamagedArchiveException {
-        Path made = directory.resolve("made");
-        HistoryReplay.of(archive(), PointInTime.END).writeTo(made);
-        try (Stream<Path> files = Files.list(made.resolve(ConfiguredServer.VERSION_DIRECTORY))) {
-            for (Path file : files.filter(path -> path.getFileName().toString().startsWith("snapshot."))
-                    .toList()) {
-                long unused = Files.copy(file, out);
-            }
+    void copyTo(OutputStream out) throws IOException, CommandException {
+        Path file = directory.resolve("snapshot");
+        try (Progress progress = Progress.onTerminal()) {
+            Tree tree = RestoredState.of(archive(), PointInTime.END, progress).tree();
+            progress.show(() -> "Writing the snapshot");
+            SnapshotFile.write(Chapter.DISK, file, tree, SnapshotForm.PLAIN);
         }
+        long unused = Files.copy(file, out);
         out.flush();
     }
 
     @Override
     public void close() throws IOException {
-        List<Path> all;
-        try (Stream<Path> walk = Files.walk(directory)) {
-            all = walk.sorted(Comparator.reverseOrder()).toList();
-        }
-        for (Path path : all) {
-            Files.delete(path);
-        }
+        RestoreTarget.deleteAll(directory);
     }
 }

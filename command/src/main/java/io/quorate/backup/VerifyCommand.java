@@ -1,12 +1,15 @@
 package io.quorate.backup;
 
-import io.quorate.backup.HistoryReplay.DamagedArchiveException;
+import io.quorate.command.CommandException;
 import io.quorate.command.PointInTime;
+import io.quorate.command.Progress;
+import io.quorate.protocol.txn.TxnHeader;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Optional;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -19,7 +22,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = {
             "Replays a backup from beginning to end, as a restore would, and compares the digest of the tree with the"
-                    + " leader's after each change.",
+                    + " leader's after each change. Lists the spans of time that can be restored.",
             "Exit code 0: all of it can be restored."
         })
 final class VerifyCommand implements Callable<Integer> {
@@ -29,36 +32,56 @@ final class VerifyCommand implements Callable<Integer> {
     @Parameters(paramLabel = "DIR", description = "The directory of the backup.")
     private Path directory = Path.of("");
 
+    /// What can be restored; chapters that continue each other are one span.
+    private final List<Span> spans = new ArrayList<>();
+
     @Override
     public Integer call() throws IOException {
         PrintWriter out = spec.commandLine().getOut();
         PrintWriter err = spec.commandLine().getErr();
         BackupArchive archive = new BackupArchive(directory);
-        if (archive.chapters().isEmpty()) {
-            err.println("There is no backup in " + directory + ".");
-            return 1;
-        }
-        int damaged = 0;
-        for (Path chapter : archive.chapters()) {
+        boolean damaged = false;
+        for (Chapter chapter : archive.chapters()) {
             try {
-                Optional<HistoryReplay> replay = HistoryReplay.of(chapter, PointInTime.END);
-                out.println(chapter.getFileName() + ": "
-                        + replay.map(VerifyCommand::summary).orElse("empty"));
-            } catch (DamagedArchiveException e) {
-                err.println(chapter.getFileName() + ": " + e.getMessage());
-                damaged++;
+                out.println(chapter.name() + ": " + verify(chapter));
+            } catch (CommandException e) {
+                err.println(chapter.name() + ": " + e.sentence());
+                damaged = true;
             }
         }
+        spans.forEach(span -> out.println("Can be restored " + span));
         out.flush();
-        return damaged == 0 ? 0 : 1;
+        if (spans.isEmpty() && !damaged) {
+            err.println(archive.noBackup().sentence());
+        }
+        return damaged || spans.isEmpty() ? 1 : 0;
     }
 
-    private static String summary(HistoryReplay replay) {
-        Long millis = replay.lastMillis();
-        return "%d znodes at %s%s"
-                .formatted(
-                        replay.tree().znodeCount(),
-                        replay.tree().zxid(),
-                        millis == null ? "" : ", " + Instant.ofEpochMilli(millis));
+    /// @return a summary
+    private String verify(Chapter chapter) throws IOException, CommandException {
+        Span indexed = chapter.index().span();
+        if (indexed == null) {
+            return "empty";
+        }
+        ChapterReplay.Result result;
+        try (Progress progress = Progress.onTerminal()) {
+            result = ChapterReplay.of(chapter, indexed, PointInTime.END, progress);
+        }
+        if (result.span() != null) {
+            add(result.span());
+        }
+        if (result.fault() != null) {
+            throw new CommandException(result.fault());
+        }
+        TxnHeader last = result.lastTxn();
+        return result.tree().znodeCount() + " znodes at " + result.tree().zxid()
+                + (last == null ? "" : ", " + Instant.ofEpochMilli(last.timeMillis()));
+    }
+
+    private void add(Span next) {
+        boolean continues = !spans.isEmpty()
+                && spans.getLast().last().equals(next.first())
+                && spans.getLast().untilMillis() >= next.fromMillis();
+        spans.add(continues ? spans.removeLast().extendedTo(next.last(), next.untilMillis()) : next);
     }
 }

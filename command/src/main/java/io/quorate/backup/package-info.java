@@ -2,8 +2,8 @@
 /// makes data directories from it.
 ///
 /// Relies on the quorum port of the leader, which sees the backup as an observer, and on the file formats of
-/// servers: a backup consists of data directories. Promises that a backup contains only committed txns, without
-/// gaps, and that the digests of a restored tree match those of the leader.
+/// servers: a backup consists of data directories. Promises that a restore gives a state that the ensemble had
+/// committed at the moment that was asked for, with the leader's digest, or refuses.
 ///
 /// What a newcomer gets wrong: a backup needs no client port, and no permission to read znodes.
 @NullMarked

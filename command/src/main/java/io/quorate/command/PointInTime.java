@@ -4,7 +4,9 @@ import io.quorate.model.Zxid;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
 import java.time.ZoneId;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// A point in the history of an ensemble: a txn, a time, or its end.
@@ -14,7 +16,9 @@ import org.jspecify.annotations.Nullable;
 public record PointInTime(@Nullable Zxid zxid, @Nullable Long millis) {
     public static final PointInTime END = new PointInTime(null, null);
 
-    /// `0x10000002a`, `2026-12-19T22:00:00` in the time zone of this machine, `2026-12-19T22:00:00Z`, or `end`.
+    private static final Pattern WITH_OFFSET = Pattern.compile("(Z|[+-]\\d\\d:\\d\\d)$");
+
+    /// `0x10000002a`, `2026-12-19T22:00:00` in the time zone of this machine, the same with `Z` or `+01:00`, or `end`.
     ///
     /// @throws IllegalArgumentException with a message for the user
     public static PointInTime parse(String text) {
@@ -25,11 +29,11 @@ public record PointInTime(@Nullable Zxid zxid, @Nullable Long millis) {
             if (text.startsWith("0x")) {
                 return new PointInTime(new Zxid(Long.parseUnsignedLong(text.substring(2), 16)), null);
             }
-            Instant instant = text.endsWith("Z")
-                    ? Instant.parse(text)
-                    : LocalDateTime.parse(text.replace(' ', 'T'))
-                            .atZone(ZoneId.systemDefault())
-                            .toInstant();
+            // `date -Ins` has a comma before the fraction.
+            String iso = text.replace(' ', 'T').replace(',', '.');
+            Instant instant = WITH_OFFSET.matcher(iso).find()
+                    ? OffsetDateTime.parse(iso).toInstant()
+                    : LocalDateTime.parse(iso).atZone(ZoneId.systemDefault()).toInstant();
             return new PointInTime(null, instant.toEpochMilli());
         } catch (NumberFormatException | DateTimeException e) {
             throw new IllegalArgumentException(
@@ -37,6 +41,11 @@ public record PointInTime(@Nullable Zxid zxid, @Nullable Long millis) {
                             + " nor 'end'.",
                     e);
         }
+    }
+
+    /// The last point before this one.
+    public PointInTime previous() {
+        return new PointInTime(zxid == null ? null : new Zxid(zxid.value() - 1), millis == null ? null : millis - 1);
     }
 
     /// Whether a txn is not after this point.

@@ -25,6 +25,7 @@ final class PointInTimeTest {
                 .toEpochMilli();
         assertThat(PointInTime.parse("2026-12-19T22:00").millis()).isEqualTo(millis);
         assertThat(PointInTime.parse("2026-12-19 22:00:00").millis()).isEqualTo(millis);
+        assertThat(PointInTime.parse("1970-01-01T01:00:01,5+01:00").millis()).isEqualTo(1500);
         assertThat(PointInTime.parse("1970-01-01T00:00:01Z").millis()).isEqualTo(1000);
         assertThat(PointInTime.parse("1970-01-01T00:00:01Z").includes(Zxid.of(1, 1), 1001))
                 .isFalse();

@@ -1,0 +1,114 @@
+package io.quorate.backup;
+
+import io.quorate.command.CommandException;
+import io.quorate.installation.ConfiguredServer;
+import io.quorate.model.Zxid;
+import io.quorate.protocol.txn.TxnHeader;
+import io.quorate.storage.Disk;
+import io.quorate.storage.EpochFiles;
+import io.quorate.storage.NumberFile;
+import io.quorate.storage.RealDisk;
+import io.quorate.storage.StorageFailure;
+import io.quorate.storage.inspection.DataFileReader;
+import io.quorate.storage.snapshot.SnapshotFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// One part of a backup: a data directory with one snapshot and all txns after it, and an index.
+record Chapter(Path directory) {
+    static final Disk DISK = new RealDisk();
+
+    String name() {
+        return directory.getFileName().toString();
+    }
+
+    Path files() {
+        return directory.resolve(ConfiguredServer.VERSION_DIRECTORY);
+    }
+
+    List<Path> logs() throws IOException {
+        return Files.isDirectory(files()) ? new DataFileReader(DISK).logs(files()) : List.of();
+    }
+
+    /// The one that it begins with; null if there is none.
+    @Nullable
+    SnapshotFile snapshot() throws IOException {
+        List<SnapshotFile> newestFirst = Files.isDirectory(files()) ? SnapshotFile.in(DISK, files()) : List.of();
+        return newestFirst.isEmpty() ? null : newestFirst.getLast();
+    }
+
+    /// The index, with a span that includes the confirmed txns that were written after it. Reads only the ends of the
+    /// log: whether all between them is whole, a {@link ChapterReplay} tells.
+    ChapterIndex index() throws IOException, CommandException {
+        ChapterIndex index = ChapterIndex.read(DISK, directory);
+        if (index == null) {
+            index = new ChapterIndex(spanOfSnapshot(), true, List.of());
+        }
+        Span span = index.span();
+        if (span == null || !index.confirmed()) {
+            return index;
+        }
+        List<TxnHeader> ends = firstAndLastTxn(logs().reversed());
+        return ends.isEmpty()
+                ? index
+                : new ChapterIndex(
+                        span.extendedTo(ends.getLast().zxid(), ends.getLast().timeMillis()), true, index.servers());
+    }
+
+    /// Without an index, the time of the file says when the snapshot was taken. A copy of the file is younger, so the
+    /// span may begin later than it could, but never too early.
+    private @Nullable Span spanOfSnapshot() throws IOException, CommandException {
+        SnapshotFile snapshot = snapshot();
+        List<TxnHeader> ends = firstAndLastTxn(logs());
+        if (snapshot == null && !ends.isEmpty()) {
+            throw new CommandException("There is no snapshot in " + files() + ".");
+        }
+        // An empty tree is written before the leader has answered.
+        if (snapshot == null || (snapshot.zxid().equals(Zxid.ZERO) && epoch(files(), EpochFiles.CURRENT) == 0)) {
+            return null;
+        }
+        long millis = Files.getLastModifiedTime(snapshot.path()).toMillis();
+        return Span.at(
+                snapshot.zxid(),
+                ends.isEmpty() ? millis : Math.min(millis, ends.getFirst().timeMillis()));
+    }
+
+    /// Of the first of these files that has any; empty if none has.
+    private static List<TxnHeader> firstAndLastTxn(List<Path> logs) throws IOException {
+        List<TxnHeader> ends = new ArrayList<>();
+        for (int i = 0; i < logs.size() && ends.isEmpty(); i++) {
+            DataFileReader.End unused = new DataFileReader(DISK).read(logs.get(i), txn -> {
+                if (ends.size() == 2) {
+                    ends.removeLast();
+                }
+                ends.add(txn.header());
+            });
+        }
+        return ends;
+    }
+
+    /// The highest epoch that the names and epoch files in a `version-2` directory tell of; 0 if there is none.
+    static long highestEpoch(Path files) throws IOException {
+        if (!Files.isDirectory(files)) {
+            return 0;
+        }
+        long highest = Math.max(epoch(files, EpochFiles.ACCEPTED), epoch(files, EpochFiles.CURRENT));
+        for (SnapshotFile snapshot : SnapshotFile.in(DISK, files)) {
+            highest = Math.max(highest, snapshot.zxid().epoch());
+        }
+        return highest;
+    }
+
+    private static long epoch(Path files, String name) throws IOException {
+        try {
+            return new NumberFile(DISK, files, name).read().orElse(0);
+        } catch (StorageFailure ignored) {
+            // A damaged epoch file must not prevent a restore. The other file has nearly the same number.
+            return 0;
+        }
+    }
+}

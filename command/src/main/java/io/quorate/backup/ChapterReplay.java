@@ -1,0 +1,135 @@
+package io.quorate.backup;
+
+import io.quorate.command.PointInTime;
+import io.quorate.command.Progress;
+import io.quorate.protocol.MalformedException;
+import io.quorate.protocol.txn.LoggedTxn;
+import io.quorate.protocol.txn.TxnHeader;
+import io.quorate.storage.inspection.DataFileReader;
+import io.quorate.storage.log.LogTail;
+import io.quorate.storage.snapshot.SnapshotFile;
+import io.quorate.tree.Tree;
+import io.quorate.tree.TreeBuilder;
+import io.quorate.tree.TtlForms;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/// Replays the files of one chapter up to a moment.
+final class ChapterReplay {
+    /// @param tree the state at the moment, if there is no fault
+    /// @param lastTxn null if there was none after the snapshot
+    /// @param span the states that were seen to be exact; null if there was none
+    /// @param fault why the moment cannot be restored, for the user; null if it can
+    record Result(
+            Tree tree,
+            @Nullable TxnHeader lastTxn,
+            @Nullable Span span,
+            @Nullable String fault) {}
+
+    private final Span indexed;
+    private final PointInTime moment;
+    private final HistoryReplay history;
+    private @Nullable Span exact;
+    private @Nullable Result result;
+    private final AtomicLong txns = new AtomicLong();
+
+    private ChapterReplay(Tree snapshot, Span indexed, PointInTime moment) {
+        this.indexed = indexed;
+        this.moment = moment;
+        history = new HistoryReplay(snapshot);
+        exact = history.isExact() ? Span.at(snapshot.zxid(), indexed.fromMillis()) : null;
+    }
+
+    /// @param indexed the span of the chapter's index
+    static Result of(Chapter chapter, Span indexed, PointInTime moment, Progress progress) throws IOException {
+        SnapshotFile snapshot = chapter.snapshot();
+        if (snapshot == null || !snapshot.zxid().equals(indexed.first())) {
+            return unreadable("the snapshot at " + indexed.first() + " is missing in " + chapter.files());
+        }
+        progress.show(() -> chapter.name() + ": reading the snapshot");
+        TreeBuilder builder = new TreeBuilder(TtlForms.MARKED);
+        try {
+            snapshot.read(Chapter.DISK, DataFileReader.LONGEST_RECORD_BYTES, builder);
+        } catch (MalformedException | IOException e) {
+            return unreadable(snapshot.path() + " cannot be read: " + e.getMessage());
+        }
+        return new ChapterReplay(builder.build(snapshot.zxid()), indexed, moment).replay(chapter, progress);
+    }
+
+    private static Result unreadable(String fault) {
+        return new Result(Tree.fresh(), null, null, fault);
+    }
+
+    private Result replay(Chapter chapter, Progress progress) throws IOException {
+        List<Path> logs = chapter.logs();
+        for (int i = 0; i < logs.size() && result == null; i++) {
+            String place = "%s: log file %d of %d, ".formatted(chapter.name(), i + 1, logs.size());
+            progress.show(() -> place + txns + " txns replayed");
+            DataFileReader.End end = new DataFileReader(Chapter.DISK).read(logs.get(i), this::apply);
+            // The last file of a backup that was killed may end within a txn, which the next backup copies again.
+            boolean mayBeCut = i == logs.size() - 1 && end.tail() != LogTail.DAMAGED;
+            if (result == null && end.tail() != LogTail.CLEAN && !mayBeCut && !hasReachedMoment()) {
+                result = failed(end.complaint());
+            }
+        }
+        if (result == null && !hasReachedMoment()) {
+            result = history.tree().zxid().equals(indexed.last())
+                    ? atEnd()
+                    : failed("the log ends at " + history.tree().zxid() + ", expected " + indexed.last());
+        }
+        return result == null ? present() : result;
+    }
+
+    private boolean hasReachedMoment() {
+        return exact != null && !exact.endsBefore(moment);
+    }
+
+    private void apply(LoggedTxn txn) {
+        if (result != null
+                || txn.zxid().isAtMost(history.tree().zxid())
+                || txn.zxid().isAfter(indexed.last())) {
+            return;
+        }
+        Result before = moment.includes(txn.zxid(), txn.header().timeMillis()) ? null : present();
+        if (before != null && hasReachedMoment()) {
+            result = before;
+            return;
+        }
+        // The first txn after the moment is checked, too: it is the proof that none is missing before it.
+        String fault = history.apply(txn);
+        txns.incrementAndGet();
+        if (fault != null) {
+            result = failed(fault);
+        } else if (before != null) {
+            result = history.isExact() ? before : present();
+        } else if (history.isExact()) {
+            long millis = txn.header().timeMillis();
+            exact = exact == null ? Span.at(txn.zxid(), millis) : exact.extendedTo(txn.zxid(), millis);
+        }
+    }
+
+    private Result atEnd() {
+        if (exact != null && history.isExact()) {
+            exact = exact.extendedTo(indexed.last(), indexed.untilMillis());
+        }
+        return present();
+    }
+
+    private Result present() {
+        if (history.isExact()) {
+            return new Result(history.tree(), history.lastTxn(), exact, null);
+        }
+        return failed(
+                exact == null
+                        ? "the leader took the snapshot while its tree changed, and the state at "
+                                + history.tree().zxid() + " is not exact"
+                        : HistoryReplay.disagreement(history.tree().zxid()));
+    }
+
+    private Result failed(String fault) {
+        return new Result(history.tree(), history.lastTxn(), exact, fault);
+    }
+}

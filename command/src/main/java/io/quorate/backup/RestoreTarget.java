@@ -1,0 +1,128 @@
+package io.quorate.backup;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.quorate.command.CommandException;
+import io.quorate.installation.ConfiguredServer;
+import io.quorate.model.ServerId;
+import io.quorate.runtime.configuration.InvalidConfigException;
+import io.quorate.runtime.configuration.MyId;
+import io.quorate.runtime.disk.TreeRecovery;
+import io.quorate.storage.DataDirectory;
+import io.quorate.storage.Disk;
+import io.quorate.storage.StorageSettings;
+import io.quorate.tree.Tree;
+import io.quorate.tree.TtlForms;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.UserPrincipal;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The directories of one stopped server that a restore fills.
+///
+/// @param log the dataLogDir; the same as `data` if there is none, or if it is not known
+record RestoreTarget(Path data, Path log) {
+    private static final Disk DISK = Chapter.DISK;
+
+    static RestoreTarget ofConfig(Path file) throws IOException, CommandException {
+        ConfiguredServer server = ConfiguredServer.read(file, null, null);
+        if (server.data() == null || server.log() == null) {
+            throw new CommandException(server.complaint().orElse(file + " does not name a dataDir."));
+        }
+        return new RestoreTarget(server.data(), server.log());
+    }
+
+    /// The `version-2` directories that have files of another history.
+    List<Path> occupied() throws IOException {
+        List<Path> files = Stream.of(data, log)
+                .map(directory -> directory.resolve(ConfiguredServer.VERSION_DIRECTORY))
+                .distinct()
+                .toList();
+        Stream.Builder<Path> occupied = Stream.builder();
+        for (Path directory : files) {
+            if (Files.exists(directory) && !DISK.list(directory).isEmpty()) {
+                occupied.add(directory);
+            }
+        }
+        return occupied.build().toList();
+    }
+
+    /// The highest epoch in directories that were moved aside within `data`; 0 if there is none.
+    long highestFormerEpoch() throws IOException {
+        long highest = 0;
+        for (String name : Files.isDirectory(data) ? DISK.list(data) : List.<String>of()) {
+            if (name.startsWith(ConfiguredServer.VERSION_DIRECTORY) && Files.isReadable(data.resolve(name))) {
+                highest = Math.max(highest, Chapter.highestEpoch(data.resolve(name)));
+            }
+        }
+        return highest;
+    }
+
+    /// Null if there is no `myid`.
+    @Nullable
+    ServerId id() throws CommandException {
+        try {
+            return MyId.read(data);
+        } catch (InvalidConfigException e) {
+            throw new CommandException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    void writeId(long id) throws IOException {
+        byte[] line = (id + "\n").getBytes(US_ASCII);
+        Path file = data.resolve("myid");
+        try (Disk.Output out = DISK.create(file)) {
+            out.write(line, 0, line.length);
+            out.sync();
+        }
+        DISK.syncDirectory(data);
+        handOver(file);
+    }
+
+    /// `version-2` appears in one step: a server must not start on what an interrupted restore has left.
+    void write(Tree state) throws IOException {
+        Path unfinished = data.resolve(DataDirectory.UNFINISHED + "restore");
+        deleteAll(unfinished);
+        try (DataDirectory made = DataDirectory.open(DISK, unfinished, unfinished, StorageSettings.defaults())) {
+            var unused = made.load(new TreeRecovery(TtlForms.MARKED));
+            made.installSnapshot(state);
+            made.epochs().save(state.zxid().epoch(), state.zxid().epoch());
+        }
+        Path files = data.resolve(ConfiguredServer.VERSION_DIRECTORY);
+        DISK.rename(unfinished.resolve(ConfiguredServer.VERSION_DIRECTORY), files);
+        DISK.delete(unfinished);
+        DISK.syncDirectory(data);
+        handOver(files);
+        // With `datadir.autocreate=false` a server does not make it.
+        Path logFiles = log.resolve(ConfiguredServer.VERSION_DIRECTORY);
+        DISK.createDirectories(logFiles);
+        handOver(logFiles);
+    }
+
+    /// What root restores belongs to the owner of the directory, as whom the server runs.
+    private static void handOver(Path made) throws IOException {
+        UserPrincipal owner = Files.getOwner(made.resolveSibling("."));
+        if (Files.getOwner(made).getName().equals("root") && !owner.getName().equals("root")) {
+            for (Path path : withContent(made)) {
+                Files.setOwner(path, owner);
+            }
+        }
+    }
+
+    static void deleteAll(Path directory) throws IOException {
+        for (Path path : Files.exists(directory) ? withContent(directory) : List.<Path>of()) {
+            Files.delete(path);
+        }
+    }
+
+    /// Each directory after its content.
+    private static List<Path> withContent(Path path) throws IOException {
+        try (Stream<Path> walk = Files.walk(path)) {
+            return walk.sorted(Comparator.reverseOrder()).toList();
+        }
+    }
+}

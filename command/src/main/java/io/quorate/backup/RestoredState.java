@@ -1,0 +1,134 @@
+package io.quorate.backup;
+
+import io.quorate.command.CommandException;
+import io.quorate.command.PointInTime;
+import io.quorate.command.Progress;
+import io.quorate.model.Zxid;
+import io.quorate.protocol.txn.TxnDigest;
+import io.quorate.protocol.txn.TxnHeader;
+import io.quorate.tree.Tree;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The state that an ensemble had at a moment, according to its backup.
+///
+/// @param since when it came about; for a snapshot, when the chapter begins
+/// @param span of the chapter that it is from
+/// @param servers the ids of the members; empty if they are unknown
+record RestoredState(Tree tree, Instant since, Span span, List<Long> servers) {
+    private record Candidate(Chapter chapter, Span span, List<Long> servers) {}
+
+    /// A time after the end of the backup stands for its end.
+    ///
+    /// @throws CommandException if the backup does not have the moment; it names the nearest ones
+    static RestoredState of(BackupArchive archive, PointInTime moment, Progress progress)
+            throws IOException, CommandException {
+        List<Span> others = new ArrayList<>();
+        List<Candidate> candidates = new ArrayList<>();
+        CommandException unreadable = null;
+        for (Chapter chapter : archive.chapters().reversed()) {
+            progress.show(() -> chapter.name() + ": looking for " + moment);
+            ChapterIndex index;
+            try {
+                index = chapter.index();
+            } catch (CommandException e) {
+                // Another chapter may have the moment.
+                unreadable = e;
+                continue;
+            }
+            Span span = index.span();
+            if (span == null) {
+                continue;
+            }
+            boolean isOpenEnded = moment.zxid() == null && others.isEmpty() && unreadable == null;
+            if (span.beginsAfter(moment) || (span.endsBefore(moment) && !isOpenEnded)) {
+                others.add(span);
+                continue;
+            }
+            candidates.add(new Candidate(chapter, span, index.servers()));
+            if (moment.zxid() == null) {
+                break;
+            }
+        }
+        if (candidates.isEmpty() && unreadable != null) {
+            throw unreadable;
+        }
+        if (candidates.isEmpty()) {
+            throw others.isEmpty() ? archive.noBackup() : missing(moment, others);
+        }
+        return replay(candidates, moment, progress);
+    }
+
+    /// After a restore by release 0.2.0 or older, or from copied files, one zxid can stand for two states.
+    private static RestoredState replay(List<Candidate> newestFirst, PointInTime moment, Progress progress)
+            throws IOException, CommandException {
+        record Older(Candidate candidate, TxnDigest digest) {}
+        List<Older> older = new ArrayList<>();
+        for (Candidate candidate : newestFirst.subList(1, newestFirst.size())) {
+            ChapterReplay.Result result = ChapterReplay.of(candidate.chapter(), candidate.span(), moment, progress);
+            if (result.fault() == null) {
+                older.add(new Older(candidate, result.tree().digest()));
+            }
+        }
+        Candidate newest = newestFirst.getFirst();
+        RestoredState state = replay(newest, moment, progress);
+        for (Older other : older) {
+            if (!other.digest().equals(state.tree().digest())) {
+                throw new CommandException("The ensemble has used the zxid " + moment + " twice: in "
+                        + other.candidate().chapter().name() + ", "
+                        + other.candidate().span() + ", and in "
+                        + newest.chapter().name() + ", " + newest.span() + ". Name a time.");
+            }
+        }
+        return state;
+    }
+
+    private static RestoredState replay(Candidate from, PointInTime moment, Progress progress)
+            throws IOException, CommandException {
+        ChapterReplay.Result result = ChapterReplay.of(from.chapter(), from.span(), moment, progress);
+        if (result.fault() != null) {
+            // The part that is exact may begin after the moment.
+            Span whole = result.span() != null
+                    ? result.span()
+                    : ChapterReplay.of(from.chapter(), from.span(), PointInTime.END, progress)
+                            .span();
+            throw new CommandException(from.chapter().name() + ": " + result.fault() + ". "
+                    + (whole == null
+                            ? "Nothing of this chapter can be restored; 'quorate backup verify' lists the others."
+                            : "This chapter can be restored " + whole + "."));
+        }
+        TxnHeader last = result.lastTxn();
+        Instant since = Instant.ofEpochMilli(last == null ? from.span().fromMillis() : last.timeMillis());
+        return new RestoredState(result.tree(), since, from.span(), from.servers());
+    }
+
+    private static CommandException missing(PointInTime moment, List<Span> spans) {
+        Span before = null;
+        Span after = null;
+        for (Span span : spans) {
+            if (span.beginsAfter(moment)) {
+                after = after == null || isEarlier(span, after, moment.zxid()) ? span : after;
+            } else {
+                before = before == null || isEarlier(before, span, moment.zxid()) ? span : before;
+            }
+        }
+        if (before != null && after != null) {
+            return new CommandException(moment + " is in a gap of the backup. The nearest moments are " + before.end()
+                    + " and " + after.beginning() + ".");
+        }
+        return new CommandException(
+                before != null
+                        ? "The backup ends at " + before.end() + ", before " + moment + "."
+                        : "The backup begins after " + moment + ", at "
+                                + (after == null ? spans.getLast() : after).beginning() + ".");
+    }
+
+    private static boolean isEarlier(Span one, Span other, @Nullable Zxid asked) {
+        return asked == null
+                ? one.fromMillis() < other.fromMillis()
+                : other.first().isAfter(one.first());
+    }
+}

@@ -1,0 +1,47 @@
+package io.quorate.backup;
+
+import io.quorate.command.PointInTime;
+import io.quorate.model.Zxid;
+import java.time.Instant;
+
+/// A part of a history in which each moment can be restored. Both ends are included.
+///
+/// @param first the zxid of the first state
+/// @param fromMillis since when the ensemble is known to have had that state, in milliseconds since 1970
+/// @param last the zxid of the last state
+/// @param untilMillis until when it is known to have had that one
+record Span(Zxid first, long fromMillis, Zxid last, long untilMillis) {
+    /// One state at one time.
+    static Span at(Zxid zxid, long millis) {
+        return new Span(zxid, millis, zxid, millis);
+    }
+
+    Span extendedTo(Zxid zxid, long millis) {
+        return new Span(first, fromMillis, Zxid.max(last, zxid), Math.max(untilMillis, millis));
+    }
+
+    Span since(long millis) {
+        return new Span(first, Math.min(fromMillis, millis), last, untilMillis);
+    }
+
+    boolean beginsAfter(PointInTime moment) {
+        return !moment.includes(first, fromMillis);
+    }
+
+    boolean endsBefore(PointInTime moment) {
+        return !moment.isReachedBy(last, untilMillis);
+    }
+
+    String beginning() {
+        return Instant.ofEpochMilli(fromMillis) + " (" + first + ")";
+    }
+
+    String end() {
+        return Instant.ofEpochMilli(untilMillis) + " (" + last + ")";
+    }
+
+    @Override
+    public String toString() {
+        return "from " + beginning() + " to " + end();
+    }
+}

@@ -1,0 +1,208 @@
+package io.quorate.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.model.Acl;
+import io.quorate.model.OpCode;
+import io.quorate.model.SessionId;
+import io.quorate.model.Zxid;
+import io.quorate.protocol.txn.LoggedTxn;
+import io.quorate.protocol.txn.Txn;
+import io.quorate.protocol.txn.TxnCodec;
+import io.quorate.protocol.txn.TxnHeader;
+import io.quorate.runtime.disk.TreeRecovery;
+import io.quorate.storage.DataDirectory;
+import io.quorate.storage.RealDisk;
+import io.quorate.storage.StorageSettings;
+import io.quorate.tree.Tree;
+import io.quorate.tree.TtlForms;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Restores from chapters that the test writes. Without an index they are as release 0.2.0 leaves them.
+final class RestoreCommandTest {
+    @TempDir
+    Path directory;
+
+    private int restores;
+
+    /// Txn `n` of a history has the zxid `0x10000000n`, happens at `10 * n` seconds and creates `/NAMEn`.
+    private record History(List<Tree> states, List<LoggedTxn> txns) {
+        static History of(String name, int count) {
+            History history = new History(new ArrayList<>(List.of(Tree.fresh())), new ArrayList<>());
+            for (int n = 1; n <= count; n++) {
+                var header = new TxnHeader(new SessionId(1), n, Zxid.of(1, n), 10_000L * n);
+                var txn = new Txn.Create(OpCode.CREATE, "/" + name + n, null, Acl.OPEN, false, n, 0);
+                history.states.add(history.states.getLast().apply(header, txn).tree());
+                history.txns.add(
+                        TxnCodec.seal(header, txn, history.states.getLast().digest()));
+            }
+            return history;
+        }
+
+        List<LoggedTxn> txns(int first, int last) {
+            return txns.subList(first - 1, last);
+        }
+    }
+
+    private final History history = History.of("a", 9);
+
+    private Path archive() {
+        return directory.resolve("backup");
+    }
+
+    private Chapter chapter(int number, Tree snapshot, int takenAtSeconds, List<LoggedTxn> txns) throws IOException {
+        Path path = archive().resolve("chapter-" + number);
+        var settings = new StorageSettings(0, 0, false, 1, 1 << 20, true, true, false);
+        try (DataDirectory files = DataDirectory.open(new RealDisk(), path, path, settings)) {
+            var _ = files.load(new TreeRecovery(TtlForms.MARKED));
+            if (!snapshot.zxid().equals(Zxid.ZERO)) {
+                files.epochs().save(1, 1);
+                files.installSnapshot(snapshot);
+            }
+            txns.forEach(files.log()::append);
+        }
+        Chapter chapter = new Chapter(path);
+        Files.setLastModifiedTime(
+                Objects.requireNonNull(chapter.snapshot()).path(),
+                FileTime.from(Instant.ofEpochSecond(takenAtSeconds)));
+        return chapter;
+    }
+
+    private Tool restore(Object moment) {
+        Object at = moment instanceof Integer seconds ? Instant.ofEpochSecond(seconds) : moment;
+        return Tool.restore(archive(), "--at", at, "--to", directory.resolve("restored" + restores++));
+    }
+
+    @Test
+    void aMomentIsFoundInItsChapterOrRefusedWithTheNearest() throws IOException {
+        Chapter _ = chapter(1, history.states().get(2), 25, history.txns(3, 4));
+        Chapter _ = chapter(2, history.states().get(7), 75, List.of());
+        // Begun by a backup that reached no leader.
+        Chapter _ = chapter(3, Tree.fresh(), 80, List.of());
+
+        assertThat(restore(27).succeeded()).contains("as of 0x100000002");
+        assertThat(restore(35).succeeded()).contains("Restored the state of 1970-01-01T00:00:30Z, zxid 0x100000003.");
+        assertThat(restore("end").succeeded()).contains("as of 0x100000007");
+        Tool later = restore(99);
+        assertThat(later.succeeded()).contains("as of 0x100000007");
+        assertThat(later.err()).contains("The backup ends at 1970-01-01T00:01:15Z");
+        for (Object moment : List.of(60, "0x100000006")) {
+            assertThat(restore(moment).refused())
+                    .contains("nearest moments are 1970-01-01T00:00:40Z (0x100000004)"
+                            + " and 1970-01-01T00:01:15Z (0x100000007).");
+        }
+        assertThat(restore(24).refused()).contains("The backup begins after");
+        assertThat(restore("0x100000008").refused()).contains("The backup ends at");
+        assertThat(Tool.backup("verify", archive()).succeeded()).isEqualToNormalizingNewlines("""
+                chapter-1: 9 znodes at 0x100000004, 1970-01-01T00:00:40Z
+                chapter-2: 12 znodes at 0x100000007
+                chapter-3: empty
+                Can be restored from 1970-01-01T00:00:25Z (0x100000002) to 1970-01-01T00:00:40Z (0x100000004)
+                Can be restored from 1970-01-01T00:01:15Z (0x100000007) to 1970-01-01T00:01:15Z (0x100000007)
+                """);
+    }
+
+    @Test
+    void aSplicedChapterIsRestoredUpToTheSplice() throws IOException {
+        var spliced = new ArrayList<>(history.txns(3, 4));
+        spliced.addAll(History.of("b", 9).txns(5, 9));
+        Chapter _ = chapter(1, history.states().get(2), 25, spliced);
+
+        assertThat(restore(35).succeeded()).contains("as of 0x100000003");
+        assertThat(restore(40).succeeded()).contains("as of 0x100000004");
+        assertThat(restore("0x100000004").succeeded()).contains("as of 0x100000004");
+        for (Object moment : List.of(45, 70, "end")) {
+            assertThat(restore(moment).refused()).contains("digest", "to 1970-01-01T00:00:40Z (0x100000004).");
+        }
+        Tool verify = Tool.backup("verify", archive());
+        assertThat(verify.refused()).contains("after the txn 0x100000005");
+        assertThat(verify.out()).contains("to 1970-01-01T00:00:40Z (0x100000004)");
+    }
+
+    @Test
+    void aSnapshotThatHasPartsOfLaterTxnsIsRestoredOnlyAfterThem() throws IOException {
+        Chapter _ = chapter(1, history.states().get(4).as(Zxid.of(1, 2)), 25, history.txns(3, 6));
+
+        assertThat(restore("0x100000002").refused()).contains("is not exact", "from 1970-01-01T00:00:40Z");
+        assertThat(restore(35).refused()).contains("is not exact");
+        assertThat(restore(45).succeeded()).contains("as of 0x100000004");
+    }
+
+    @Test
+    void txnsThatNoLeaderHasConfirmedAreNotRestored() throws Exception {
+        try (ChapterWriter writer = ChapterWriter.open(new BackupArchive(archive()).begin())) {
+            writer.install(history.states().get(2), 25_000);
+            assertThat(restore("end").refused()).contains("There is no backup");
+            writer.confirm(26_000, List.of());
+            assertThat(writer.append(history.txns().get(2), true)).isNull();
+            assertThat(writer.append(history.txns().get(3), false)).isNull();
+            assertThat(writer.append(History.of("b", 5).txns().getLast(), false))
+                    .contains("digest");
+        }
+        assertThat(restore("end").succeeded()).contains("as of 0x100000003");
+    }
+
+    @Test
+    void aMissingLastLogFileIsNoticed() throws Exception {
+        Chapter chapter = new BackupArchive(archive()).begin();
+        try (ChapterWriter writer = ChapterWriter.open(chapter)) {
+            writer.install(history.states().get(2), 25_000);
+            assertThat(writer.append(history.txns().get(2), false)).isNull();
+            writer.confirm(35_000, List.of());
+        }
+        Files.delete(chapter.logs().getLast());
+        assertThat(restore("end").refused()).contains("the log ends at 0x100000002, expected 0x100000003");
+    }
+
+    @Test
+    void newDirectoriesGetAMyidAndAnEpochAboveAllOthers() throws IOException {
+        Chapter chapter = chapter(1, history.states().get(2), 25, history.txns(3, 4));
+        new ChapterIndex(Span.at(Zxid.of(1, 2), 25_000), true, List.of(4L, 7L))
+                .write(Chapter.DISK, chapter.directory());
+        Path one = directory.resolve("one");
+        Path other = directory.resolve("other");
+
+        assertThat(Tool.restore(archive(), "--before", "0x100000004", "--to", one, "--to", other)
+                        .succeeded())
+                .contains("as of 0x100000003", "begins at epoch 1000.");
+        assertThat(one.resolve("myid")).hasContent("4");
+        assertThat(other.resolve("myid")).hasContent("7");
+        assertThat(restore("end").err()).contains("has no myid");
+
+        Files.move(one.resolve("version-2"), one.resolve("version-2.old"));
+        assertThat(Tool.restore(archive(), "--to", one, "--myid", 7).refused()).contains("has the myid 4, not 7");
+        assertThat(Tool.restore(archive(), "--to", one, "--epoch", 1).refused()).contains("expected more than 1");
+        Tool again = Tool.restore(archive(), "--to", one);
+        assertThat(again.succeeded()).contains("begins at epoch 1000.");
+        assertThat(again.err()).contains("restore all servers again with --epoch 2000");
+    }
+
+    @Test
+    void anOldLogOfTheConfiguredServerIsNamed() throws IOException {
+        Chapter old = chapter(1, history.states().get(2), 25, history.txns(3, 4));
+        Path data = directory.resolve("data");
+        Path config = Files.writeString(
+                directory.resolve("zoo.cfg"), "clientPort=1\ndataDir=" + data + "\ndataLogDir=" + old.directory());
+
+        assertThat(Tool.restore(archive(), "--config", config).refused()).contains(old.files() + " exists.");
+        assertThat(data).doesNotExist();
+    }
+
+    @Test
+    void whatIsMissingIsAskedFor() {
+        assertThat(Tool.backup().refused()).contains("Where to?");
+        assertThat(Tool.backup(archive()).refused()).contains("No servers are known.");
+        assertThat(restore("end").refused()).contains("There is no backup in");
+        assertThat(restore("yesterday").refused()).contains("'yesterday' is neither a zxid");
+        assertThat(Tool.restore(archive()).exitCode()).isEqualTo(2);
+    }
+}

@@ -1,0 +1,143 @@
+package io.quorate.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.protocol.peer.ServerState;
+import io.quorate.runtime.Server;
+import io.quorate.runtime.configuration.ConfigReader;
+import io.quorate.runtime.configuration.InvalidConfigException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.zookeeper.Watcher.Event.KeeperState;
+import org.apache.zookeeper.ZooKeeper;
+
+/// An ensemble in this JVM, on real ports, each server with a `dataLogDir`.
+final class ThreeServers implements AutoCloseable {
+    static final List<Integer> IDS = List.of(1, 2, 3);
+
+    private final Path directory;
+    private final Map<Integer, Server> running = new TreeMap<>();
+    private final List<Socket> reservations = new ArrayList<>();
+    private final List<Integer> halts = new CopyOnWriteArrayList<>();
+
+    ThreeServers(Path directory, String settings) throws IOException {
+        this.directory = directory;
+        var members = new StringBuilder();
+        for (int id : IDS) {
+            members.append("server.%d=127.0.0.1:%d:%d%n".formatted(id, reservePort(), reservePort()));
+        }
+        for (int id : IDS) {
+            Files.createDirectories(data(id));
+            Files.writeString(data(id).resolve("myid"), id + "\n");
+            Files.writeString(config(id), """
+                    tickTime=2000
+                    initLimit=10
+                    syncLimit=5
+                    clientPortAddress=127.0.0.1
+                    clientPort=%d
+                    admin.enableServer=false
+                    4lw.commands.whitelist=*
+                    forceSync=no
+                    preAllocSize=64
+                    dataDir=%s
+                    dataLogDir=%s
+                    %s%s
+                    """.formatted(reservePort(), data(id), log(id), members, settings));
+        }
+    }
+
+    /// A socket that is bound and does not listen keeps the port from others, and lets a server listen on it.
+    private int reservePort() throws IOException {
+        var socket = new Socket();
+        reservations.add(socket);
+        socket.setReuseAddress(true);
+        socket.bind(new InetSocketAddress(0));
+        return socket.getLocalPort();
+    }
+
+    Path config(int id) {
+        return directory.resolve("zoo" + id + ".cfg");
+    }
+
+    Path data(int id) {
+        return directory.resolve("data" + id);
+    }
+
+    Path log(int id) {
+        return directory.resolve("log" + id);
+    }
+
+    String address() {
+        return "127.0.0.1:" + Objects.requireNonNull(running.get(leader())).clientPort();
+    }
+
+    /// Starts those that do not run, and waits until all serve.
+    ThreeServers start() throws InvalidConfigException {
+        for (int id : IDS) {
+            if (!running.containsKey(id)) {
+                var config = ConfigReader.read(List.of(config(id).toString()), new Properties());
+                running.put(id, Server.start(config, halts::add));
+            }
+        }
+        awaitServing();
+        return this;
+    }
+
+    private void awaitServing() {
+        while (!running.values().stream().allMatch(server -> server.status().serving())) {
+            assertThat(halts).isEmpty();
+            assertThat(Thread.currentThread().isInterrupted()).isFalse();
+            LockSupport.parkNanos(5_000_000);
+        }
+    }
+
+    int leader() {
+        return running.entrySet().stream()
+                .filter(server -> server.getValue().status().state() == ServerState.LEADING)
+                .findFirst()
+                .orElseThrow()
+                .getKey();
+    }
+
+    void restartLeader() throws InvalidConfigException {
+        Objects.requireNonNull(running.remove(leader())).close();
+        start();
+    }
+
+    void stop() {
+        running.values().forEach(Server::close);
+        running.clear();
+    }
+
+    ZooKeeper connect() throws IOException, InterruptedException {
+        var connected = new CountDownLatch(1);
+        var client = new ZooKeeper(address(), 40_000, event -> {
+            if (event.getState() == KeeperState.SyncConnected) {
+                connected.countDown();
+            }
+        });
+        connected.await();
+        return client;
+    }
+
+    @Override
+    public void close() throws IOException {
+        stop();
+        for (Socket socket : reservations) {
+            socket.close();
+        }
+        assertThat(halts).isEmpty();
+    }
+}

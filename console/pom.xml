@@ -27,6 +27,10 @@
       <groupId>io.quorate</groupId>
       <artifactId>quorate-client</artifactId>
     </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.dataformat</groupId>
+      <artifactId>jackson-dataformat-yaml</artifactId>
+    </dependency>
     <!-- What the pages are drawn with; browsers get it from the server. -->
     <dependency>
       <groupId>org.webjars.npm</groupId>

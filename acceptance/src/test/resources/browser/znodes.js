@@ -103,7 +103,7 @@ async function visitZnodes(page, url, picture) {
   await dialog.getByRole('button', { name: 'Delete 3 znodes' }).click();
   await heading('/app');
   await item('moved').waitFor({ state: 'detached' });
-  await page.locator('input[accept=".json"]').setInputFiles(await file.path());
+  await page.locator('input[accept*=".json"]').setInputFiles(await file.path());
   await dialog.getByRole('textbox', { name: 'import them to' }).fill('/app/imported');
   await dialog.getByRole('button', { name: 'Import' }).click();
   await heading('/app/imported');
@@ -130,6 +130,26 @@ async function visitZnodes(page, url, picture) {
   await dialog.getByText('Lock yourself out?').waitFor();
   await dialog.getByRole('button', { name: 'Cancel' }).click();
   await button('Discard').last().click();
+
+  // No path, id or data can reverse the text of the page, and editing keeps them as they are.
+  const odd = '/app/a\u202eb';
+  const acl = ['world:anyone:cdrwa', 'digest:x\u202e\ny:z:r'];
+  await somebodyElse('POST', odd, 'c\u202ed <U+202E>');
+  await send('PUT', 'acl', { path: odd }, Buffer.from(JSON.stringify(acl)));
+  await page.goto(`${url}/console/#/Znodes?${new URLSearchParams({ path: odd })}`);
+  await heading('/app/a<U\\+202E>b');
+  await shows('c<U+202E>d <U+003C>U+202E>');
+  assert.doesNotMatch(await page.evaluate(() => document.body.textContent
+    + [...document.querySelectorAll('input, textarea')].map((field) => field.value + field.placeholder)), /\u202e/);
+  await data.fill(`${await data.inputValue()}!`);
+  await button('Save').click();
+  await see('Saved.');
+  await page.locator('details:has(.acl-rows)').evaluate((details) => { details.open = true; });
+  await page.getByRole('checkbox', { name: 'write' }).last().check();
+  await Promise.all([page.waitForResponse(/api\/acl/), button('Save the ACL').click()]);
+  const saved = await send('GET', 'znode', { path: odd });
+  assert.deepEqual([saved.text, saved.acl], ['c\u202ed <U+202E>!', [acl[0], `${acl[1]}w`]]);
+  await somebodyElse('DELETE', odd);
 
   // Somebody deletes the open znode.
   await open('/app/imported/a b/"c"');

@@ -59,6 +59,9 @@ const own = async (name, parameters, options) =>
 /// Requests that only the console uses.
 export const get = (name, parameters = {}) => own(name, parameters, {});
 
+/// The same for a reply that may take long.
+export const getLarge = (name, parameters) => own(name, parameters, { isDownload: true });
+
 /// The same with a body, and all changes.
 export const request = (method, name, parameters = {}, body = '') =>
   own(name, parameters, { method, body, headers: { 'x-quorate-console': '1' } });

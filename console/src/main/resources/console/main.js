@@ -2,6 +2,7 @@
 
 import { html, render } from './lib/lit-html.js';
 import { language, speak, t } from './words.js';
+import { showHidden } from './escapes.js';
 import { explain } from './failures.js';
 import { signing } from './sign.js';
 import { isServing, notice, refresh as refreshState, silentMillis } from './status.js';
@@ -82,6 +83,7 @@ export function draw() {
   document.documentElement.dataset.theme = theme();
   document.title = `${t(name)} – Quorate`;
   render(frame(), document.body);
+  showHidden(document.body);
 }
 
 /// Asks for what the chosen page shows.

@@ -2,6 +2,7 @@
 
 import { html } from './lib/lit-html.js';
 import { visitor } from './api.js';
+import { toField } from './escapes.js';
 import { t } from './words.js';
 import * as acl from './znodes/acl.js';
 import * as actions from './znodes/actions.js';
@@ -87,7 +88,7 @@ const tools = (znode) => html`
       ${znode.path === '/' || !znode.readable ? '' : html`
         <button type="button" @click=${() => actions.copy(znode)}>${t('Copy …')}</button>
         <button type="button" @click=${() => actions.move(znode)}>${t('Move …')}</button>`}
-      <label class="button">${t('Import …')}<input type="file" accept=".json" class="hidden"
+      <label class="button">${t('Import …')}<input type="file" accept=".json,.yaml,.yml" class="hidden"
         @change=${(event) => actions.importFile(event, znode)}></label>` : ''}
     ${znode.readable ? html`<button type="button" @click=${() => actions.exportAll(znode)}>${t('Export')}</button>` : ''}
     ${znode.changes && znode.path !== '/' ? html`
@@ -129,7 +130,7 @@ const missing = () => {
   return html`
     <p class="denied" role="alert">${tell(last ? '{path} was deleted by somebody else.' : '{path} does not exist.', { path })}</p>
     ${drafts.has(path) ? html`
-      <p>${t('Your text is not saved:')}</p><textarea readonly rows="8" aria-label=${t('data')} .value=${drafts.get(path).text}></textarea>` : ''}
+      <p>${t('Your text is not saved:')}</p><textarea readonly rows="8" aria-label=${t('data')} .value=${toField(drafts.get(path).text)}></textarea>` : ''}
     ${settings?.changes ? html`<p class="tools">
       <button type="button" @click=${() => actions.create({ path: parent(path), ...settings }, path)}>${t('Create it …')}</button></p>` : ''}
     ${section('Recent changes', () => history.view(settings?.changes))}`;

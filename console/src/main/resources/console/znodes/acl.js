@@ -3,6 +3,7 @@
 import { html } from '../lib/lit-html.js';
 import { live } from '../lib/directives/live.js';
 import { request, signedInAs } from '../api.js';
+import { fromField, toLine } from '../escapes.js';
 import { t } from '../words.js';
 import { ask } from './dialog.js';
 import { act, tell } from './failures.js';
@@ -61,8 +62,8 @@ const save = (znode) => act(znode.path, async () => {
   if (!rows.length) {
     throw new Error(t('An ACL needs at least one entry.'));
   }
-  const lines = rows.map(({ scheme, id, letters }) => `${scheme}:${id}:${letters}`).join('\n');
-  const put = (sure) => request('PUT', 'acl', { path, version: aversion, below, sure }, lines);
+  const entries = JSON.stringify(rows.map(({ scheme, id, letters }) => `${scheme}:${id}:${letters}`));
+  const put = (sure) => request('PUT', 'acl', { path, version: aversion, below, sure }, entries);
   let done;
   try {
     done = await put(false);
@@ -92,8 +93,8 @@ const row = (znode, { scheme, id, letters }, at) => html`
       ${[...new Set([...SCHEMES, scheme])].map((one) => html`<option .selected=${live(one === scheme)}>${one}</option>`)}</select></td>
     <td class="id">${scheme === 'world' ? html`<span class="hint">${t('everybody')}</span>`
       : scheme === 'auth' ? html`<span class="hint">${signedInAs() || t('sign in first')}</span>` : html`
-      <input aria-label=${t('id')} spellcheck="false" placeholder=${EXAMPLES[scheme] ?? ''} .value=${live(id)} ?readonly=${!znode.changes}
-        @input=${(event) => set(znode, at, { id: event.target.value })}>
+      <input aria-label=${t('id')} spellcheck="false" placeholder=${EXAMPLES[scheme] ?? ''} .value=${live(toLine(id))} ?readonly=${!znode.changes}
+        @input=${(event) => set(znode, at, { id: fromField(event.target.value) })}>
       ${scheme === 'digest' && znode.changes
         ? html`<button type="button" @click=${() => hash(znode, at)}>${t('Password …')}</button>` : ''}`}</td>
     ${Object.entries(PERMISSIONS).map(([letter, word]) => html`

@@ -1,7 +1,8 @@
 // Creates, copies, moves, deletes, exports and imports znodes.
 
 import { html } from '../lib/lit-html.js';
-import { get, request } from '../api.js';
+import { get, getLarge, request } from '../api.js';
+import { fromField, toLine } from '../escapes.js';
 import { t } from '../words.js';
 import { branches, list } from './branches.js';
 import { download } from './content.js';
@@ -34,7 +35,7 @@ export async function create(znode, given = '') {
     title: t('New znode'),
     content: () => html`
       <label>${t('path')}<input name="path" required autofocus spellcheck="false" autocomplete="off"
-        .defaultValue=${given || child(znode.path, '')}></label>
+        .defaultValue=${toLine(given || child(znode.path, ''))}></label>
       <p class="hint">${t('Missing parents are created.')}</p>
       <label>${t('data')}<textarea name="data" rows="5" spellcheck="false"></textarea></label>
       <label>${t('kind')}<select name="mode" @change=${(event) => { mode = event.target.value; draw(); }}>
@@ -46,12 +47,12 @@ export async function create(znode, given = '') {
         <option value="parent">${t('the same ACL as the parent')}</option></select></label>`,
     action: t('Create'),
   }, (form) => request('POST', 'znode', {
-    path: form.get('path'),
+    path: fromField(form.get('path')),
     mode: form.get('mode'),
     acl: form.get('acl'),
     ttl: (form.get('ttl') ?? 0) * SECOND,
     parents: true,
-  }, form.get('data').replaceAll('\r\n', '\n')));
+  }, fromField(form.get('data').replaceAll('\r\n', '\n'))));
   if (made) {
     await relist(parent(made.path));
     say(t('Created.'), made.path);
@@ -63,11 +64,11 @@ async function transfer(znode, verb, title, action, done) {
   const made = await ask({
     title: tell(title, znode),
     content: () => html`
-      <label>${t('new path')}<input name="to" required autofocus spellcheck="false" autocomplete="off" .defaultValue=${znode.path}></label>
+      <label>${t('new path')}<input name="to" required autofocus spellcheck="false" autocomplete="off" .defaultValue=${toLine(znode.path)}></label>
       <p class="hint">${znode.stat.children ? t('All znodes below it go with it.') : ''}
         ${t('The new znodes are persistent, also for containers and those with a TTL.')}</p>`,
     action,
-  }, (form) => request('POST', verb, { path: znode.path, to: form.get('to') }));
+  }, (form) => request('POST', verb, { path: znode.path, to: fromField(form.get('to')) }));
   if (made) {
     const draft = drafts.get(znode.path);
     if (verb === 'move' && draft) {
@@ -148,7 +149,7 @@ export const removeMarked = () => act(open.path, async () => {
 async function save(paths, top) {
   const files = [];
   for (const path of paths) {
-    files.push(await get('export', { path }));
+    files.push(await getLarge('export', { path }));
   }
   const znodes = files.flatMap((file) => file.znodes);
   download(`${nameOf(top) === '/' ? 'znodes' : nameOf(top)}.json`, [JSON.stringify({ path: top, znodes }, null, 2)], 'application/json');
@@ -173,25 +174,16 @@ export async function importFile(event, znode) {
     return;
   }
   await act(znode.path, async () => {
-    const text = await file.text();
-    let content;
-    try {
-      content = JSON.parse(text);
-    } catch (e) {
-      throw new Error(`${tell('{name} is not an exported file.', file)} ${e.message}`);
-    }
-    if (!content.path || !content.znodes?.length) {
-      throw new Error(tell('{name} is not an exported file.', file));
-    }
+    const content = await request('POST', 'inspect', { path: znode.path }, file);
     const made = await ask({
       title: tell('Import {name}', file),
       content: () => html`
-        <p>${tell('The file contains {count} znodes from {path}.', { count: content.znodes.length, path: content.path })}</p>
+        <p>${tell('The file contains {count} znodes from {path}.', content)}</p>
         <label>${t('import them to')}<input name="to" required autofocus spellcheck="false" autocomplete="off"
-          .defaultValue=${content.path}></label>
+          .defaultValue=${toLine(content.path)}></label>
         <label class="check"><input type="checkbox" name="overwrite" value="true">${t('overwrite znodes that exist')}</label>`,
       action: t('Import'),
-    }, (form) => request('POST', 'import', { path: form.get('to'), overwrite: form.get('overwrite') ?? false }, text));
+    }, (form) => request('POST', 'import', { path: fromField(form.get('to')), overwrite: form.get('overwrite') ?? false }, file));
     if (made) {
       await relist(...branches.keys());
       say(tell('Znodes imported: {count}.', made), made.path);

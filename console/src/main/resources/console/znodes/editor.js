@@ -3,6 +3,7 @@
 import { html } from '../lib/lit-html.js';
 import { live } from '../lib/directives/live.js';
 import { request } from '../api.js';
+import { fromField, toField } from '../escapes.js';
 import { t } from '../words.js';
 import { bytesOf, download, dump, size } from './content.js';
 import { ask } from './dialog.js';
@@ -228,8 +229,8 @@ export function view(znode) {
       <small>${hint(znode, shown)}</small>
     </div>
     <textarea aria-label=${t('data')} spellcheck="false" wrap="off" rows=${rows(data)}
-      .value=${live(shown === 'bytes' ? data : draft?.text ?? data)}
-      ?readonly=${!edits} @input=${(event) => type(znode, event.target.value)} @keydown=${(event) => press(event, znode)}></textarea>
+      .value=${live(shown === 'bytes' ? data : toField(draft?.text ?? data))}
+      ?readonly=${!edits} @input=${(event) => type(znode, fromField(event.target.value))} @keydown=${(event) => press(event, znode)}></textarea>
     <p class="tools">
       ${znode.changes ? html`
         <button type="button" class="main" title="Ctrl+S" ?disabled=${!draft} @click=${() => save(znode)}>${t('Save')}</button>

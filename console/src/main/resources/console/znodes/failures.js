@@ -22,8 +22,10 @@ const SENTENCES = {
   CONNECTION_LOSS: UNREACHABLE,
   REQUEST_TIMEOUT: UNREACHABLE,
   SESSION_EXPIRED: UNREACHABLE,
-  TOO_MANY: '{path} has {count} znodes below it; the console handles up to {limit} at once. Use zkCli.sh.',
-  TOO_LARGE: '{path} and the znodes below it have more than {limit} bytes. Use zkCli.sh.',
+  TOO_MANY: '{path} has {count} znodes below it; the console handles up to {limit} at once. Use quorate shell.',
+  TOO_LARGE: '{path} and the znodes below it have more than {limit} bytes. Use quorate shell.',
+  FILE_TOO_LARGE: 'Nothing was imported: the file has more than {limit} {unit}. Use quorate shell import FILE, which has no such limit.',
+  BUSY: 'The console is busy with another import, export, copy or deletion. Try again later.',
   TOO_LARGE_TO_MOVE: '{path} and the znodes below it are too large to be moved at once. Copy them, then delete {path}.',
   INTO_ITSELF: '{to} is {path} itself or below it. Choose another path.',
   SYSTEM: '{path} cannot be deleted.',
@@ -40,7 +42,9 @@ export function explain(error) {
   if (!(error instanceof RequestError)) {
     return error instanceof TypeError ? t('The server does not reply') : error.message;
   }
-  return SENTENCES[error.failure] ? tell(SENTENCES[error.failure], error.values) : t(error.message);
+  return SENTENCES[error.failure]
+    ? tell(SENTENCES[error.failure], { ...error.values, unit: t(error.values.unit ?? '') })
+    : t(error.message);
 }
 
 /// Runs an action and shows its outcome.

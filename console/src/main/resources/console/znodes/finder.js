@@ -3,6 +3,7 @@
 import { html } from '../lib/lit-html.js';
 import { live } from '../lib/directives/live.js';
 import { get } from '../api.js';
+import { fromField, toLine, visible } from '../escapes.js';
 import { t } from '../words.js';
 import { branches, list, wanted } from './branches.js';
 import { act, tell } from './failures.js';
@@ -42,7 +43,7 @@ async function suggest() {
 
 function go(event) {
   event.preventDefault();
-  const text = event.target.elements.path.value.trim();
+  const text = fromField(event.target.elements.path.value.trim());
   const path = (text.startsWith('/') ? text : `/${text}`).replace(/(.)\/+$/, '$1');
   typed = null;
   suggestions = [];
@@ -58,7 +59,7 @@ const filtered = () => (branches.get(open.path)?.total || open.znode?.stat?.chil
 
 const filter = (event) => {
   const path = filtered();
-  const mine = { path, text: event.target.value };
+  const mine = { path, text: fromField(event.target.value) };
   sought = mine;
   pause(() => act(open.path, async () => {
     await list(path, { ...wanted, filter: mine.text });
@@ -74,13 +75,13 @@ export const forget = () => { typed = null; };
 export const view = () => html`
   <form class="finder" role="search" @submit=${go}>
     <input name="path" list="znode-paths" autocomplete="off" spellcheck="false" placeholder=${t('path')} aria-label=${t('path')}
-      .value=${live(typed ?? open.path ?? '')}
-      @input=${(event) => { typed = event.target.value; pause(suggest); }}>
-    <datalist id="znode-paths">${suggestions.map((path) => html`<option value=${path}></option>`)}</datalist>
+      .value=${live(toLine(typed ?? open.path ?? ''))}
+      @input=${(event) => { typed = fromField(event.target.value); pause(suggest); }}>
+    <datalist id="znode-paths">${suggestions.map((path) => html`<option value=${toLine(path)}></option>`)}</datalist>
     <button>${t('Go')}</button>
   </form>
   <input type="search" class="filter" spellcheck="false"
-    placeholder=${tell('filter children of {path}', { path: filtered() })}
+    placeholder=${tell('filter children of {path}', { path: visible(filtered()) })}
     aria-label=${tell('filter children of {path}', { path: filtered() })}
     title=${t('A part of the name; * stands for any characters')}
-    .value=${live(sought?.path === filtered() ? sought.text : branches.get(filtered())?.filter ?? '')} @input=${filter}>`;
+    .value=${live(toLine(sought?.path === filtered() ? sought.text : branches.get(filtered())?.filter ?? ''))} @input=${filter}>`;

@@ -45,7 +45,9 @@ const restore = ({ content, time }) => act(open.path, async () => {
   return tell('The data of {time} are restored.', { time: when(time) });
 });
 
-export const when = (millis) => (millis ? new Date(millis).toLocaleString(undefined, { hour12: false }) : '–');
+export const when = (millis) => (millis ? new Date(millis).toLocaleString(undefined, { hour12: false }) : '–')
+  // Some languages put marks of direction into dates, which the page would show.
+  .replace(/\p{Cf}/gu, '');
 
 export const session = (id) => html`<a href="#/Sessions?${new URLSearchParams({ session: id })}"><code>${id}</code></a>`;
 

@@ -129,7 +129,6 @@ export const CHINESE = {
   '{path} is deleted.': '已删除 {path}。',
   'Znodes deleted: {count}.': '已删除 {count} 个节点。',
   'Znodes exported: {count}. Ephemerals are left out.': '已导出 {count} 个节点，不含临时节点。',
-  '{name} is not an exported file.': '{name} 不是导出的文件。',
   'Import {name}': '导入 {name}',
   'The file contains {count} znodes from {path}.': '文件包含 {path} 的 {count} 个节点。',
   'import them to': '导入到',
@@ -153,10 +152,17 @@ export const CHINESE = {
   'This would exceed the quota of {path}.': '这将超出 {path} 的配额。',
   'This server does not support this. Znodes with a TTL need extendedTypesEnabled=true.':
     '服务器不支持此操作。TTL 节点需要 extendedTypesEnabled=true。',
-  '{path} has {count} znodes below it; the console handles up to {limit} at once. Use zkCli.sh.':
-    '{path} 之下有 {count} 个节点；控制台一次最多处理 {limit} 个。请使用 zkCli.sh。',
-  '{path} and the znodes below it have more than {limit} bytes. Use zkCli.sh.':
-    '{path} 及其下级节点超过 {limit} 字节。请使用 zkCli.sh。',
+  '{path} has {count} znodes below it; the console handles up to {limit} at once. Use quorate shell.':
+    '{path} 之下有 {count} 个节点；控制台一次最多处理 {limit} 个。请使用 quorate shell。',
+  '{path} and the znodes below it have more than {limit} bytes. Use quorate shell.':
+    '{path} 及其下级节点超过 {limit} 字节。请使用 quorate shell。',
+  'Nothing was imported: the file has more than {limit} {unit}. Use quorate shell import FILE, which has no such limit.':
+    '未导入任何内容：文件超过 {limit} {unit}。请使用 quorate shell import FILE，它没有此限制。',
+  'bytes for one znode': '字节（单个节点）',
+  znodes: '个节点',
+  'sequence numbers': '个顺序号',
+  'The console is busy with another import, export, copy or deletion. Try again later.':
+    '控制台正在处理另一个导入、导出、复制或删除请求。请稍后重试。',
   '{path} and the znodes below it are too large to be moved at once. Copy them, then delete {path}.':
     '{path} 及其下级节点过大，无法一次移动。请先复制，再删除 {path}。',
   '{to} is {path} itself or below it. Choose another path.': '{to} 就是 {path} 或在其之下。请换一个路径。',

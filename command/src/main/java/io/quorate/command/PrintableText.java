@@ -3,7 +3,7 @@ package io.quorate.command;
 import java.util.Locale;
 
 /// Text from znodes, clients and servers, for a terminal: whatever could move the cursor, change colours or reverse
-/// the line is shown as an escape such as `\n`.
+/// the line is shown as an escape such as `\n`. The escapes are those of JSON, so a line of JSON keeps its meaning.
 public final class PrintableText {
     private PrintableText() {}
 
@@ -21,14 +21,24 @@ public final class PrintableText {
                             case '\n' -> "\\n";
                             case '\r' -> "\\r";
                             case '\t' -> "\\t";
-                            default -> String.format(Locale.ROOT, "\\u%04x", c);
+                            default -> escape(c);
                         });
             }
         });
         return printable.toString();
     }
 
-    private static boolean isPrintable(int c) {
+    /// A character outside the Basic Multilingual Plane has two escapes, as in JSON.
+    public static String escape(int codePoint) {
+        StringBuilder escapes = new StringBuilder();
+        for (char unit : Character.toChars(codePoint)) {
+            escapes.append(String.format(Locale.ROOT, "\\u%04x", (int) unit));
+        }
+        return escapes.toString();
+    }
+
+    /// False for control characters, and for those that are invisible or change the direction of text.
+    public static boolean isPrintable(int c) {
         return switch (Character.getType(c)) {
             case Character.CONTROL,
                     Character.FORMAT,

@@ -3,6 +3,7 @@ package io.quorate.history;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.quorate.command.DataDirectoryOptions;
+import io.quorate.command.PrintableText;
 import io.quorate.model.Zxid;
 import io.quorate.storage.RealDisk;
 import io.quorate.storage.inspection.DataFileReader;
@@ -61,7 +62,7 @@ public final class HistoryCommand implements Callable<Integer> {
         int[] count = new int[1];
         ZnodeChangeReader changes = new ZnodeChangeReader(concerns(wanted), change -> {
             count[0]++;
-            out.println(json ? json(change) : ZnodeChangeText.line(change));
+            out.println(PrintableText.of(json ? json(change) : ZnodeChangeText.line(change)));
         });
         List<Path> logs = reader.logs(place.logs(spec.commandLine()));
         begin(reader, logs, changes);

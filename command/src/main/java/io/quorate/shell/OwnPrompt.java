@@ -1,5 +1,6 @@
 package io.quorate.shell;
 
+import io.quorate.command.PrintableText;
 import io.quorate.shell.session.ShellSession;
 
 /// The prompt of `quorate shell`: the server, the state of the session unless it is connected, and the current znode.
@@ -20,7 +21,8 @@ record OwnPrompt(ShellSession shell, boolean colours) {
             case AUTH_FAILED -> " (credentials rejected)";
             case EXPIRED -> " (session expired)";
         };
-        return coloured(BOLD, server()) + coloured(RED, state) + " " + shell.currentZnode() + "> ";
+        return coloured(BOLD, server()) + coloured(RED, state) + " "
+                + PrintableText.of(String.valueOf(shell.currentZnode())) + "> ";
     }
 
     private String server() {

@@ -2,6 +2,7 @@ package io.quorate.shell;
 
 import io.quorate.client.Client;
 import io.quorate.client.RequestException;
+import io.quorate.command.PrintableText;
 import io.quorate.model.Stat;
 import io.quorate.shell.session.CommandFailedException;
 import io.quorate.shell.session.RelativePath;
@@ -74,7 +75,8 @@ final class PathCandidates {
         if (names.size() > MOST_SHOWN) {
             // Without a candidate for the others, the terminal would complete what only the shown ones have in common.
             String common = common(names.getFirst(), names.getLast());
-            candidates.add(new Candidate(typedParent + common, common + "...", null, "more", null, null, false));
+            candidates.add(new Candidate(
+                    typedParent + common, PrintableText.of(common) + "...", null, "more", null, null, false));
         }
         Map<String, CompletableFuture<Optional<Stat>>> stats = new LinkedHashMap<>();
         for (String name : names.subList(0, Math.min(names.size(), MOST_SHOWN))) {
@@ -88,7 +90,8 @@ final class PathCandidates {
             String name = entry.getKey();
             // Absolute paths, as in zkCli.sh, must not end with a slash.
             String shown = hasChildren && shell.currentZnode() != null ? name + "/" : name;
-            candidates.add(new Candidate(typedParent + shown, shown, null, null, null, null, !hasChildren));
+            candidates.add(
+                    new Candidate(typedParent + shown, PrintableText.of(shown), null, null, null, null, !hasChildren));
         }
         return candidates;
     }

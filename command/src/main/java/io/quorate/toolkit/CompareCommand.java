@@ -1,5 +1,6 @@
 package io.quorate.toolkit;
 
+import io.quorate.command.TerminalWriter;
 import io.quorate.protocol.MalformedException;
 import io.quorate.storage.RealDisk;
 import io.quorate.storage.inspection.DataFileReader;
@@ -71,7 +72,7 @@ public final class CompareCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = TerminalWriter.ifTerminal(spec.commandLine().getOut());
         ZnodeLevels older = read(left, out);
         ZnodeLevels newer = read(right, out);
         out.println(older.summary());

@@ -1,5 +1,6 @@
 package io.quorate.toolkit;
 
+import io.quorate.command.TerminalWriter;
 import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.TxnCodec;
@@ -117,7 +118,7 @@ public final class LogCommand implements Callable<Integer> {
     }
 
     private PrintWriter out() {
-        return spec.commandLine().getOut();
+        return TerminalWriter.ifTerminal(spec.commandLine().getOut());
     }
 
     private int complain(int code, String sentence) {

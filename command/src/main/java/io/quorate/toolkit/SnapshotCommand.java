@@ -1,5 +1,6 @@
 package io.quorate.toolkit;
 
+import io.quorate.command.TerminalWriter;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.txn.DigestAt;
@@ -66,7 +67,7 @@ public final class SnapshotCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = TerminalWriter.ifTerminal(spec.commandLine().getOut());
         PrintWriter err = spec.commandLine().getErr();
         if (data && json) {
             err.println("Cannot specify both data dump (-d) and json mode (-json) in same call");

@@ -140,6 +140,17 @@ final class HistoryCommandTest {
     }
 
     @Test
+    void aPathCannotReverseTheLine() {
+        log(create("/a\u202eb", "\u202e", false));
+        for (String form : List.of("--below", "--json")) {
+            assertThat(run(new HistoryCommand(), "/a\u202eb", form, "--data", data.toString()))
+                    .isZero();
+        }
+        assertThat(out.toString().lines()).hasSize(2).allMatch(line -> line.contains("/a\\u202eb"));
+        assertThat(out.toString()).doesNotContain("\u202e");
+    }
+
+    @Test
     void whatTheLogDoesNotTellIsSaid() {
         assertThat(run(new HistoryCommand(), "/b", "--data", data.toString())).isEqualTo(1);
         assertThat(err.toString()).isEqualToIgnoringNewLines("The log that is left does not tell of /b.");

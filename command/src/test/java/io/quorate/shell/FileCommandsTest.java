@@ -1,12 +1,23 @@
 package io.quorate.shell;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.apache.ApacheServer;
+import io.quorate.client.Client;
+import io.quorate.client.ClientSettings;
+import io.quorate.client.ConnectString;
+import io.quorate.client.CreateMode;
+import io.quorate.model.Acl;
+import io.quorate.model.Identity;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -64,6 +75,87 @@ final class FileCommandsTest {
         run("set", "/copy", "changed");
         assertThat(run("import", "-f", file, "/copy").exitCode()).isZero();
         assertThat(json("get", "/copy")).contains("\"data\":\"top\"");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"odd.json", "odd.yaml"})
+    void largeAndOddZnodesComeBackAsTheyWere(String name) throws Exception {
+        List<Acl> acl = List.of(Acl.OPEN.getFirst(), new Acl(0, new Identity("digest", "a,\r\nb\u0000\u0085:c")));
+        byte[] binary = new byte[1_000_000];
+        new Random(1).nextBytes(binary);
+        List<byte[]> values = new ArrayList<>(List.of(binary));
+        for (String text : List.of("word ", "a😀", "\u007f\u0085 \u2028\ufeff\uffff\t \r\n")) {
+            values.add(text.repeat(1_000_000 / text.getBytes(UTF_8).length).getBytes(UTF_8));
+        }
+        try (Client client = Client.open(ClientSettings.of(ConnectString.parse(server.address())), _ -> {})) {
+            // The parent has a counter, which is raised by creating and deleting children.
+            List<String> names = List.of("counting", " #: - \"'\\ ", "\u202e数据", "null");
+            for (int i = 0; i < names.size(); i++) {
+                Client.await(client.create("/app/" + names.get(i), values.get(i), acl, CreateMode.PERSISTENT, 0));
+            }
+        }
+        String file = directory.resolve(name).toString();
+        assertThat(run("export", "/app", file).exitCode()).isZero();
+        assertThat(run("import", file, "/copy").err()).isEqualTo("Imported 6 znodes below /copy\n");
+        assertThat(run("diff", "/app", "/copy").exitCode()).isZero();
+    }
+
+    /// As the console exports a selection, and a subtree of ephemerals.
+    @Test
+    void aFileMayLackParentsOrHaveNoZnodes() throws Exception {
+        Path file = Files.writeString(directory.resolve("selection"), """
+                znodes: [{path: /a/b/c, data: one}, {path: /a/d/e}, {path: /a/d/e/f}]
+                path: /a
+                """);
+        assertThat(run("import", file.toString(), "/no/copy").err())
+                .isEqualTo("The parent of /no/copy does not exist. Create it first.\n");
+        assertThat(run("import", file.toString(), "/copy").exitCode()).isZero();
+        assertThat(json("getAllChildrenNumber", "/copy")).contains("\"count\":5");
+        run("export", "/zookeeper", file.toString());
+        assertThat(run("import", file.toString(), "/empty").err()).isEqualTo("Imported 0 znodes below /empty\n");
+        Files.writeString(file, "{\"path\": \"/long\", \"znodes\": [{\"path\": \"/long\"}, {\"path\": \"/b\"}]}");
+        assertThat(run("import", file.toString()).err()).contains("expected only znodes below /long");
+        assertThat(run("stat", "/long").exitCode()).isEqualTo(1);
+    }
+
+    @Test
+    void aFileMayBeAPipe() throws Exception {
+        String file = directory.resolve("app.json").toString();
+        String pipe = directory.resolve("pipe").toString();
+        run("export", "/app", file);
+        assertThat(new ProcessBuilder("mkfifo", pipe).start().waitFor()).isZero();
+        Process writer = new ProcessBuilder("cp", file, pipe).start();
+        assertThat(run("import", pipe, "/copy").err()).isEqualTo("Imported 2 znodes below /copy\n");
+        assertThat(writer.waitFor()).isZero();
+    }
+
+    /// The counter of this file would take hours. The first line of progress about it interrupts the import.
+    @Test
+    void aLongImportShowsItsProgress() throws Exception {
+        Path file = Files.writeString(
+                directory.resolve("long.yaml"), "{path: /long, znodes: [{path: /long, counter: 1000000000}]}");
+        Thread person = Thread.currentThread();
+        ByteArrayOutputStream screen = new ByteArrayOutputStream() {
+            private boolean seen;
+
+            @Override
+            public synchronized void flush() {
+                if (!seen && toString(UTF_8).contains("Restoring sequence numbers: 0 of 1 znodes (0 %)")) {
+                    seen = true;
+                    person.interrupt();
+                }
+            }
+        };
+        PrintStream before = System.err;
+        System.setErr(new PrintStream(screen, false, UTF_8));
+        System.setProperty("quorate.progress", "true");
+        try {
+            assertThatThrownBy(() -> run("import", file.toString())).isInstanceOf(InterruptedException.class);
+        } finally {
+            System.clearProperty("quorate.progress");
+            System.setErr(before);
+        }
+        assertThat(screen.toString(UTF_8)).contains("(0 %)\r\033[K");
     }
 
     @Test

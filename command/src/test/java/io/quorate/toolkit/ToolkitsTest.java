@@ -116,6 +116,37 @@ final class ToolkitsTest {
         return said.toString();
     }
 
+    @Test
+    void aTerminalGetsEscapesAndAPipeTheCharacters() throws Exception {
+        String path = "/a\u202eb";
+        Path odd = Files.createDirectory(directory.resolve("odd"));
+        FileTxnLog txns = new FileTxnLog(odd.toFile());
+        Record create = new CreateTxn(path, "\u001b[2J".getBytes(UTF_8), Ids.OPEN_ACL_UNSAFE, false, 1);
+        TxnHeader header = new TxnHeader(SESSION, 1, 1, 1, OpCode.create);
+        txns.append(new Request(SESSION, 1, OpCode.create, header, create, 1));
+        txns.commit();
+        txns.close();
+        DataTree tree = new DataTree();
+        tree.createNode(path, new byte[9], Ids.OPEN_ACL_UNSAFE, 0, -1, 7, 8);
+        String file = odd.resolve("snapshot.7").toString();
+        new FileSnap(odd.toFile())
+                .serialize(tree, new ConcurrentHashMap<>(), Path.of(file).toFile(), false);
+
+        assertThat(ours(new LogCommand(), odd + "/log.1")).contains(path);
+        System.setProperty("quorate.terminal", "true");
+        try {
+            assertThat(List.of(
+                            ours(new LogCommand(), odd + "/log.1"),
+                            ours(new SnapshotCommand(), file),
+                            ours(new SnapshotCommand(), "-json", file),
+                            ours(new SnapshotCommand(), "--largest", "1", file),
+                            ours(new CompareCommand(), "-l", file, "-r", snapshot.toString(), "-b", "1", "-n", "1")))
+                    .allSatisfy(text -> assertThat(text).contains("a\\u202eb").doesNotContain("\u202e", "\u001b"));
+        } finally {
+            System.clearProperty("quorate.terminal");
+        }
+    }
+
     /// Apache's tools visit children in the order of their hashes.
     private static List<String> blocks(String text, String beginning) {
         return Arrays.stream(text.split(beginning, -1)).sorted().toList();

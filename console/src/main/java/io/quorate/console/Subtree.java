@@ -4,6 +4,7 @@ import io.quorate.admin.Fields;
 import io.quorate.client.Client;
 import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
+import io.quorate.export.ExportedZnode;
 import io.quorate.model.Acl;
 import io.quorate.model.Stat;
 import java.util.ArrayList;
@@ -11,107 +12,107 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /// Reads a znode and all below it. Each is read at another time, and znodes that are deleted meanwhile are left out.
-record Subtree(Client client) {
-    /// The console reads and changes so many znodes in one request.
-    static final int MOST_ZNODES = 200_000;
-
-    private static final long MOST_BYTES = 32L << 20;
-
-    /// Requests in flight: enough to hide the round trip.
-    private static final int AHEAD = 200;
+record Subtree(Client client, String top, SubtreeBudget budget) {
+    /// Requests in flight. Each reply may have a megabyte before the budget counts it.
+    private static final int AHEAD = 32;
 
     /// A znode that is to be created elsewhere.
-    record Copy(String path, byte[] data, List<Acl> acl, Stat stat) {}
+    record Copy(ExportedZnode znode, int version, boolean ephemeral) {}
+
+    private record Announced(List<Acl> acl, int dataBytes) {}
+
+    private interface Reader<T> {
+        void read(String path, T reply) throws HttpErrorException;
+    }
+
+    Subtree(Client client, String top) {
+        this(client, top, SubtreeBudget.of(top));
+    }
 
     /// `top` and the paths of all znodes below it, parents before their children.
-    List<String> paths(String top) throws InterruptedException, HttpErrorException {
+    ///
+    /// @throws HttpErrorException if there are too many of them, or they are too long
+    List<String> paths() throws InterruptedException, HttpErrorException {
         int below = Client.await(client.getAllChildrenNumber(top));
-        if (below >= MOST_ZNODES) {
-            throw tooMany(top, below);
+        if (below >= SubtreeBudget.MAX_ZNODES) {
+            throw tooMany(below);
         }
+        budget.addPath(top);
         List<String> all = new ArrayList<>(List.of(top));
-        List<String> level = all;
-        while (!level.isEmpty()) {
-            List<String> next = new ArrayList<>();
-            ask(
-                    level,
-                    client::getAllChildren,
-                    (path, found) ->
-                            found.names().stream().sorted().forEach(name -> next.add(ZnodePaths.child(path, name))));
-            level = List.copyOf(next);
-            all.addAll(level);
-            if (all.size() > MOST_ZNODES) {
-                throw tooMany(top, all.size());
-            }
+        for (int listed = 0; listed < all.size(); ) {
+            List<String> level = List.copyOf(all.subList(listed, all.size()));
+            listed = all.size();
+            ask(level, client::getAllChildren, (path, found) -> {
+                for (String name : found.names().stream().sorted().toList()) {
+                    all.add(ZnodePaths.child(path, name));
+                    budget.addPath(all.getLast());
+                }
+                if (all.size() > SubtreeBudget.MAX_ZNODES) {
+                    throw tooMany(all.size());
+                }
+            });
         }
         return all;
     }
 
-    private static HttpErrorException tooMany(String top, int below) {
+    private HttpErrorException tooMany(int below) {
         return new HttpErrorException(
                 413,
                 "TOO_MANY",
-                top + " has " + below + " znodes below it; the console handles up to " + MOST_ZNODES
-                        + " in one request. Use zkCli.sh.",
-                new Fields().with("path", top).with("count", below).with("limit", MOST_ZNODES));
+                top + " has " + below + " znodes below it; the console handles up to " + SubtreeBudget.MAX_ZNODES
+                        + " in one request. Use quorate shell.",
+                new Fields().with("path", top).with("count", below).with("limit", SubtreeBudget.MAX_ZNODES));
     }
 
-    /// @throws HttpErrorException if there are too many of them, or if the server hides a part of an ACL
-    List<Copy> copies(String top) throws InterruptedException, HttpErrorException {
-        List<String> paths = paths(top);
-        Map<String, List<Acl>> acls = new HashMap<>();
-        ask(paths, client::getAcl, (path, found) -> acls.put(path, found.acl()));
+    /// @throws HttpErrorException if they are too many or too large, or if the server hides a part of an ACL
+    List<Copy> copies() throws InterruptedException, HttpErrorException {
+        List<String> paths = paths();
+        // The stat tells the size of the data, so none are read if they are too large.
+        Map<String, Announced> announced = new HashMap<>();
+        ask(paths, client::getAcl, (path, found) -> {
+            checkAcl(path, found.acl());
+            budget.add(found.stat().dataLength());
+            announced.put(
+                    path, new Announced(budget.addAcl(found.acl()), found.stat().dataLength()));
+        });
         List<Copy> copies = new ArrayList<>();
-        long bytes = 0;
-        for (int from = 0; from < paths.size(); from += AHEAD) {
-            List<String> part = paths.subList(from, Math.min(paths.size(), from + AHEAD));
-            int before = copies.size();
-            ask(part, path -> client.getData(path, false), (path, found) -> {
-                List<Acl> acl = acls.get(path);
-                // Ignore znodes that were created between the two requests.
-                if (acl != null) {
-                    byte[] data = found.data() == null ? new byte[0] : found.data();
-                    copies.add(new Copy(path, data, acl, found.stat()));
-                }
-            });
-            for (Copy copy : copies.subList(before, copies.size())) {
-                checkAcl(copy);
-                bytes += copy.data().length;
+        ask(paths, path -> client.getData(path, false), (path, found) -> {
+            Announced expected = announced.remove(path);
+            // Ignore znodes that were created between the two requests.
+            if (expected != null) {
+                byte[] data = found.data() == null ? new byte[0] : found.data();
+                budget.add(data.length - expected.dataBytes());
+                Stat stat = found.stat();
+                copies.add(new Copy(
+                        ExportedZnode.of(path, data, expected.acl(), stat),
+                        stat.version(),
+                        stat.ephemeralOwner() != 0));
             }
-            if (bytes > MOST_BYTES) {
-                throw new HttpErrorException(
-                        413,
-                        "TOO_LARGE",
-                        top + " and the znodes below it have more than " + MOST_BYTES + " bytes. Use zkCli.sh.",
-                        new Fields().with("path", top).with("limit", MOST_BYTES));
-            }
-        }
+        });
         return copies;
     }
 
-    private static void checkAcl(Copy copy) throws HttpErrorException {
-        if (AclLines.isHidden(copy.acl())) {
+    private static void checkAcl(String path, List<Acl> acl) throws HttpErrorException {
+        if (AclLines.isHidden(acl)) {
             throw new HttpErrorException(
                     403,
                     "HIDDEN_ACL",
-                    "The ACL of " + copy.path() + " is only shown to users who can change it. Sign in as one.",
-                    new Fields().with("path", copy.path()));
+                    "The ACL of " + path + " is only shown to users who can change it. Sign in as one.",
+                    new Fields().with("path", path));
         }
     }
 
-    private <T> void ask(
-            List<String> paths, Function<String, CompletableFuture<T>> request, BiConsumer<String, T> reader)
-            throws InterruptedException {
+    private <T> void ask(List<String> paths, Function<String, CompletableFuture<T>> request, Reader<T> reader)
+            throws InterruptedException, HttpErrorException {
         for (int from = 0; from < paths.size(); from += AHEAD) {
             List<String> part = paths.subList(from, Math.min(paths.size(), from + AHEAD));
             List<CompletableFuture<T>> calls = part.stream().map(request).toList();
             for (int i = 0; i < part.size(); i++) {
                 try {
-                    reader.accept(part.get(i), Client.await(calls.get(i)));
+                    reader.read(part.get(i), Client.await(calls.get(i)));
                 } catch (RequestException e) {
                     if (!e.is(Failure.NO_NODE)) {
                         throw e;

@@ -22,7 +22,7 @@ record SubtreeChanges(Client client, int maxRequestBytes) {
         if (top.equals("/") || ZnodePaths.isWithin(top, ZnodePaths.SYSTEM)) {
             throw new HttpErrorException(400, "SYSTEM", top + " cannot be deleted.", new Fields().with("path", top));
         }
-        List<String> paths = new Subtree(client).paths(top);
+        List<String> paths = new Subtree(client, top).paths();
         List<Request> requests = new ArrayList<>();
         for (String path : paths.reversed()) {
             requests.add(new Request.Delete(path, Client.ANY_VERSION));
@@ -33,7 +33,7 @@ record SubtreeChanges(Client client, int maxRequestBytes) {
     Fields copy(String from, String to) throws InterruptedException, HttpErrorException {
         List<Request> requests = new ArrayList<>();
         for (Subtree.Copy copy : copies(from, to)) {
-            requests.add(creation(copy, ZnodePaths.moved(copy.path(), from, to)));
+            requests.add(creation(copy, ZnodePaths.moved(copy.znode().path(), from, to)));
         }
         return apply(to, requests);
     }
@@ -43,10 +43,10 @@ record SubtreeChanges(Client client, int maxRequestBytes) {
         List<Subtree.Copy> copies = copies(from, to);
         List<Request> requests = new ArrayList<>();
         for (Subtree.Copy copy : copies) {
-            requests.add(creation(copy, ZnodePaths.moved(copy.path(), from, to)));
+            requests.add(creation(copy, ZnodePaths.moved(copy.znode().path(), from, to)));
         }
         for (Subtree.Copy copy : copies.reversed()) {
-            requests.add(new Request.Delete(copy.path(), copy.stat().version()));
+            requests.add(new Request.Delete(copy.znode().path(), copy.version()));
         }
         if (requests.stream().mapToLong(SubtreeChanges::size).sum() > maxRequestBytes) {
             throw new HttpErrorException(
@@ -68,14 +68,17 @@ record SubtreeChanges(Client client, int maxRequestBytes) {
                     to + " is " + from + " itself or below it.",
                     new Fields().with("path", from).with("to", to));
         }
-        List<Subtree.Copy> copies = new Subtree(client).copies(from);
+        Subtree subtree = new Subtree(client, from);
+        List<Subtree.Copy> copies = subtree.copies();
         for (Subtree.Copy copy : copies) {
-            if (copy.stat().ephemeralOwner() != 0) {
+            // For the request that creates it.
+            subtree.budget().addPath(ZnodePaths.moved(copy.znode().path(), from, to));
+            if (copy.ephemeral()) {
                 throw new HttpErrorException(
                         400,
                         "EPHEMERAL",
-                        copy.path() + " is ephemeral and cannot be copied.",
-                        new Fields().with("path", copy.path()));
+                        copy.znode().path() + " is ephemeral and cannot be copied.",
+                        new Fields().with("path", copy.znode().path()));
             }
         }
         return copies;
@@ -84,7 +87,8 @@ record SubtreeChanges(Client client, int maxRequestBytes) {
     /// Servers do not tell which znodes are containers or have a TTL, so copies are persistent.
     private static Request creation(Subtree.Copy copy, String to) {
         CreateMode mode = CreateMode.PERSISTENT;
-        return new Request.Create(mode.op(), to, copy.data(), new ArrayList<>(copy.acl()), mode.flags(), 0);
+        return new Request.Create(
+                mode.op(), to, copy.znode().data(), new ArrayList<>(copy.znode().acl()), mode.flags(), 0);
     }
 
     private static long size(Request request) {

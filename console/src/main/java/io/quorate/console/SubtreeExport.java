@@ -1,45 +1,45 @@
 package io.quorate.console;
 
 import io.quorate.admin.Fields;
+import io.quorate.export.ExportFormat;
+import io.quorate.export.ExportWriter;
+import io.quorate.export.ExportedZnode;
 import io.quorate.model.Acl;
-import io.quorate.model.Stat;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 
-/// A subtree in the format of the commands `export` and `import` of the shell. Ephemerals and system znodes are left
-/// out.
-final class SubtreeExport {
-    private SubtreeExport() {}
-
-    static Fields of(String path, List<Subtree.Copy> copies) {
+/// A subtree as an exported file. Ephemerals and system znodes are left out.
+record SubtreeExport(String path, List<Subtree.Copy> copies) {
+    /// The whole file in memory, until `Console` calls {@link ZnodeRoutes#export}.
+    Fields fields() {
         List<Fields> znodes = new ArrayList<>();
         for (Subtree.Copy copy : copies) {
-            if (!ZnodePaths.isWithin(copy.path(), ZnodePaths.SYSTEM)
-                    && copy.stat().ephemeralOwner() == 0) {
-                znodes.add(znode(copy));
+            ExportedZnode znode = copy.znode();
+            if (!copy.ephemeral() && !ZnodePaths.isWithin(znode.path(), ZnodePaths.SYSTEM)) {
+                Fields fields = new Fields().with("path", znode.path());
+                ZnodePages.content(znode.data())
+                        .values()
+                        .forEach((name, value) -> fields.with(name.equals("text") ? "data" : name, value));
+                if (!znode.acl().equals(Acl.OPEN)) {
+                    fields.with("acl", AclLines.of(znode.acl()));
+                }
+                znodes.add(znode.counter() < 0 ? fields : fields.with("counter", znode.counter()));
             }
         }
         return new Fields().with("path", path).with("znodes", znodes);
     }
 
-    private static Fields znode(Subtree.Copy copy) {
-        Fields fields = new Fields().with("path", copy.path());
-        String text = ZnodePages.text(copy.data());
-        if (text == null) {
-            fields.with("base64", Base64.getEncoder().encodeToString(copy.data()));
-        } else {
-            fields.with("data", text);
+    /// The text is never in memory as a whole: it is larger than the znodes.
+    void writeTo(OutputStream out) throws IOException {
+        try (ExportWriter writer = new ExportWriter(
+                ExportFormat.JSON.factory().createGenerator(out).useDefaultPrettyPrinter(), path)) {
+            for (Subtree.Copy copy : copies) {
+                if (!copy.ephemeral() && !ZnodePaths.isWithin(copy.znode().path(), ZnodePaths.SYSTEM)) {
+                    writer.write(copy.znode());
+                }
+            }
         }
-        if (!copy.acl().equals(Acl.OPEN)) {
-            fields.with("acl", AclLines.of(copy.acl()));
-        }
-        int counter = counter(copy.stat());
-        return counter == copy.stat().numChildren() ? fields : fields.with("counter", counter);
-    }
-
-    /// The number of the next sequential child: how many children were ever created.
-    static int counter(Stat stat) {
-        return (int) (((long) stat.cversion() + stat.numChildren()) / 2);
     }
 }

@@ -1,151 +1,116 @@
 package io.quorate.console;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.quorate.admin.Fields;
 import io.quorate.client.Client;
 import io.quorate.client.CreateMode;
 import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
-import io.quorate.model.Acl;
-import io.quorate.model.Stat;
-import io.quorate.protocol.client.Request;
+import io.quorate.export.ExportReader;
+import io.quorate.export.ExportedZnode;
+import io.quorate.export.ImportSteps;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
-/// Creates the znodes of an exported file; see {@link SubtreeExport}.
-record SubtreeImport(Client client, boolean overwrites) {
-    /// Creations per request when a counter is increased.
-    private static final int COUNTED_AT_ONCE = 500;
+/// The znodes of an exported file. It is read to its end before anything is changed.
+///
+/// @param from what the znodes are below
+record SubtreeImport(String from, List<ExportedZnode> znodes) {
+    /// The longest escape for one byte, in JSON.
+    private static final int ESCAPE_BYTES = 6;
 
-    /// @param counter number of the next sequential child; -1 if the file contains none
-    private record Entry(String path, byte[] data, List<Acl> acl, int counter) {}
+    /// The YAML parser needs about ten times the length of a value.
+    private static final long MAX_ZNODE_BYTES = Runtime.getRuntime().maxMemory() / 32;
 
-    private record Content(@Nullable String path, List<Entry> znodes) {}
+    /// Each sequence number takes two writes, and other requests for subtrees wait meanwhile.
+    private static final long MAX_COUNTERS = 10_000_000;
 
-    /// @param to where the topmost znode of the file is created
-    Fields run(InputStream file, String to) throws InterruptedException, HttpErrorException {
-        Content content;
-        try (JsonParser in = new JsonFactory().createParser(file)) {
-            content = read(in);
+    /// @param maxDataBytes of a znode that this server accepts
+    /// @throws HttpErrorException if the file is invalid or too large
+    static SubtreeImport read(InputStream file, int maxDataBytes) throws HttpErrorException {
+        SubtreeBudget budget = new SubtreeBudget(() -> tooLarge(SubtreeBudget.MAX_BYTES, "bytes"));
+        // The parsers read ahead, which matters if znodes are small.
+        long maxZnodeBytes = Math.min(MAX_ZNODE_BYTES, (long) ESCAPE_BYTES * maxDataBytes + (64 << 10));
+        List<ExportedZnode> znodes = new ArrayList<>();
+        long counters = 0;
+        try {
+            ExportReader reader = new ExportReader(file, "", new ExportReader.Options(maxZnodeBytes, false));
+            for (ExportedZnode znode = reader.next(); znode != null; znode = reader.next()) {
+                budget.addPath(znode.path());
+                budget.add(znode.data().length);
+                znodes.add(new ExportedZnode(znode.path(), znode.data(), budget.addAcl(znode.acl()), znode.counter()));
+                counters += Math.max(0, znode.counter());
+                if (znodes.size() > SubtreeBudget.MAX_ZNODES) {
+                    throw tooLarge(SubtreeBudget.MAX_ZNODES, "znodes");
+                }
+                if (counters > MAX_COUNTERS) {
+                    throw tooLarge(MAX_COUNTERS, "sequence numbers");
+                }
+            }
+            return new SubtreeImport(reader.path(), znodes);
+        } catch (ExportReader.ZnodeTooLargeException e) {
+            throw tooLarge(maxZnodeBytes, "bytes for one znode");
         } catch (IOException e) {
             throw new HttpErrorException(400, "This is not an exported file: " + e.getMessage());
         }
-        String from = content.path();
-        if (from == null || content.znodes().stream().anyMatch(znode -> !ZnodePaths.isWithin(znode.path(), from))) {
-            throw new HttpErrorException(400, "This is not an exported file: expected a path, and znodes below it.");
-        }
+    }
+
+    private static HttpErrorException tooLarge(long limit, String unit) {
+        return new HttpErrorException(
+                413,
+                "FILE_TOO_LARGE",
+                "Nothing was imported: the file has more than " + limit + " " + unit
+                        + ". Use quorate shell import FILE, which has no such limit.",
+                new Fields().with("limit", limit).with("unit", unit));
+    }
+
+    Fields summary() {
+        return new Fields().with("path", from).with("count", znodes.size());
+    }
+
+    /// @param to where the topmost znode of the file is created
+    Fields run(Client client, String to, boolean overwrites) throws InterruptedException, HttpErrorException {
         int done = 0;
-        for (Entry znode : content.znodes()) {
+        for (ExportedZnode znode : znodes) {
             String path = ZnodePaths.moved(znode.path(), from, to);
             try {
-                put(path, znode);
+                if (!path.equals("/")) {
+                    put(client, to, new ExportedZnode(path, znode.data(), znode.acl(), -1), overwrites);
+                }
             } catch (RequestException e) {
                 if (done == 0) {
                     throw e;
                 }
-                throw SubtreeChanges.partly(path, done, content.znodes().size(), e);
+                throw SubtreeChanges.partly(path, done, znodes.size(), e);
             }
             done++;
         }
-        // After all children have been created.
-        for (Entry znode : content.znodes()) {
-            countOn(ZnodePaths.moved(znode.path(), from, to), znode.counter());
+        ImportSteps steps = new ImportSteps(client);
+        for (ExportedZnode znode : znodes) {
+            steps.raiseCounter(ZnodePaths.moved(znode.path(), from, to), znode.counter());
         }
         return new Fields().with("path", to).with("count", done);
     }
 
-    private void put(String path, Entry znode) throws InterruptedException {
-        if (path.equals("/")) {
-            return;
-        }
+    private static void put(Client client, String top, ExportedZnode znode, boolean overwrites)
+            throws InterruptedException {
         try {
-            var unused = Client.await(client.create(path, znode.data(), znode.acl(), CreateMode.PERSISTENT, 0));
+            create(client, znode);
         } catch (RequestException e) {
-            if (!e.is(Failure.NODE_EXISTS) || !overwrites) {
+            if (e.is(Failure.NO_NODE)) {
+                new ImportSteps(client).createParents(top, znode.path());
+                create(client, znode);
+            } else if (e.is(Failure.NODE_EXISTS) && overwrites) {
+                var unused = Client.await(client.setData(znode.path(), znode.data(), Client.ANY_VERSION));
+                var unusedStat = Client.await(client.setAcl(znode.path(), znode.acl(), Client.ANY_VERSION));
+            } else {
                 throw e;
             }
-            var unused = Client.await(client.setData(path, znode.data(), Client.ANY_VERSION));
-            var unusedStat = Client.await(client.setAcl(path, znode.acl(), Client.ANY_VERSION));
         }
     }
 
-    /// Increases the counter of a znode, so that new sequential children do not reuse numbers. The only way is to
-    /// create children.
-    private void countOn(String path, int counter) throws InterruptedException {
-        Stat stat =
-                counter < 0 ? null : Client.await(client.exists(path, false)).orElse(null);
-        if (stat == null) {
-            return;
-        }
-        String guest = ZnodePaths.child(path, "counting");
-        for (int now = SubtreeExport.counter(stat); now < counter; now += COUNTED_AT_ONCE) {
-            List<Request> requests = new ArrayList<>();
-            for (int i = 0; i < Math.min(counter - now, COUNTED_AT_ONCE); i++) {
-                requests.add(new Request.Create(
-                        CreateMode.PERSISTENT.op(),
-                        guest,
-                        new byte[0],
-                        new ArrayList<>(Acl.OPEN),
-                        CreateMode.PERSISTENT.flags(),
-                        0));
-                requests.add(new Request.Delete(guest, Client.ANY_VERSION));
-            }
-            var unused = Client.await(client.multi(requests));
-        }
-    }
-
-    private static Content read(JsonParser in) throws IOException, HttpErrorException {
-        String path = null;
-        List<Entry> znodes = new ArrayList<>();
-        if (in.nextToken() == JsonToken.START_OBJECT) {
-            while (in.nextToken() == JsonToken.FIELD_NAME) {
-                String field = in.currentName();
-                JsonToken value = in.nextToken();
-                if (field.equals("path")) {
-                    path = in.getText();
-                } else if (field.equals("znodes") && value == JsonToken.START_ARRAY) {
-                    while (in.nextToken() == JsonToken.START_OBJECT) {
-                        znodes.add(entry(in));
-                    }
-                } else {
-                    in.skipChildren();
-                }
-            }
-        }
-        return new Content(path, znodes);
-    }
-
-    private static Entry entry(JsonParser in) throws IOException, HttpErrorException {
-        String path = "";
-        byte[] data = {};
-        List<Acl> acl = Acl.OPEN;
-        int counter = -1;
-        while (in.nextToken() == JsonToken.FIELD_NAME) {
-            String field = in.currentName();
-            in.nextToken();
-            switch (field) {
-                case "path" -> path = in.getText();
-                case "data" -> data = in.getText().getBytes(StandardCharsets.UTF_8);
-                case "base64" -> data = in.getBinaryValue();
-                case "acl" -> acl = acl(in);
-                case "counter" -> counter = in.getValueAsInt();
-                default -> in.skipChildren();
-            }
-        }
-        return new Entry(path, data, acl, counter);
-    }
-
-    private static List<Acl> acl(JsonParser in) throws IOException, HttpErrorException {
-        List<String> lines = new ArrayList<>();
-        while (in.nextToken() == JsonToken.VALUE_STRING) {
-            lines.add(in.getText());
-        }
-        return AclLines.parse(String.join("\n", lines));
+    private static void create(Client client, ExportedZnode znode) throws InterruptedException {
+        var unused = Client.await(client.create(znode.path(), znode.data(), znode.acl(), CreateMode.PERSISTENT, 0));
     }
 }

@@ -111,8 +111,8 @@ record ZnodeChanges(Visitor visitor) {
 
     /// Without the system znodes below the root.
     private List<String> protectable(String top) throws InterruptedException, HttpErrorException {
-        return new Subtree(visitor.client())
-                .paths(top).stream()
+        return new Subtree(visitor.client(), top)
+                .paths().stream()
                         .filter(path -> !top.equals("/") || !ZnodePaths.isWithin(path, ZnodePaths.SYSTEM))
                         .toList();
     }

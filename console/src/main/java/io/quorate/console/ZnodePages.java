@@ -5,12 +5,10 @@ import io.quorate.admin.ServerStats;
 import io.quorate.client.Client;
 import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
+import io.quorate.export.ExportWriter;
 import io.quorate.model.Stat;
 import io.quorate.protocol.client.Response;
 import io.quorate.replica.Survey;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -57,7 +55,7 @@ record ZnodePages(Client client) {
         if (data == null) {
             return new Fields();
         }
-        String text = text(data);
+        String text = ExportWriter.textOrNull(data);
         return text == null
                 ? new Fields().with("base64", Base64.getEncoder().encodeToString(data))
                 : new Fields().with("text", text);
@@ -68,20 +66,8 @@ record ZnodePages(Client client) {
         String about = "/zookeeper/quota" + (path.equals("/") ? "" : path) + "/" + part;
         try {
             byte[] data = Client.await(client.getData(about, false)).data();
-            return data == null ? null : text(data);
+            return data == null ? null : ExportWriter.textOrNull(data);
         } catch (RequestException ignored) {
-            return null;
-        }
-    }
-
-    static @Nullable String text(byte[] data) {
-        try {
-            String text = StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(data))
-                    .toString();
-            return text.chars().allMatch(c -> c >= ' ' || c == '\n' || c == '\t' || c == '\r') ? text : null;
-        } catch (CharacterCodingException ignored) {
             return null;
         }
     }

@@ -11,6 +11,7 @@ import io.quorate.model.Identity;
 import io.quorate.model.Stat;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.transport.web.WebRequest;
+import io.quorate.transport.web.WebResponse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -24,6 +25,10 @@ final class ZnodeRoutes implements AutoCloseable {
     /// Requests that change nothing, although they have a body.
     private static final Set<String> READS = Set.of("POST poll", "POST digest");
 
+    /// Requests that hold a subtree in memory, beside an export and a change of the ACLs below a znode.
+    private static final Set<String> SUBTREES =
+            Set.of("DELETE subtree", "POST copy", "POST move", "POST import", "POST inspect");
+
     /// What a request has beside the data and a path of usual length.
     private static final int REQUEST_BYTES = 1024;
 
@@ -31,6 +36,7 @@ final class ZnodeRoutes implements AutoCloseable {
     private final ServerConfig config;
     private final VisitorSessions sessions;
     private final HistoryPage history;
+    private final SubtreeTurn turn = new SubtreeTurn();
 
     ZnodeRoutes(ServerStats stats, VisitorSessions sessions, ServerConfig config) {
         this.stats = stats;
@@ -75,14 +81,36 @@ final class ZnodeRoutes implements AutoCloseable {
                     "copy",
                     "move",
                     "subtree",
+                    "inspect",
                     "import" -> {
                 Visitor visitor = visitor(request);
                 yield request.method().equals("GET")
                         ? read(name, visitor, path, parameters)
-                        : write(route, visitor, path, request);
+                        : writeInTurn(route, visitor, path, request);
             }
             default -> null;
         };
+    }
+
+    /// `GET export`. The turn lasts until the reply is written.
+    WebResponse export(WebRequest request) throws InterruptedException, HttpErrorException {
+        String path = request.parameters().getOrDefault("path", "/");
+        Client client = visitor(request).client();
+        SubtreeExport export;
+        turn.acquire();
+        try {
+            export = new SubtreeExport(path, new Subtree(client, path).copies());
+        } catch (Throwable failure) {
+            turn.release();
+            throw failure;
+        }
+        return new WebResponse(200, "application/json; charset=utf-8", Map.of(), out -> {
+            try {
+                export.writeTo(out);
+            } finally {
+                turn.release();
+            }
+        });
     }
 
     private @Nullable Fields read(String name, Visitor visitor, String path, Map<String, String> parameters)
@@ -93,9 +121,23 @@ final class ZnodeRoutes implements AutoCloseable {
             case "znode" -> new ZnodePages(client).znode(path);
             case "below" -> new Fields().with("count", Client.await(client.getAllChildrenNumber(path)));
             case "history" -> history.of(visitor, path);
-            case "export" -> SubtreeExport.of(path, new Subtree(client).copies(path));
+            case "export" -> new SubtreeExport(path, new Subtree(client, path).copies()).fields();
             default -> null;
         };
+    }
+
+    private @Nullable Fields writeInTurn(String route, Visitor visitor, String path, WebRequest request)
+            throws IOException, InterruptedException, HttpErrorException {
+        if (!SUBTREES.contains(route)
+                && !Boolean.parseBoolean(request.parameters().get("below"))) {
+            return write(route, visitor, path, request);
+        }
+        turn.acquire();
+        try {
+            return write(route, visitor, path, request);
+        } finally {
+            turn.release();
+        }
     }
 
     private @Nullable Fields write(String route, Visitor visitor, String path, WebRequest request)
@@ -113,9 +155,11 @@ final class ZnodeRoutes implements AutoCloseable {
             case "DELETE subtree" -> subtrees.delete(path);
             case "POST copy" -> subtrees.copy(path, to);
             case "POST move" -> subtrees.move(path, to);
+            case "POST inspect" ->
+                SubtreeImport.read(request.body(), mostDataBytes()).summary();
             case "POST import" ->
-                new SubtreeImport(visitor.client(), Boolean.parseBoolean(parameters.get("overwrite")))
-                        .run(request.body(), path);
+                SubtreeImport.read(request.body(), mostDataBytes())
+                        .run(visitor.client(), path, Boolean.parseBoolean(parameters.get("overwrite")));
             case "PUT acl" ->
                 changes.protect(
                         path,

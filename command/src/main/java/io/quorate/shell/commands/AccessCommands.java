@@ -68,7 +68,7 @@ final class AccessCommands {
         for (Acl entry : found.acl()) {
             output.line(
                     shell.isTerminal()
-                            ? "%-30s  %s".formatted(AclText.typed(entry), words(entry))
+                            ? "%-30s  %s".formatted(AclText.typed(AclText.printable(entry)), words(entry))
                             : AclText.typed(entry));
         }
         if (withStat) {

@@ -62,7 +62,7 @@ final class AclCommands {
             return;
         }
         for (Acl acl : found.acl()) {
-            shell.out().println(AclText.of(acl));
+            shell.out().println(AclText.of(shell.isTerminal() ? AclText.printable(acl) : acl));
         }
         if (arguments.has("s")) {
             shell.out().println(StatText.of(found.stat()));

@@ -2,11 +2,11 @@ package io.quorate.shell.commands;
 
 import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
+import io.quorate.export.ExportWriter;
 import io.quorate.model.Stat;
 import io.quorate.protocol.client.Response;
 import io.quorate.shell.format.DataForms;
 import io.quorate.shell.format.FailureAdvice;
-import io.quorate.shell.format.JsonLine;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
 import io.quorate.shell.session.CommandFailedException;
@@ -35,7 +35,7 @@ final class EditCommand {
         String path = arguments.path(0);
         Response.Data found = shell.await(shell.client().getData(path, false));
         byte[] before = found.data() == null ? new byte[0] : found.data();
-        if (JsonLine.textOrNull(before) == null) {
+        if (ExportWriter.textOrNull(before) == null) {
             throw new CommandFailedException(
                     "The data of " + path + " are not text. Write them to a file with `cat`, and back with `set -f`.");
         }

@@ -30,11 +30,6 @@ record ZnodeCopy(String path, byte[] data, List<Acl> acl, Stat stat) {
         return path.equals(SYSTEM) || path.startsWith(SYSTEM + "/");
     }
 
-    /// The number of its next sequential child: how many children were ever created.
-    int counter() {
-        return (int) (((long) stat.cversion() + stat.numChildren()) / 2);
-    }
-
     /// The size of a request that creates it.
     int requestBytes() {
         return data.length + path.length() + REQUEST_BYTES;

@@ -1,5 +1,6 @@
 package io.quorate.shell.format;
 
+import io.quorate.command.PrintableText;
 import io.quorate.model.Acl;
 import io.quorate.model.Identity;
 import java.io.PrintStream;
@@ -32,7 +33,7 @@ public final class AclText {
     }
 
     /// Null if it does not have the form `scheme:id:permissions`.
-    public static @Nullable Acl parseOne(String entry, PrintStream complaints) {
+    private static @Nullable Acl parseOne(String entry, PrintStream complaints) {
         int first = entry.indexOf(':');
         int last = entry.lastIndexOf(':');
         return first < 0 || first == last
@@ -40,6 +41,14 @@ public final class AclText {
                 : new Acl(
                         permissions(entry.substring(last + 1), complaints),
                         new Identity(entry.substring(0, first), entry.substring(first + 1, last)));
+    }
+
+    /// For a terminal, where a line end in an id would look like a further entry.
+    public static Acl printable(Acl acl) {
+        return new Acl(
+                acl.permissions(),
+                new Identity(
+                        acl.identity().scheme(), PrintableText.of(acl.identity().id())));
     }
 
     public static String of(Acl acl) {

@@ -2,15 +2,14 @@ package io.quorate.shell.format;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.quorate.command.PrintableText;
+import io.quorate.export.ExportWriter;
 import io.quorate.model.Acl;
 import io.quorate.model.Identity;
 import io.quorate.model.Stat;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +38,7 @@ public final class JsonLine {
         } catch (IOException e) {
             throw new UncheckedIOException("writing to memory cannot fail", e);
         }
-        return text.toString();
+        return PrintableText.of(text.toString());
     }
 
     public JsonLine text(String name, @Nullable String value) throws IOException {
@@ -63,7 +62,7 @@ public final class JsonLine {
 
     /// As `data` if it is text, else as `base64`.
     public JsonLine data(byte @Nullable [] data) throws IOException {
-        String text = data == null ? null : textOrNull(data);
+        String text = data == null ? null : ExportWriter.textOrNull(data);
         if (data != null && text == null) {
             out.writeBinaryField("base64", data);
             return this;
@@ -114,19 +113,5 @@ public final class JsonLine {
     private void identity(Identity identity) throws IOException {
         text("scheme", identity.scheme());
         text("id", identity.id());
-    }
-
-    /// Null if the data are not printable text.
-    public static @Nullable String textOrNull(byte[] data) {
-        try {
-            String text = StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(data))
-                    .toString();
-            boolean printable = text.chars().allMatch(c -> c >= ' ' || c == '\n' || c == '\t' || c == '\r');
-            return printable ? text : null;
-        } catch (CharacterCodingException ignored) {
-            return null;
-        }
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.shell.format;
 
+import io.quorate.command.PrintableText;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharsetDecoder;
@@ -9,9 +10,6 @@ import java.nio.charset.StandardCharsets;
 /// Text for a terminal. Control characters are written as `\x1b`, as data could otherwise change the terminal or hide
 /// other output.
 public final class TerminalText {
-    private static final int FIRST_OF_LATIN1_CONTROLS = 0x7f;
-    private static final int LAST_OF_LATIN1_CONTROLS = 0x9f;
-
     private TerminalText() {}
 
     /// Bytes that are not UTF-8 are written as `\xff`.
@@ -35,29 +33,21 @@ public final class TerminalText {
     }
 
     public static String of(String text) {
-        if (text.chars().allMatch(TerminalText::isHarmless)) {
+        if (text.codePoints().allMatch(TerminalText::isHarmless)) {
             return text;
         }
         StringBuilder visible = new StringBuilder(text.length() + 10);
-        text.chars().forEach(c -> {
+        text.codePoints().forEach(c -> {
             if (isHarmless(c)) {
-                visible.append((char) c);
+                visible.appendCodePoint(c);
             } else {
-                visible.append((c <= 0xff ? "\\x%02x" : "\\u%04x").formatted(c));
+                visible.append(c <= 0xff ? "\\x%02x".formatted(c) : PrintableText.escape(c));
             }
         });
         return visible.toString();
     }
 
     private static boolean isHarmless(int c) {
-        if (c < ' ') {
-            return c == '\n' || c == '\t';
-        }
-        return (c < FIRST_OF_LATIN1_CONTROLS || c > LAST_OF_LATIN1_CONTROLS) && !changesDirection(c);
-    }
-
-    /// Such characters show the following text in another order.
-    private static boolean changesDirection(int c) {
-        return (c >= 0x202a && c <= 0x202e) || (c >= 0x2066 && c <= 0x2069);
+        return c == '\n' || c == '\t' || PrintableText.isPrintable(c);
     }
 }

@@ -9,6 +9,7 @@ import io.quorate.client.ServerAddress;
 import io.quorate.client.WatchEvent;
 import io.quorate.probe.Probe;
 import io.quorate.shell.format.JsonLine;
+import io.quorate.shell.format.TerminalText;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -24,13 +25,13 @@ public final class ShellSession implements AutoCloseable {
 
     private final ShellStyle style;
     private final Function<ConnectString, ClientSettings> settings;
-    private final PrintStream out;
-    private final PrintStream err;
     private final CommandHistory history;
 
     /// Sent again when a session with the same servers replaces an expired one.
     private final List<Credentials> credentials = new CopyOnWriteArrayList<>();
 
+    private PrintStream out;
+    private PrintStream err;
     private Patience patience = Patience.USUAL;
     private String servers = "";
     // These are read by the event thread of the client.
@@ -44,7 +45,7 @@ public final class ShellSession implements AutoCloseable {
     private boolean json;
     private boolean raw;
     private String currentZnode = "/";
-    private boolean terminal;
+    private volatile boolean terminal;
     private @Nullable UnaryOperator<@Nullable String> questions;
 
     /// @param settings for the servers of a connect string
@@ -114,6 +115,10 @@ public final class ShellSession implements AutoCloseable {
     /// @param prompt prints a question and returns the answer, null at the end of the input; null if nobody can be
     ///     asked
     public void useTerminal(@Nullable UnaryOperator<@Nullable String> prompt) {
+        if (!terminal) {
+            out = new TerminalStream(out);
+            err = new TerminalStream(err);
+        }
         terminal = true;
         questions = prompt;
     }
@@ -123,7 +128,7 @@ public final class ShellSession implements AutoCloseable {
         if (questions == null) {
             return true;
         }
-        String answer = questions.apply(question + " [y/N] ");
+        String answer = questions.apply(TerminalText.of(question) + " [y/N] ");
         return answer != null
                 && (answer.strip().equalsIgnoreCase("y") || answer.strip().equalsIgnoreCase("yes"));
     }
@@ -338,7 +343,7 @@ public final class ShellSession implements AutoCloseable {
             command.accept(event);
         } else if (printsWatches) {
             String line = System.lineSeparator();
-            notices.accept(line + "WATCHER::" + line + line + event);
+            notice(line + "WATCHER::" + line + line + event);
         }
     }
 
@@ -355,8 +360,12 @@ public final class ShellSession implements AutoCloseable {
             command.accept(event);
         }
         if (line != null && !closing && (!ofWatch || (printsWatches && command == null))) {
-            notices.accept(line);
+            notice(line);
         }
+    }
+
+    private void notice(String text) {
+        notices.accept(terminal ? TerminalText.of(text) : text);
     }
 
     private static void settle(Client open) {

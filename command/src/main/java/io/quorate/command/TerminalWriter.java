@@ -1,0 +1,42 @@
+package io.quorate.command;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
+
+/// Writes lines as {@link PrintableText}; line ends and tabs stay. Its escapes are valid in JSON.
+public final class TerminalWriter extends Writer {
+    private final Writer terminal;
+
+    public TerminalWriter(Writer terminal) {
+        this.terminal = terminal;
+    }
+
+    /// For tools whose output in a pipe or file is that of ZooKeeper's. The start script tells whether standard
+    /// output is a terminal.
+    public static PrintWriter ifTerminal(PrintWriter out) {
+        return Boolean.getBoolean("quorate.terminal") ? new PrintWriter(new TerminalWriter(out), true) : out;
+    }
+
+    @Override
+    public void write(char[] text, int offset, int length) throws IOException {
+        int begin = offset;
+        for (int i = offset; i < offset + length; i++) {
+            if (text[i] == '\n' || text[i] == '\t') {
+                terminal.write(PrintableText.of(new String(text, begin, i - begin)) + text[i]);
+                begin = i + 1;
+            }
+        }
+        terminal.write(PrintableText.of(new String(text, begin, offset + length - begin)));
+    }
+
+    @Override
+    public void flush() throws IOException {
+        terminal.flush();
+    }
+
+    @Override
+    public void close() throws IOException {
+        terminal.close();
+    }
+}

@@ -1,0 +1,54 @@
+package io.quorate.export;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.util.Locale;
+import org.yaml.snakeyaml.LoaderOptions;
+
+/// The syntax of an exported file.
+public enum ExportFormat {
+    JSON,
+    YAML;
+
+    private static final int LOOK_AHEAD_BYTES = 4096;
+
+    /// Blanks, and the bytes of byte order marks and of UTF-16.
+    private static final String IGNORED = " \t\r\n\0\u00ef\u00bb\u00bf\u00fe\u00ff";
+
+    public static ExportFormat ofName(String file) {
+        String lower = file.toLowerCase(Locale.ROOT);
+        return lower.endsWith(".yaml") || lower.endsWith(".yml") ? YAML : JSON;
+    }
+
+    /// JSON if it begins with a brace. The stream stays at its beginning.
+    static ExportFormat ofContent(BufferedInputStream file) throws IOException {
+        file.mark(LOOK_AHEAD_BYTES);
+        byte[] beginning = file.readNBytes(LOOK_AHEAD_BYTES);
+        file.reset();
+        for (byte one : beginning) {
+            if (IGNORED.indexOf(one & 0xff) < 0) {
+                return one == '{' ? JSON : YAML;
+            }
+        }
+        return JSON;
+    }
+
+    /// Without the libraries' limits on the length of a document or a string, which exported files exceed.
+    public JsonFactory factory() {
+        StreamReadConstraints constraints = StreamReadConstraints.builder()
+                .maxStringLength(Integer.MAX_VALUE)
+                .build();
+        if (this == JSON) {
+            return JsonFactory.builder().streamReadConstraints(constraints).build();
+        }
+        LoaderOptions options = new LoaderOptions();
+        options.setCodePointLimit(Integer.MAX_VALUE);
+        return YAMLFactory.builder()
+                .loaderOptions(options)
+                .streamReadConstraints(constraints)
+                .build();
+    }
+}

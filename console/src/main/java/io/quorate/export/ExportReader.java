@@ -1,0 +1,213 @@
+package io.quorate.export;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import io.quorate.client.ZnodePath;
+import io.quorate.model.Acl;
+import io.quorate.model.Identity;
+import java.io.BufferedInputStream;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Reads an exported file, one znode after another. Only the current znode is in memory. The caller closes the stream.
+public final class ExportReader {
+    /// The memory for an entry of an ACL, which can be 5 bytes long in the file.
+    private static final int ACL_ENTRY_BYTES = 100;
+
+    /// A single znode takes more of the file than the reader was allowed to hold.
+    public static final class ZnodeTooLargeException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        ZnodeTooLargeException(long maxBytes) {
+            super("a znode takes more than " + maxBytes + " bytes of the file");
+        }
+    }
+
+    /// @param maxZnodeBytes how much of the file one znode may take
+    /// @param strict whether a znode with an unknown field is an error
+    public record Options(long maxZnodeBytes, boolean strict) {}
+
+    private final Options options;
+    private final JsonParser in;
+    private long znodeBytes;
+    private boolean hasList;
+    private boolean inList;
+    private @Nullable String path;
+
+    /// The deepest znode at or above all that were read.
+    private @Nullable String commonTop;
+
+    /// @param name of the file; unless it stands for YAML, the content tells the format
+    public ExportReader(InputStream file, String name, Options options) throws IOException {
+        this.options = options;
+        BufferedInputStream buffered = new BufferedInputStream(new Bounded(file));
+        ExportFormat format =
+                ExportFormat.ofName(name) == ExportFormat.YAML ? ExportFormat.YAML : ExportFormat.ofContent(buffered);
+        this.in = format.factory().createParser(buffered).disable(JsonParser.Feature.AUTO_CLOSE_SOURCE);
+    }
+
+    /// The next znode; null at the end of a valid file.
+    ///
+    /// @throws IOException with the line and what was expected there
+    public @Nullable ExportedZnode next() throws IOException {
+        try {
+            znodeBytes = 0;
+            return advance() ? znode() : null;
+        } catch (JsonProcessingException e) {
+            // The YAML parser wraps the failures of its stream.
+            checkSize();
+            throw e;
+        }
+    }
+
+    /// What the znodes are below. It may follow them in the file, so ask after the last one.
+    public String path() {
+        if (path == null) {
+            throw new IllegalStateException("the file was not read to its end");
+        }
+        return path;
+    }
+
+    /// @return whether a znode begins
+    private boolean advance() throws IOException {
+        if (inList) {
+            if (in.nextToken() == JsonToken.START_OBJECT) {
+                return true;
+            }
+            expect(in.currentToken() == JsonToken.END_ARRAY, "a znode with a path");
+            inList = false;
+        } else {
+            expect(in.nextToken() == JsonToken.START_OBJECT, "an object with path and znodes");
+        }
+        while (in.nextToken() == JsonToken.FIELD_NAME) {
+            String field = in.currentName();
+            in.nextToken();
+            switch (field) {
+                case "path" -> path = readPath();
+                case "znodes" -> {
+                    expect(!hasList && in.currentToken() == JsonToken.START_ARRAY, "one list of znodes");
+                    hasList = true;
+                    inList = true;
+                    return advance();
+                }
+                default -> in.skipChildren();
+            }
+        }
+        expect(path != null && hasList, "path and znodes");
+        expect(commonTop == null || isWithin(commonTop, path()), "only znodes below " + path);
+        return false;
+    }
+
+    private ExportedZnode znode() throws IOException {
+        String own = "";
+        byte[] data = {};
+        List<Acl> acl = Acl.OPEN;
+        int counter = -1;
+        while (in.nextToken() == JsonToken.FIELD_NAME) {
+            String field = in.currentName();
+            in.nextToken();
+            switch (field) {
+                case "path" -> own = readPath();
+                case "data" -> data = readText().getBytes(StandardCharsets.UTF_8);
+                case "base64" -> data = in.getBinaryValue();
+                case "acl" -> acl = readAcl();
+                case "counter" -> counter = in.getValueAsInt();
+                default -> {
+                    expect(!options.strict(), "path, data, base64, acl or counter");
+                    in.skipChildren();
+                }
+            }
+        }
+        expect(!own.isEmpty() && in.currentToken() == JsonToken.END_OBJECT, "a znode with a path");
+        String top = commonTop == null ? own : commonTop;
+        while (!isWithin(own, top)) {
+            top = top.substring(0, Math.max(1, top.lastIndexOf('/')));
+        }
+        commonTop = top;
+        return new ExportedZnode(own, data, acl, counter);
+    }
+
+    private static boolean isWithin(String znode, String above) {
+        return above.equals("/") || znode.equals(above) || znode.startsWith(above + "/");
+    }
+
+    private String readText() throws IOException {
+        expect(in.currentToken() != null && in.currentToken().isScalarValue(), "text");
+        return in.getText();
+    }
+
+    private String readPath() throws IOException {
+        String text = readText();
+        try {
+            ZnodePath.check(text);
+        } catch (IllegalArgumentException e) {
+            expect(false, "the path of a znode: " + e.getMessage());
+        }
+        return text;
+    }
+
+    private List<Acl> readAcl() throws IOException {
+        String form = "a list of scheme:id:permissions, of the letters cdrwa";
+        expect(in.currentToken() == JsonToken.START_ARRAY, form);
+        List<Acl> acl = new ArrayList<>();
+        while (in.nextToken() == JsonToken.VALUE_STRING) {
+            Acl entry = parseAcl(in.getText());
+            expect(entry != null, form);
+            acl.add(entry);
+            znodeBytes += ACL_ENTRY_BYTES;
+            checkSize();
+        }
+        expect(in.currentToken() == JsonToken.END_ARRAY, form);
+        return acl;
+    }
+
+    /// Null unless it has the form `scheme:id:cdrwa`. An id may contain anything, also colons and line ends.
+    private static @Nullable Acl parseAcl(String entry) {
+        int first = entry.indexOf(':');
+        int last = entry.lastIndexOf(':');
+        String letters = entry.substring(last + 1);
+        if (first <= 0 || first == last || !letters.matches("[cdrwa]*")) {
+            return null;
+        }
+        int permissions = letters.chars().map(c -> Acl.permission((char) c)).reduce(0, (a, b) -> a | b);
+        return new Acl(permissions, new Identity(entry.substring(0, first), entry.substring(first + 1, last)));
+    }
+
+    private void expect(boolean met, String what) throws IOException {
+        if (!met) {
+            throw new IOException("line " + in.currentLocation().getLineNr() + ": expected " + what);
+        }
+    }
+
+    private void checkSize() throws ZnodeTooLargeException {
+        if (znodeBytes > options.maxZnodeBytes()) {
+            throw new ZnodeTooLargeException(options.maxZnodeBytes());
+        }
+    }
+
+    /// The parsers hold a whole value in memory, so the bound is on what they read.
+    private final class Bounded extends FilterInputStream {
+        Bounded(InputStream file) {
+            super(file);
+        }
+
+        @Override
+        public int read(byte[] into, int offset, int length) throws IOException {
+            checkSize();
+            int count = super.read(into, offset, length);
+            znodeBytes += Math.max(0, count);
+            return count;
+        }
+
+        @Override
+        public void close() {
+            // The YAML parser closes its source at the end of the input.
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package io.quorate.export;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.quorate.model.Acl;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import org.jspecify.annotations.Nullable;
+
+/// Writes an exported file, one znode after another.
+public final class ExportWriter implements AutoCloseable {
+    private final JsonGenerator out;
+
+    /// @param out for JSON or YAML; its target stays open
+    /// @param path what the znodes are below
+    public ExportWriter(JsonGenerator out, String path) throws IOException {
+        this.out = out.disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET);
+        out.writeStartObject();
+        out.writeStringField("path", path);
+        out.writeArrayFieldStart("znodes");
+    }
+
+    public void write(ExportedZnode znode) throws IOException {
+        out.writeStartObject();
+        out.writeStringField("path", znode.path());
+        String text = textOrNull(znode.data());
+        if (text == null) {
+            out.writeStringField("base64", Base64.getEncoder().encodeToString(znode.data()));
+        } else {
+            out.writeStringField("data", text);
+        }
+        if (!znode.acl().equals(Acl.OPEN)) {
+            out.writeArrayFieldStart("acl");
+            for (Acl entry : znode.acl()) {
+                out.writeString(
+                        entry.identity().scheme() + ":" + entry.identity().id() + ":" + entry.letters());
+            }
+            out.writeEndArray();
+        }
+        if (znode.counter() >= 0) {
+            out.writeNumberField("counter", znode.counter());
+        }
+        out.writeEndObject();
+    }
+
+    /// Null if the data are not UTF-8, or have control characters other than tabs and line ends.
+    public static @Nullable String textOrNull(byte[] data) {
+        try {
+            String text = StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(data))
+                    .toString();
+            return text.chars().allMatch(c -> c >= ' ' || c == '\n' || c == '\t' || c == '\r') ? text : null;
+        } catch (CharacterCodingException ignored) {
+            return null;
+        }
+    }
+
+    /// Ends the file.
+    @Override
+    public void close() throws IOException {
+        out.writeEndArray();
+        out.writeEndObject();
+        out.close();
+    }
+}

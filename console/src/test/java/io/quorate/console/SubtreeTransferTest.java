@@ -1,0 +1,176 @@
+package io.quorate.console;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.client.Client;
+import io.quorate.client.ClientSettings;
+import io.quorate.client.ConnectString;
+import io.quorate.client.CreateMode;
+import io.quorate.model.Acl;
+import io.quorate.model.Identity;
+import io.quorate.runtime.Server;
+import io.quorate.runtime.configuration.ConfigReader;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublisher;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Properties;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Export, import and copy through the console's API, at a server in this process.
+@Timeout(120)
+final class SubtreeTransferTest {
+    private static final String MEGABYTE = "x".repeat(1_000_000);
+
+    private static Server server;
+    private static int adminPort;
+    private static Client client;
+    private static HttpClient browser;
+
+    @BeforeAll
+    static void start(@TempDir Path directory) throws Exception {
+        adminPort = freePort();
+        Path file = Files.writeString(directory.resolve("zoo.cfg"), """
+                dataDir=%s
+                clientPort=%d
+                clientPortAddress=127.0.0.1
+                admin.serverPort=%d
+                console.changes=true
+                forceSync=no
+                """.formatted(directory, freePort(), adminPort));
+        server = Server.start(ConfigReader.read(List.of(file.toString()), new Properties()), _ -> {});
+        client = Client.open(ClientSettings.of(ConnectString.parse("127.0.0.1:" + server.clientPort())), _ -> {});
+        assertThat(client.awaitConnected(60_000).isConnected()).isTrue();
+        browser = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    }
+
+    private static int freePort() throws IOException {
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return socket.getLocalPort();
+        }
+    }
+
+    @AfterAll
+    static void stop() {
+        browser.close();
+        client.close();
+        server.close();
+    }
+
+    private static HttpResponse<String> send(String method, String route, BodyPublisher body) throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(
+                        URI.create("http://127.0.0.1:" + adminPort + "/console/api/" + route))
+                .header("x-quorate-console", "1")
+                .method(method, body)
+                .build();
+        return browser.send(request, HttpResponse.BodyHandlers.ofString());
+    }
+
+    private static String succeeded(String method, String route, String body) throws Exception {
+        HttpResponse<String> response = send(method, route, BodyPublishers.ofString(body));
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        return response.body();
+    }
+
+    /// Chunked, so that the server cannot know the size beforehand.
+    private static BodyPublisher repeating(String beginning, String part, int times, String end) {
+        List<byte[]> parts = new ArrayList<>(List.of(beginning.getBytes(UTF_8)));
+        parts.addAll(Collections.nCopies(times, part.getBytes(UTF_8)));
+        parts.add(end.getBytes(UTF_8));
+        return BodyPublishers.ofByteArrays(parts);
+    }
+
+    private static void isTooLarge(HttpResponse<String> response, String advice) {
+        assertThat(response.statusCode()).isEqualTo(413);
+        assertThat(response.body()).contains(advice);
+    }
+
+    private static void create(String path, byte[] data, List<Acl> acl) throws InterruptedException {
+        Client.await(client.create(path, data, acl, CreateMode.PERSISTENT, 0));
+    }
+
+    @Test
+    void itImportsItsOwnFileWithOddAclsAndNames() throws Exception {
+        List<Acl> acl = List.of(Acl.OPEN.getFirst(), new Acl(1, new Identity("digest", "a\r\nb:c")));
+        create("/odd", new byte[] {-1, 0}, acl);
+        create("/odd/counting", "one\ntwo".getBytes(UTF_8), acl);
+        create("/odd/gone", new byte[0], acl);
+        Client.await(client.delete("/odd/gone", Client.ANY_VERSION));
+        String file = succeeded("GET", "export?path=/odd", "");
+        succeeded("POST", "import?path=/odd-copy", file);
+        assertThat(succeeded("GET", "export?path=/odd-copy", "")).isEqualTo(file.replace("/odd", "/odd-copy"));
+    }
+
+    @Test
+    void anAclWithALineEndIsSavedAsItIs() throws Exception {
+        create("/acl", new byte[0], Acl.OPEN);
+        succeeded("PUT", "acl?path=/acl", "[\"world:anyone:cdrwa\", \"digest:a\\nb:c:r\"]");
+        assertThat(Client.await(client.getAcl("/acl")).acl())
+                .containsExactly(Acl.OPEN.getFirst(), new Acl(1, new Identity("digest", "a\nb:c")));
+        succeeded("PUT", "acl?path=/acl", "world:anyone:ra\nip:10.0.0.1:r");
+        assertThat(Client.await(client.getAcl("/acl")).acl()).hasSize(2);
+    }
+
+    @Test
+    void itImportsYamlAndASelectionWithoutParents() throws Exception {
+        String file = """
+                ---
+                path: "/app"
+                znodes:
+                - path: "/app/a/b"
+                  data: "one\\ntwo"
+                - path: "/app/c"
+                  base64: "/wA="
+                """;
+        assertThat(succeeded("POST", "inspect?path=/", file)).contains("\"/app\"", "\"count\" : 2");
+        succeeded("POST", "import?path=/yaml", file);
+        assertThat(Client.await(client.getData("/yaml/a/b", false)).data()).isEqualTo("one\ntwo".getBytes(UTF_8));
+        assertThat(Client.await(client.getData("/yaml/c", false)).data()).containsExactly(-1, 0);
+        assertThat(send("POST", "import?path=/none", BodyPublishers.ofString("no file"))
+                        .statusCode())
+                .isEqualTo(400);
+    }
+
+    @Test
+    void aFileThatIsTooLargeInAnyWayChangesNothing() throws Exception {
+        String top = "{\"path\": \"/a\", \"znodes\": [{\"path\": \"/a\"";
+        for (BodyPublisher file : List.of(
+                repeating(top, "}, {\"path\": \"/a/b\", \"data\": \"" + MEGABYTE + "\"", 70, "}]}"),
+                repeating(top, "}, {\"path\": \"/a/b\"".repeat(1000), 201, "}]}"),
+                repeating(top + ", \"data\": \"", MEGABYTE, 10, "\"}]}"),
+                repeating(top + ", \"acl\": [", "\"a::\",".repeat(1000), 100, "\"a::\"]}]}"),
+                BodyPublishers.ofString(top + ", \"counter\": 2000000000}]}"))) {
+            isTooLarge(send("POST", "import?path=/refused&overwrite=true", file), "quorate shell import");
+            assertThat(Client.await(client.exists("/refused", false))).isEmpty();
+        }
+    }
+
+    /// The znodes have no data, and the server stores the name of their parent once.
+    @Test
+    void pathsCountTowardsTheLimitOfExportAndCopy() throws Exception {
+        String parent = "/wide/" + MEGABYTE;
+        create("/wide", new byte[0], Acl.OPEN);
+        create(parent, new byte[0], Acl.OPEN);
+        for (int i = 0; i < 34; i++) {
+            create(parent + "/" + i, new byte[0], Acl.OPEN);
+        }
+        isTooLarge(send("GET", "export?path=/wide", BodyPublishers.noBody()), "quorate shell");
+        isTooLarge(send("POST", "copy?path=/wide&to=/wider", BodyPublishers.noBody()), "quorate shell");
+        assertThat(Client.await(client.exists("/wider", false))).isEmpty();
+    }
+}

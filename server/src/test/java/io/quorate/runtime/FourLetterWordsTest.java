@@ -20,6 +20,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A whole server in this JVM, asked as `nc` asks: the word, then the end of the output.
 @Timeout(120)
@@ -73,6 +75,20 @@ final class FourLetterWordsTest {
                         .isEqualTo(!List.of("srvr", "stat", "ruok").contains(word));
             }
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\"srvr,mntr\"", "'srvr', 'mntr'", "srvr, mntr # not ruok", "\"mntr\" # a, \"ruok\""})
+    void quotesAndACommentDoNotBelongToTheWords(String list) throws Exception {
+        int port = start("4lw.commands.whitelist=" + list);
+        assertThat(ask(LOOPBACK, port, "mntr")).startsWith("zk_version\t");
+        assertThat(ask(LOOPBACK, port, "ruok")).contains("not in the whitelist");
+    }
+
+    @Test
+    void aWordInACommentThatZooKeeperAllowsStaysAllowed() throws Exception {
+        int port = start("4lw.commands.whitelist=srvr # for probes, ruok");
+        assertThat(ask(LOOPBACK, port, "ruok")).isEqualTo("imok");
     }
 
     @Test

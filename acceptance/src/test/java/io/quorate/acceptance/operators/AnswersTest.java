@@ -5,11 +5,13 @@ import static io.quorate.acceptance.harness.Flavor.QUORATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.Eventually;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.Stage;
 import io.quorate.acceptance.harness.StockClient;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +25,7 @@ import org.apache.zookeeper.OpResult;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -209,6 +212,22 @@ final class AnswersTest {
         assertThat(names).contains(DASHBOARD.strip().split("\\s+"));
     }
 
+    @Test
+    @Tag("long")
+    void quantilesForgetWhatIsOlderThanAboutAMinute() throws Exception {
+        Member member = ensemble(QUORATE).start().member(1);
+        member.awaitPages();
+        try (StockClient client = StockClient.connect(member)) {
+            work(client.zk());
+        }
+        String quiet = "\nupdatelatency{quantile=\"0.99\"} NaN\n";
+        assertThat(member.page("/metrics")).doesNotContain(quiet);
+        Eventually.holds(
+                "the writes have left the window",
+                Duration.ofMinutes(3),
+                () -> member.page("/metrics").contains(quiet));
+    }
+
     private static void work(ZooKeeper client) throws Exception {
         String _ = client.create("/app", new byte[5], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         String _ = client.create("/app/child", new byte[20], Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
@@ -254,6 +273,10 @@ final class AnswersTest {
     /// Everything that lists something has something to list.
     private static void occupy(ZooKeeper client, String path) throws Exception {
         String _ = client.create(path, new byte[10], Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+        // A digest is kept after every 128th txn.
+        for (int i = 0; i < 128; i++) {
+            client.setData(path, new byte[10], -1, (_, _, _, _) -> {}, null);
+        }
         byte[] _ = client.getData(path, true, null);
     }
 

@@ -1,6 +1,7 @@
 package io.quorate.export;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import io.quorate.model.Acl;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -11,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Writes an exported file, one znode after another.
 public final class ExportWriter implements AutoCloseable {
+    /// The time of the YAML parser grows with the square of a word's length: 1.5 s for a megabyte of data.
+    private static final Base64.Encoder LINES = Base64.getMimeEncoder(16 * 1024, new byte[] {'\n'});
+
     private final JsonGenerator out;
 
     /// @param out for JSON or YAML; its target stays open
@@ -27,7 +31,8 @@ public final class ExportWriter implements AutoCloseable {
         out.writeStringField("path", znode.path());
         String text = textOrNull(znode.data());
         if (text == null) {
-            out.writeStringField("base64", Base64.getEncoder().encodeToString(znode.data()));
+            Base64.Encoder encoder = out instanceof YAMLGenerator ? LINES : Base64.getEncoder();
+            out.writeStringField("base64", encoder.encodeToString(znode.data()));
         } else {
             out.writeStringField("data", text);
         }

@@ -8,6 +8,7 @@ import io.quorate.storage.log.LogFile;
 import io.quorate.storage.snapshot.SnapshotFile;
 import io.quorate.storage.snapshot.SnapshotForm;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -92,10 +93,10 @@ public final class Installation {
         // A process that was killed in step 1 may have left a name that the power can still take away.
         disk.syncDirectory(data.snapshotDirectory());
         for (LogFile file : LogFile.in(disk, data.logDirectory())) {
-            removal.remove(file.path());
+            removeUnlessPurged(removal, file.path());
         }
         for (SnapshotFile snapshot : SnapshotFile.in(disk, data.snapshotDirectory())) {
-            removal.remove(snapshot.path());
+            removeUnlessPurged(removal, snapshot.path());
         }
         disk.syncDirectory(data.logDirectory());
         disk.syncDirectory(data.snapshotDirectory());
@@ -105,6 +106,14 @@ public final class Installation {
                         .path());
         disk.syncDirectory(data.snapshotDirectory());
         LOG.info("Installed the snapshot at {}, replacing all older state", zxid);
+    }
+
+    private static void removeUnlessPurged(Removal removal, Path old) throws IOException {
+        try {
+            removal.remove(old);
+        } catch (NoSuchFileException ignored) {
+            // A purge from outside was faster.
+        }
     }
 
     private static void checkReadable(DataDirectory data, SnapshotFile installing) throws IOException {

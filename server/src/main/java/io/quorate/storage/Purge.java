@@ -7,6 +7,7 @@ import io.quorate.storage.log.LogFile;
 import io.quorate.storage.log.LogReader;
 import io.quorate.storage.snapshot.SnapshotFile;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,6 +61,9 @@ public final class Purge {
     private boolean isGood(SnapshotFile snapshot) throws IOException {
         try {
             snapshot.verify(disk, maxBufferBytes);
+        } catch (NoSuchFileException ignored) {
+            // Replaced by a leader's snapshot, or deleted by another purge, since it was listed.
+            return false;
         } catch (MalformedException | IOException failure) {
             LOG.warn(
                     "The snapshot {} cannot be read and does not count: {}",
@@ -70,6 +74,8 @@ public final class Purge {
         // Apache does not make a snapshot durable, and the log behind it may be about to go.
         try (Disk.Output output = disk.open(snapshot.path(), 0)) {
             output.sync();
+        } catch (NoSuchFileException ignored) {
+            return false;
         }
         return true;
     }
@@ -78,7 +84,11 @@ public final class Purge {
     public List<Path> carryOut() throws IOException {
         List<Path> superfluous = superfluous();
         for (Path file : superfluous) {
-            disk.delete(file);
+            try {
+                disk.delete(file);
+            } catch (NoSuchFileException ignored) {
+                // Another purge, or the installation of a snapshot, was faster.
+            }
         }
         return superfluous;
     }

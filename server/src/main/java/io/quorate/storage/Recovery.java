@@ -14,10 +14,9 @@ import io.quorate.storage.log.LogWalk;
 import io.quorate.storage.snapshot.SnapshotFile;
 import io.quorate.storage.snapshot.SnapshotForm;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -88,7 +87,17 @@ final class Recovery<T extends SnapshotSource> {
             if (finished.size() == MOST_SNAPSHOTS) {
                 break;
             }
-            if (snapshot.wasFinished(disk)) {
+            boolean isFinished;
+            try {
+                isFinished = snapshot.wasFinished(disk);
+            } catch (NoSuchFileException gone) {
+                if (finished.isEmpty()) {
+                    throw gone;
+                }
+                // A purge from outside has just deleted an older one.
+                continue;
+            }
+            if (isFinished) {
                 finished.add(snapshot);
             } else {
                 LOG.warn("The snapshot {} was never finished and is ignored", snapshot);
@@ -198,7 +207,7 @@ final class Recovery<T extends SnapshotSource> {
 
     private final class Replay implements LogWalk.Visitor {
         private final Zxid base;
-        private final ArrayDeque<Entry> recent = new ArrayDeque<>();
+        private final RecentEntries recent = new RecentEntries(settings.recentTxns());
         private final List<Zxid> unproven;
         private T state;
         private long txns;
@@ -214,23 +223,17 @@ final class Recovery<T extends SnapshotSource> {
         /// does that prove anything: the last txns of an earlier epoch may have been given up.
         @Override
         public void covered(Entry entry) {
-            if (entry.zxid().epoch() != base.epoch()
-                    || (!recent.isEmpty()
-                            && !entry.zxid().follows(recent.getLast().zxid()))) {
-                recent.clear();
-            }
             if (entry.zxid().epoch() == base.epoch()) {
-                remember(entry);
+                recent.add(entry);
+            } else {
+                recent.clear();
             }
         }
 
         @Override
         public void txn(Entry entry) {
             LoggedTxn txn = TxnCodec.decode(entry.bytes());
-            if (!recent.isEmpty() && !txn.zxid().follows(recent.getLast().zxid())) {
-                recent.clear();
-            }
-            remember(entry);
+            recent.add(entry);
             unproven.remove(txn.zxid());
             state = loader.apply(state, txn);
             txns++;
@@ -239,25 +242,13 @@ final class Recovery<T extends SnapshotSource> {
 
         @Override
         public boolean isRepetition(Entry entry) {
-            for (Entry txn : recent) {
-                if (txn.zxid().equals(entry.zxid())) {
-                    return Arrays.equals(txn.bytes(), entry.bytes());
-                }
-            }
-            return false;
-        }
-
-        private void remember(Entry txn) {
-            recent.addLast(txn);
-            if (recent.size() > settings.recentTxns()) {
-                recent.removeFirst();
-            }
+            return recent.contains(entry);
         }
 
         /// Decoded only now: the snapshot of a large tree covers millions of txns.
         List<LoggedTxn> recent(Zxid last) {
             List<LoggedTxn> decoded = new ArrayList<>();
-            for (Entry entry : recent) {
+            for (Entry entry : recent.list()) {
                 try {
                     decoded.add(TxnCodec.decode(entry.bytes()));
                 } catch (MalformedException malformed) {

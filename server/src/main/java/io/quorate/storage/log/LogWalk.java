@@ -7,6 +7,7 @@ import io.quorate.storage.StorageFailure;
 import io.quorate.storage.StorageFailure.Kind;
 import io.quorate.storage.log.LogReader.Entry;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -83,6 +84,11 @@ public final class LogWalk {
             }
             if (needed) {
                 checkTail(reader);
+            }
+        } catch (NoSuchFileException gone) {
+            // A purge from outside may delete a file that is not needed at any time.
+            if (needed) {
+                throw gone;
             }
         }
     }

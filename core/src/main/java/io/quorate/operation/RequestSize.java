@@ -37,7 +37,7 @@ public final class RequestSize {
     }
 
     /// No less than the size, in a fraction of the time. Almost all requests are so small that this is enough.
-    private static long bound(Request request) {
+    public static long bound(Request request) {
         return FIELDS_BYTES
                 + bound(request.path())
                 + switch (request) {

@@ -9,12 +9,17 @@ import java.util.List;
 /// lists are copies again. Of two lists with the same hash it keeps the later.
 ///
 /// @param latest the last that was kept; most znodes have the same as the one before
-record AclInterner(OrderedMap<Integer, List<Acl>> byHash, List<Acl> latest) {
+/// @param bytes an estimate of all that were added to `byHash`
+record AclInterner(OrderedMap<Integer, List<Acl>> byHash, List<Acl> latest, long bytes) {
     private static final int MOST_LISTS = 4096;
+    private static final long MAX_BYTES = 4L << 20;
+
+    /// The objects of one entry, without the characters of its id.
+    private static final int ENTRY_BYTES = 128;
 
     /// Knows {@link Acl#OPEN}, for znodes that have it to be {@linkplain Znode#packed packed}.
     static final AclInterner FRESH =
-            new AclInterner(OrderedMap.<Integer, List<Acl>>empty().with(Acl.OPEN.hashCode(), Acl.OPEN), Acl.OPEN);
+            new AclInterner(OrderedMap.<Integer, List<Acl>>empty().with(Acl.OPEN.hashCode(), Acl.OPEN), Acl.OPEN, 0);
 
     /// The kept list that equals `acl`, or an immutable copy of it.
     List<Acl> intern(List<Acl> acl) {
@@ -33,8 +38,13 @@ record AclInterner(OrderedMap<Integer, List<Acl>> byHash, List<Acl> latest) {
         }
         Integer hash = acl.hashCode();
         if (acl.equals(byHash.get(hash))) {
-            return new AclInterner(byHash, acl);
+            return new AclInterner(byHash, acl, bytes);
         }
-        return new AclInterner((byHash.size() < MOST_LISTS ? byHash : FRESH.byHash).with(hash, acl), acl);
+        long added = 0;
+        for (Acl entry : acl) {
+            added += ENTRY_BYTES + entry.identity().id().length();
+        }
+        AclInterner kept = byHash.size() < MOST_LISTS && bytes + added <= MAX_BYTES ? this : FRESH;
+        return new AclInterner(kept.byHash.with(hash, acl), acl, kept.bytes + added);
     }
 }

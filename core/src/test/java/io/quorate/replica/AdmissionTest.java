@@ -339,4 +339,17 @@ class AdmissionTest {
         assertThat(reply(owner, 1).error()).isEqualTo(ErrorCode.NO_AUTH);
         assertThat(reply(owner, 1).zxid()).isNotEqualTo(Zxid.ZERO);
     }
+
+    @Test
+    void aConnectionCannotCollectIdentitiesWithoutEnd() {
+        start(AuthSettings.DEFAULT);
+        TestClient client = connected(1);
+        for (int i = 0; i < 1000; i++) {
+            client.send(new Request.Auth(0, "digest", ("user" + i + ":pw").getBytes(UTF_8)));
+        }
+        assertThat(hangUps).isEmpty();
+
+        client.send(new Request.Auth(0, "digest", ("x".repeat(600_000) + ":pw").getBytes(UTF_8)));
+        assertThat(hangUps).containsExactly(HangUpReason.AUTH_FAILED);
+    }
 }

@@ -39,6 +39,7 @@ final class Client {
     private final String address;
     private final boolean hasReadOnlyFlag;
     private final boolean readOnly;
+    private final boolean own;
     private final int timeoutMillis;
     private final SessionId session;
     private final PendingQueue<Waiting> queue = new PendingQueue<>();
@@ -61,6 +62,7 @@ final class Client {
         this.readOnly = readOnly;
         connection = handshake.connection();
         address = handshake.address();
+        own = handshake.own();
         hasReadOnlyFlag = handshake.request().hasReadOnlyFlag();
         this.session = session;
         this.timeoutMillis = timeoutMillis;
@@ -92,6 +94,11 @@ final class Client {
 
     boolean isReadOnly() {
         return readOnly;
+    }
+
+    /// Whether the server has opened the connection itself, for a visitor of its console.
+    boolean isOwn() {
+        return own;
     }
 
     /// Whether the handshake has been answered.

@@ -3,7 +3,9 @@ package io.quorate.replica.clients;
 import io.quorate.auth.Authentication;
 import io.quorate.auth.SaslScheme;
 import io.quorate.model.ErrorCode;
+import io.quorate.model.Identity;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
 import io.quorate.protocol.client.ServerMessage;
@@ -12,12 +14,16 @@ import io.quorate.replica.Event;
 import io.quorate.replica.HangUpReason;
 import io.quorate.replica.Negotiation;
 import io.quorate.replica.state.ServerContext;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Finds out who a client is: by auth packets, or by SASL. Both take effect at once, even before earlier requests
 /// have been executed.
 final class ClientAuthentication {
     private static final byte[] NOTHING = {};
+
+    /// Of one connection. They accompany each write to the leader, which closes the link at twice this size.
+    private static final int MAX_IDENTITY_BYTES = 512 << 10;
 
     private final ServerContext self;
     private final ConnectedClients clients;
@@ -29,7 +35,9 @@ final class ClientAuthentication {
 
     /// Turns away who has not proved what the operator wants proved.
     boolean admits(Client client, int xid) {
-        if (self.settings().auth().admits(client.identities())) {
+        // A browser can give the console a password, but neither a certificate nor a Kerberos ticket.
+        if (self.settings().auth().admits(client.identities())
+                || (client.isOwn() && client.identities().contains(Identity.SUPER))) {
             return true;
         }
         clients.say(client, ServerMessage.Reply.failed(xid, Zxid.ZERO, ErrorCode.SESSION_CLOSED_REQUIRE_AUTH));
@@ -41,15 +49,31 @@ final class ClientAuthentication {
         switch (self.settings().auth().authenticate(auth.scheme(), auth.credentials(), client.address())) {
             case Authentication.Accepted(var identities) -> {
                 client.addIdentities(identities);
-                clients.say(client, new ServerMessage.Reply(xid, Zxid.ZERO, ErrorCode.OK, new Response.Empty()));
+                if (sizeBytes(client.identities()) > MAX_IDENTITY_BYTES) {
+                    reject(client, xid, "its identities take more than %d bytes".formatted(MAX_IDENTITY_BYTES));
+                } else {
+                    clients.say(client, new ServerMessage.Reply(xid, Zxid.ZERO, ErrorCode.OK, new Response.Empty()));
+                }
             }
             case Authentication.Astray(String why) ->
                 clients.hangUp(client, HangUpReason.WRONG_ENSEMBLE, "session %s: %s".formatted(client.session(), why));
-            case Authentication.Refused(String why) -> {
-                clients.say(client, ServerMessage.Reply.failed(xid, Zxid.ZERO, ErrorCode.AUTH_FAILED));
-                clients.hangUp(client, HangUpReason.AUTH_FAILED, "session %s: %s".formatted(client.session(), why));
-            }
+            case Authentication.Refused(String why) -> reject(client, xid, why);
         }
+    }
+
+    private void reject(Client client, int xid, String why) {
+        clients.say(client, ServerMessage.Reply.failed(xid, Zxid.ZERO, ErrorCode.AUTH_FAILED));
+        clients.hangUp(client, HangUpReason.AUTH_FAILED, "session %s: %s".formatted(client.session(), why));
+    }
+
+    /// As they are sent to the leader.
+    private static int sizeBytes(List<Identity> identities) {
+        JuteWriter out = new JuteWriter();
+        for (Identity identity : identities) {
+            out.writeString(identity.scheme());
+            out.writeString(identity.id());
+        }
+        return out.size();
     }
 
     // ---- SASL

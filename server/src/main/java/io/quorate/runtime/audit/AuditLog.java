@@ -1,11 +1,13 @@
 package io.quorate.runtime.audit;
 
+import io.quorate.operation.RequestSize;
 import io.quorate.replica.Effect;
 import io.quorate.sasl.LoginListener;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
@@ -21,6 +23,10 @@ public final class AuditLog implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LOGGER);
     private static final String FAILURE = "failure";
     private static final int MOST_WAITING = 10_000;
+
+    /// A line that waits holds its request, with the values.
+    private static final int MAX_WAITING_BYTES = 16 << 20;
+
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     /// So long lines come together before they are written. Meanwhile nobody has to wake the thread, which would take
@@ -31,6 +37,7 @@ public final class AuditLog implements AutoCloseable {
     private volatile String server = System.getProperty("user.name", "");
 
     private final BlockingQueue<Runnable> waiting = new ArrayBlockingQueue<>(MOST_WAITING);
+    private final Semaphore room = new Semaphore(MAX_WAITING_BYTES);
     private final Thread writer;
     private final @Nullable AuditFile file;
 
@@ -67,14 +74,15 @@ public final class AuditLog implements AutoCloseable {
     }
 
     private void write() {
-        var lines = new ArrayList<Runnable>();
+        var lines = new ArrayDeque<Runnable>();
         try {
             while (!over) {
                 lines.add(waiting.take());
                 LockSupport.parkNanos(GATHERING_NANOS);
                 waiting.drainTo(lines);
-                lines.forEach(Runnable::run);
-                lines.clear();
+                while (!lines.isEmpty()) {
+                    lines.remove().run();
+                }
                 if (file != null) {
                     file.flush();
                 }
@@ -97,8 +105,18 @@ public final class AuditLog implements AutoCloseable {
         }
     }
 
-    public void write(Effect.Answered answered) {
+    /// Also blocks while the lines that wait hold too much memory.
+    private void add(long bytes, Runnable line) {
+        int taken = (int) Math.min(bytes, MAX_WAITING_BYTES);
+        room.acquireUninterruptibly(taken);
         add(() -> {
+            line.run();
+            room.release(taken);
+        });
+    }
+
+    public void write(Effect.Answered answered) {
+        add(RequestSize.bound(answered.request()), () -> {
             for (String line : Account.of(answered)) {
                 if (Account.hasSucceeded(answered)) {
                     LOG.info(line);
@@ -110,14 +128,17 @@ public final class AuditLog implements AutoCloseable {
     }
 
     public void write(Effect.EphemeralsGone gone) {
-        add(() -> gone.paths()
-                .forEach(path -> LOG.info(new AuditLine()
-                        .with("session", gone.session().toString())
-                        .with("user", server)
-                        .with("operation", "ephemeralZNodeDeletionOnSessionCloseOrExpire")
-                        .with("znode", path)
-                        .with("result", "success")
-                        .toString())));
+        long bytes = gone.paths().stream().mapToLong(String::length).sum();
+        add(
+                bytes,
+                () -> gone.paths()
+                        .forEach(path -> LOG.info(new AuditLine()
+                                .with("session", gone.session().toString())
+                                .with("user", server)
+                                .with("operation", "ephemeralZNodeDeletionOnSessionCloseOrExpire")
+                                .with("znode", path)
+                                .with("result", "success")
+                                .toString())));
     }
 
     /// The server stops, and nobody has anything to tell any more. Returns when everything has been written.

@@ -85,7 +85,7 @@ final class ConnectionLimits {
     /// @return whether it has waited too long to be worth it; those at hand have waited as long as the
     ///     first of them
     boolean begin(int length, OpCode op) {
-        requestThrottle.beginLarge(length);
+        requestThrottle.begin(length);
         reservedBytes = 0;
         int maxWaitMillis = requestThrottle.limits().maxWaitMillis();
         boolean late = maxWaitMillis > 0
@@ -104,13 +104,7 @@ final class ConnectionLimits {
     void answered(int length, long answerBytes) {
         expectedAnswerBytes = Math.max(answerBytes, expectedAnswerBytes - expectedAnswerBytes / 8);
         requestThrottle.exchanged(length + answerBytes);
-        end(length);
-    }
-
-    /// A request of this length is under way no more.
-    private void end(int length) {
-        requestThrottle.leave(length);
-        requestThrottle.endLarge(length);
+        requestThrottle.end(length);
     }
 
     /// The connection is gone.
@@ -120,7 +114,7 @@ final class ConnectionLimits {
         requestThrottle.leave(reservedBytes);
         reservedBytes = 0;
         for (int length : abandoned) {
-            end(length);
+            requestThrottle.end(length);
         }
     }
 }

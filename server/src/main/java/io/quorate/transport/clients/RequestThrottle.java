@@ -10,6 +10,9 @@ final class RequestThrottle {
     /// What is longer has to find room before it is read as a whole.
     static final int LARGE_BYTES = 64 << 10;
 
+    /// Shorter requests are bounded by their number alone, which costs them nothing.
+    private static final int SMALL_BYTES = 1 << 10;
+
     /// Each answer makes a little room only, and whoever finds none goes to the end of the line again.
     private static final int WOKEN_AT_ONCE = 16;
 
@@ -27,6 +30,10 @@ final class RequestThrottle {
     private final long largeLimit;
     private final AtomicInteger underWay;
     private final AtomicLong reserved = new AtomicLong();
+
+    /// Of the requests in flight that are neither small nor have reserved room.
+    private final AtomicLong mediumBytes = new AtomicLong();
+
     private final AtomicLong large = new AtomicLong();
     private final ConcurrentLinkedQueue<ClientConnection> line = new ConcurrentLinkedQueue<>();
     private final AtomicInteger inLine = new AtomicInteger();
@@ -56,10 +63,12 @@ final class RequestThrottle {
     }
 
     /// Whether connections with a request under way have to wait for its answer: there are as many as the operator
-    /// allows, or more than there is memory for, if they are like the last ones.
+    /// allows, or more than there is memory for, as they are or if they are like the last ones.
     boolean isBusy() {
         int outstanding = underWay.get();
-        return outstanding > limits.outstanding() || (outstanding > MANY && outstanding * usualBytes > exchangesLimit);
+        return outstanding > limits.outstanding()
+                || mediumBytes.get() > exchangesLimit
+                || (outstanding > MANY && outstanding * usualBytes > exchangesLimit);
     }
 
     /// A request and its answer took so many bytes.
@@ -96,6 +105,27 @@ final class RequestThrottle {
         }
     }
 
+    /// A request of this length is in flight from now on.
+    void begin(int bytes) {
+        if (isMedium(bytes)) {
+            mediumBytes.addAndGet(bytes);
+        }
+        beginLarge(bytes);
+    }
+
+    /// A request that has begun is in flight no more.
+    void end(int bytes) {
+        if (isMedium(bytes)) {
+            mediumBytes.addAndGet(-bytes);
+        }
+        leave(bytes);
+        endLarge(bytes);
+    }
+
+    private static boolean isMedium(int bytes) {
+        return bytes > SMALL_BYTES && bytes <= LARGE_BYTES;
+    }
+
     // ---- the operator's limit on large requests
 
     /// Whether a request of this size would be one too many.
@@ -104,13 +134,13 @@ final class RequestThrottle {
         return isLarge(bytes) && large.get() + bytes > operators.maxBytes();
     }
 
-    void beginLarge(int bytes) {
+    private void beginLarge(int bytes) {
         if (isLarge(bytes)) {
             large.addAndGet(bytes);
         }
     }
 
-    void endLarge(int bytes) {
+    private void endLarge(int bytes) {
         if (isLarge(bytes)) {
             large.addAndGet(-bytes);
         }

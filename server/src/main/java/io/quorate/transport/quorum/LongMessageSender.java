@@ -13,13 +13,15 @@ import org.slf4j.LoggerFactory;
 /// other links to serve; it is never more than some pieces ahead of what the learner has read.
 final class LongMessageSender implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(LongMessageSender.class);
-    private static final int PIECES_UNDER_WAY = 16;
+
+    /// A piece may be as large as a znode. One that is larger than this goes alone.
+    private static final int BYTES_IN_FLIGHT = 2 << 20;
 
     private final LongMessage message;
     private final Channel channel;
     private final Runnable sent;
     private final Consumer<String> failed;
-    private final Semaphore room = new Semaphore(PIECES_UNDER_WAY);
+    private final Semaphore room = new Semaphore(BYTES_IN_FLIGHT);
     private volatile boolean stopped;
 
     /// @param sent called on the event loop when the last piece has been given to the channel
@@ -41,7 +43,7 @@ final class LongMessageSender implements Runnable {
     /// The channel is gone; from any thread.
     void stop() {
         stopped = true;
-        room.release();
+        room.release(BYTES_IN_FLIGHT);
     }
 
     @Override
@@ -64,9 +66,11 @@ final class LongMessageSender implements Runnable {
     }
 
     private void send(byte[] piece) {
-        room.acquireUninterruptibly();
+        int bytes = Math.min(piece.length, BYTES_IN_FLIGHT);
+        room.acquireUninterruptibly(bytes);
         channel.eventLoop().execute(() -> {
-            var unused = channel.writeAndFlush(Unpooled.wrappedBuffer(piece)).addListener(ignored -> room.release());
+            var unused =
+                    channel.writeAndFlush(Unpooled.wrappedBuffer(piece)).addListener(ignored -> room.release(bytes));
         });
     }
 

@@ -2,6 +2,7 @@ package io.quorate.transport.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.model.OpCode;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -38,6 +39,23 @@ class RequestThrottleTest {
         assertThat(requestThrottle.isBusy()).isFalse();
         hear(1);
         assertThat(requestThrottle.isBusy()).isTrue();
+    }
+
+    /// No reply has shown yet how large these requests are.
+    @Test
+    void aBurstOfRequestsBelowTheLargeSizeIsBoundedInBytes() {
+        RequestThrottle requestThrottle = requestThrottle(settings, 200);
+        ConnectionLimits connection = new ConnectionLimits(requestThrottle);
+        int requests = 0;
+        while (!requestThrottle.isBusy()) {
+            connection.begin(60_000, OpCode.SET_DATA);
+            hear(1);
+            requests++;
+        }
+        assertThat(requests * 60_000L).isLessThan(OUTPUT_BYTES);
+
+        connection.giveUp(60_000);
+        assertThat(requestThrottle.isBusy()).isFalse();
     }
 
     @Test

@@ -1,0 +1,26 @@
+package io.quorate.tree;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.model.Acl;
+import io.quorate.model.Identity;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class AclInternerTest {
+    /// It does not know which lists are still in use.
+    @Test
+    void longListsAreForgottenSoonerThanShortOnes() {
+        assertThat(after(100, 30).byHash().size()).isEqualTo(101);
+        assertThat(after(100, 500_000).byHash().size()).isLessThan(12);
+    }
+
+    private static AclInterner after(int lists, int idLength) {
+        AclInterner interner = AclInterner.FRESH;
+        for (int i = 0; i < lists; i++) {
+            Identity user = new Identity("digest", i + ":" + "x".repeat(idLength));
+            interner = interner.with(interner.intern(List.of(new Acl(Acl.READ, user))));
+        }
+        return interner;
+    }
+}

@@ -54,6 +54,7 @@ export const ELECTIONS = {
   'no quorum of followers arrived in time': '未能及时得到多数跟随者',
   'server %s has elected it, and looks for a leader again': '投票给它的服务器 %s 又在寻找领导者',
   'the txns of epoch %d are used up': '纪元 %s 的事务编号已用完',
+  'its disk does not complete writes': '磁盘无法完成写入',
   'a quorum no longer answers': '多数服务器不再响应',
   'epoch %d has had %d txns, and nothing is under way': '纪元 %s 已有 %s 个事务，目前没有进行中的事务',
 };

@@ -72,10 +72,20 @@ final class DiskTest {
 
     /// The log has room, and what else a server writes has not.
     @Test
-    void aSnapshotOrAPromiseThatCannotBeWrittenEndsTheServer() throws Exception {
+    void aPromiseThatCannotBeWrittenEndsTheServerAndASnapshotDoesNot() throws Exception {
         Ensemble ensemble = stage.ensemble(
                 Collections.nCopies(3, Flavor.underTest()),
-                Map.of("initLimit", "12", "syncLimit", "8", "snapCount", "200", "preAllocSize", "64"));
+                Map.of(
+                        "initLimit",
+                        "12",
+                        "syncLimit",
+                        "8",
+                        "snapCount",
+                        "200",
+                        "preAllocSize",
+                        "64",
+                        "admin.enableServer",
+                        "true"));
         Member poor = ensemble.member(1);
         Volume volume = volumeOf(poor);
         poor.keepDataIn(volume.root().resolve("data"), poor.directory().resolve("log"));
@@ -86,11 +96,17 @@ final class DiskTest {
             Flood.create(client.zk(), "/a", 50);
             volume.fill();
             Flood.create(client.zk(), "/b", 400);
-            assertThat(poor.awaitEnd()).as(poor.lastLines()).isEqualTo(10);
-            assertThat(poor.lastLines()).contains("cannot write the snapshot", "No space left on device");
+            Eventually.passes(
+                    "it reports the snapshot",
+                    () -> assertThat(poor.page("/health"))
+                            .contains("impaired", "cannot write the snapshot", "No space left on device"));
             volume.makeRoom();
-            poor.start();
-            ensemble.awaitServing();
+            Eventually.passes("a later snapshot succeeds", () -> {
+                for (int i = 0; i < 50; i++) {
+                    client.zk().setData("/a", new byte[0], -1);
+                }
+                assertThat(poor.page("/health")).doesNotContain("cannot write the snapshot");
+            });
 
             volume.fill();
             ensemble.leader().kill();

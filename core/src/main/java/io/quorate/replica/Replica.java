@@ -62,6 +62,7 @@ public final class Replica {
         self.membership().forgetWhatNeverCame();
         self.membership().showConfig();
         become(role.enter());
+        self.disk().check();
     }
 
     /// Looks for what `events`, the next ones to be taken in, are going to need of a tree that no cache of the
@@ -97,7 +98,9 @@ public final class Replica {
     public void step(Event event, Effects effects) {
         self.collectInto(effects);
         takeIn(event);
+        self.disk().check();
         become(role.step(event));
+        self.disk().check();
         if (role.isBroadcasting()) {
             tellWhatIsRestored();
             Tree tree = self.history().tree();
@@ -127,7 +130,9 @@ public final class Replica {
                     // Before the vote is counted: this server may have one now, or have lost it.
                     become(role.step(event));
                 }
-                self.election().received(from, notification, self.nowNanos());
+                if (!(role instanceof Looking looking && looking.isWithdrawn())) {
+                    self.election().received(from, notification, self.nowNanos());
+                }
             }
             case Event.PeerLost(var peer) -> self.election().lost(peer, self.nowNanos());
             case Event.OracleSpoke(boolean mayGoOnAlone, long askedAtNanos) ->
@@ -206,7 +211,12 @@ public final class Replica {
     /// When a {@link Event.Tick} is due, in the nanoseconds of its clock; `Long.MAX_VALUE` if nothing
     /// waits for time.
     public long wakeAtNanos() {
-        return Math.min(role.wakeAtNanos(), pipeline.wakeAtNanos());
+        return Math.min(self.disk().wakeAtNanos(), Math.min(role.wakeAtNanos(), pipeline.wakeAtNanos()));
+    }
+
+    /// Whether a write has been waiting for `syncLimit` without any answer of the disk.
+    public boolean isDiskStalled() {
+        return self.disk().isStalled();
     }
 
     /// The state after everything applied here. Immutable, so any thread may go on reading it.
@@ -223,7 +233,7 @@ public final class Replica {
                 pipeline.isServing() && !(role instanceof ReadOnly),
                 role instanceof ReadOnly,
                 self.settings().standalone(),
-                role instanceof Following learner && !learner.knowsLeader()
+                role instanceof Looking || (role instanceof Following learner && !learner.knowsLeader())
                         ? null
                         : self.election().leader(),
                 role instanceof Following following ? following.master() : null,

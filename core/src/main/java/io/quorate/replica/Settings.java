@@ -8,6 +8,7 @@ import io.quorate.zab.election.TxnLimits;
 /// What a replica is told at construction and never changes.
 ///
 /// @param snapshots what is logged between two of them, at most; how much exactly is drawn from `seed`
+/// @param txnCacheBytes the most that the `recentTxns` kept for learners may take
 /// @param txns how long they may be
 /// @param seed for the choices that should differ between servers, such as when to take a snapshot
 public record Settings(
@@ -21,6 +22,7 @@ public record Settings(
         int maxSessionTimeoutMillis,
         SnapshotLimits snapshots,
         int recentTxns,
+        long txnCacheBytes,
         TxnLimits txns,
         ServiceSettings service,
         AuthSettings auth,
@@ -28,7 +30,9 @@ public record Settings(
         CleanerSettings cleaner,
         MembershipSettings membership,
         long seed) {
-    /// Where all servers read the same.
+    public static final long MIN_TXN_CACHE_BYTES = 8L << 20;
+
+    /// Where all servers read the same, with the smallest cache.
     public Settings(
             ServerId self,
             boolean standalone,
@@ -58,6 +62,7 @@ public record Settings(
                 maxSessionTimeoutMillis,
                 snapshots,
                 recentTxns,
+                MIN_TXN_CACHE_BYTES,
                 TxnLimits.everywhere(maxTxnBytes),
                 service,
                 auth,

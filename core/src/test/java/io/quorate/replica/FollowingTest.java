@@ -148,12 +148,12 @@ final class FollowingTest {
         LinkId link = promise();
         step(new Event.FromLeader(link, new PeerMessage.Trunc(Zxid.ZERO)));
         LoggedTxn small = txn(1);
-        LoggedTxn large = new LoggedTxn(small.header(), small.txn(), null, new byte[16 << 20]);
+        LoggedTxn large = new LoggedTxn(small.header(), small.txn(), null, new byte[4 << 20]);
         for (int i = 0; i < 4; i++) {
             step(new Event.FromLeader(link, new PeerMessage.Proposal(large)));
         }
         assertThat(follower.status().state()).isEqualTo(ServerState.FOLLOWING);
-        step(new Event.FromLeader(link, new PeerMessage.Proposal(large)));
+        step(new Event.FromLeader(link, new PeerMessage.Inform(large)));
         assertThat(follower.status().state()).isEqualTo(ServerState.LOOKING);
         assertThat(effects).contains(new Effect.DropLink(link));
     }

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.SortedMap;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
 /// Whole ensembles in one thread, one scenario each.
@@ -138,10 +139,12 @@ class ReplicaTest {
         ensemble.isolate(2);
         ensemble.heal();
         assertThat(ensemble.runUntil(() -> !ensemble.allServe(), 5)).isTrue();
-        assertThat(ensemble.runUntil(() -> ensemble.server(2).disk.last().value() < kept.value(), 1))
+        BooleanSupplier givesUp = () -> ensemble.server(2).disk.last().value() < kept.value();
+        assertThat(ensemble.runUntil(() -> givesUp.getAsBoolean() || ensemble.allServe(), 1))
+                .isTrue();
+        assertThat(givesUp.getAsBoolean())
                 .as("the server that held %s beside server 1 gives it up", kept)
                 .isFalse();
-        assertThat(ensemble.allServe()).isTrue();
         ensemble.stuckDisks.clear();
         ensemble.run(300);
         assertThat(ensemble.server(3).running().tree().find("/kept")).isNotNull();

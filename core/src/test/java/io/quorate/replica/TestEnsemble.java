@@ -196,6 +196,7 @@ final class TestEnsemble {
                 20 * TICK_MILLIS,
                 SnapshotLimits.txns(snapCount),
                 recentTxns,
+                Settings.MIN_TXN_CACHE_BYTES,
                 txns.getOrDefault(self.value(), TxnLimits.everywhere(WriteContext.USUAL_MAX_TXN_BYTES)),
                 service,
                 auth,

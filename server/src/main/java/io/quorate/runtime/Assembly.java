@@ -85,7 +85,8 @@ final class Assembly {
         EventInbox inbox = new EventInbox();
         SocketLoops loops = SocketLoops.forThisMachine();
         shutdown.add(loops::close);
-        SnapshotThread snapshots = new SnapshotThread(directory, inbox::postAtOnce, measurements, fatalErrors);
+        SnapshotThread snapshots =
+                new SnapshotThread(directory, inbox::postAtOnce, measurements, stats.diskCondition(), fatalErrors);
         StorageThread storage = new StorageThread(
                 directory,
                 membershipFiles(),

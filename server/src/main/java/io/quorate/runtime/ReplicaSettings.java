@@ -6,6 +6,9 @@ import io.quorate.runtime.peers.TxnSizeLimits;
 
 /// The part of a configuration that the core needs.
 public final class ReplicaSettings {
+    /// Of the heap. Each learner that is sent these txns takes a few times as much for a moment.
+    private static final int TXN_CACHE_SHARE = 64;
+
     private ReplicaSettings() {}
 
     public static Settings of(ServerConfig config, long seed) {
@@ -22,6 +25,7 @@ public final class ReplicaSettings {
                 timing.maxSessionTimeoutMillis(),
                 config.storage().snapshotLimits(),
                 config.storage().recentTxns(),
+                Math.max(Settings.MIN_TXN_CACHE_BYTES, Runtime.getRuntime().maxMemory() / TXN_CACHE_SHARE),
                 TxnSizeLimits.of(config, System.getProperties()),
                 membership.service(),
                 config.auth(),

@@ -198,6 +198,7 @@ public final class DataDirectory implements Closeable {
     /// snapshot thread.
     ///
     /// @return false if the history was rewritten meanwhile and the snapshot thrown away
+    /// @throws StorageFailure if it cannot be written; the log is not affected
     public boolean writeSnapshot(SnapshotSource source) {
         Zxid zxid = source.zxid();
         SnapshotForm form = settings.snapshots();
@@ -219,7 +220,19 @@ public final class DataDirectory implements Closeable {
                 return true;
             }
         } catch (IOException failure) {
+            discard(unfinished, failure);
             throw new StorageFailure(Kind.SNAPSHOT, "cannot write the snapshot " + snapshot, failure);
+        }
+    }
+
+    /// The log may need the room. What cannot be deleted now is deleted at the next start.
+    private void discard(Path unfinished, IOException cause) {
+        try {
+            if (disk.exists(unfinished)) {
+                disk.delete(unfinished);
+            }
+        } catch (IOException failure) {
+            cause.addSuppressed(failure);
         }
     }
 
@@ -231,17 +244,8 @@ public final class DataDirectory implements Closeable {
         Path path = SnapshotFile.named(
                         snapshotDirectory, source.zxid(), settings.snapshots().compression())
                 .path();
-        try {
-            if (!writeSnapshot(source)) {
-                throw new IOException("the history was replaced meanwhile");
-            }
-        } catch (StorageFailure failure) {
-            Path unfinished = snapshotDirectory.resolve(UNFINISHED + path.getFileName());
-            if (disk.exists(unfinished)) {
-                // The log may need the room.
-                disk.delete(unfinished);
-            }
-            throw failure;
+        if (!writeSnapshot(source)) {
+            throw new IOException("the history was replaced meanwhile");
         }
         return new SnapshotExport(String.valueOf(path.getFileName()), disk.size(path), disk.read(path, 0));
     }
@@ -295,6 +299,8 @@ public final class DataDirectory implements Closeable {
 
     /// Deletes what the newest `retainCount` readable snapshots make superfluous, apart from some of the log for
     /// learners that were away. For the snapshot thread.
+    ///
+    /// @throws StorageFailure if it cannot be finished; the log is not affected
     public void purge(int retainCount) {
         try {
             Purge purge = new Purge(disk, snapshotDirectory, logDirectory, settings.maxRecordBytes(), retainCount)

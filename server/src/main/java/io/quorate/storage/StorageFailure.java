@@ -2,7 +2,8 @@ package io.quorate.storage;
 
 /// The disk failed, or what is on it cannot be used. The message is one sentence for the operator.
 /// Whoever runs storage must end the process with {@link #exitCode()}: what is durable after a
-/// failed write or sync is unknown, and only a start finds out.
+/// failed write or sync is unknown, and only a start finds out. A background snapshot and a purge are
+/// exceptions, as no acknowledged write depends on them.
 public final class StorageFailure extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -55,8 +55,6 @@ public final class Following implements Role {
         BROADCAST
     }
 
-    private static final long MOST_HELD_BYTES = 64L << 20;
-
     private final ServerContext self;
     private final RequestPipeline pipeline;
 
@@ -148,6 +146,9 @@ public final class Following implements Role {
                 fail(Sentence.of("the epoch has begun, and a snapshot is due"));
             case Event.Tick ignored
             when self.nowNanos() >= deadlineNanos -> fail(Sentence.of("leader %s has been silent", leader));
+            case Event.Tick ignored
+            when phase == Phase.BROADCAST && self.disk().isStalled() ->
+                fail(Sentence.of("its disk does not complete writes"));
             case Event.EpochsSaved ignored -> epochSaved();
             case Event.LogTruncated ignored -> truncated();
             case Event.TruncationRefused(Zxid zxid) ->
@@ -327,8 +328,13 @@ public final class Following implements Role {
     /// What a long difference would fill the memory with comes again, once the log has been cut.
     private void hold(PeerMessage.FromLeader message) {
         held.add(message);
-        heldBytes += message instanceof PeerMessage.Proposal(LoggedTxn txn) ? txn.encoded().length : 0;
-        if (heldBytes > MOST_HELD_BYTES) {
+        if (message instanceof PeerMessage.Proposal(LoggedTxn txn)) {
+            heldBytes += txn.encoded().length;
+        } else if (message instanceof PeerMessage.Inform(LoggedTxn txn)) {
+            heldBytes += txn.encoded().length;
+        }
+        // Room for a difference from the leader's memory, and as much again for new txns.
+        if (heldBytes > 2 * self.settings().txnCacheBytes()) {
             fail(Sentence.of("it sends more than fits into memory while the log is being cut"));
         }
     }

@@ -437,6 +437,8 @@ public final class Leading implements Role {
         }
         if (self.nowNanos() >= phaseEndsAtNanos) {
             failure = Sentence.of("no quorum of followers arrived in time");
+        } else if (phase == Phase.BROADCAST && self.disk().isStalled()) {
+            failure = Sentence.of("its disk does not complete writes");
         } else if (phase == Phase.BROADCAST) {
             failure = broadcast.timePassed();
         } else if (self.nowNanos() >= reassuresAtNanos) {

@@ -25,6 +25,7 @@ public final class Looking implements Role {
 
     private long readOnlyAtNanos = Long.MAX_VALUE;
     private boolean begun;
+    private boolean hasStalled;
     private boolean hasOfferedReads;
     private long notBeforeNanos = Long.MIN_VALUE;
     private @Nullable Configurations votingBy;
@@ -88,7 +89,14 @@ public final class Looking implements Role {
                 && self.oracle().appoints(self.election().heardAtNanos());
     }
 
+    /// Whether this server must not answer in elections. Until its search begins the answer would be its
+    /// former role, and others would try to follow a leader that has given up.
+    public boolean isWithdrawn() {
+        return hasStalled && !begun;
+    }
+
     private Role go() {
+        hasStalled |= self.disk().isStalled();
         if (!begun && !begin()) {
             return this;
         }

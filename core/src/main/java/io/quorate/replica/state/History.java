@@ -39,12 +39,17 @@ public final class History {
     /// Orders to the storage whose answer has not come: epochs, cuts, installations.
     private int unanswered;
 
+    /// How many of them are cuts or installations.
+    private int rewritings;
+
+    private long answers;
+
     /// What takes the place of everything once it is on disk; null most of the time.
     private @Nullable Tree replacement;
 
-    History(Recovered recovered, int recentTxns, long recentBytes, long watchHistoryBytes) {
+    History(Recovered recovered, RecentTxns recent, long watchHistoryBytes) {
         tree = recovered.tree();
-        recent = new RecentTxns(recentTxns, recentBytes);
+        this.recent = recent;
         recentChanges = new RecentChanges(watchHistoryBytes, tree.zxid());
         recovered.recent().forEach(recent::add);
         lastLogged = tree.zxid();
@@ -104,6 +109,16 @@ public final class History {
         return unanswered == 0 && durable.equals(lastLogged);
     }
 
+    /// Whether the disk is writing or loading a whole state. That takes as long as the state is large.
+    boolean isRewriting() {
+        return rewritings > 0;
+    }
+
+    /// How many flushes and saved epochs the disk has reported.
+    long answers() {
+        return answers;
+    }
+
     /// Whether everything up to `zxid` is durable, and every order to the storage has been answered.
     public boolean isDurable(Zxid zxid) {
         return unanswered == 0 && zxid.isAtMost(durable);
@@ -144,11 +159,13 @@ public final class History {
     public void truncate(Zxid end, Effects effects) {
         Invariant.check(pending.isEmpty() && end.isAtMost(lastLogged), "cannot cut %s behind %s", lastLogged, end);
         unanswered++;
+        rewritings++;
         effects.add(new Effect.TruncateLog(end));
     }
 
     public void install(Tree received, Effects effects) {
         unanswered++;
+        rewritings++;
         become(received);
         effects.add(new Effect.InstallSnapshot(received));
     }
@@ -166,6 +183,7 @@ public final class History {
     public void replace(Tree restored, Effects effects) {
         Invariant.check(restored.zxid().isAfter(lastLogged), "%s must come after %s", restored, lastLogged);
         unanswered++;
+        rewritings++;
         replacement = restored;
         effects.add(new Effect.ReplaceState(restored));
     }
@@ -173,16 +191,19 @@ public final class History {
     // ---- answers of the storage
 
     public void flushed(Zxid zxid) {
+        answers++;
         durable = zxid;
     }
 
     public void epochsSaved(long accepted, long current) {
+        answers++;
         unanswered--;
         acceptedEpoch = accepted;
         currentEpoch = current;
     }
 
     public void truncated(Tree reloaded, List<LoggedTxn> txns) {
+        rewritings--;
         unanswered--;
         recent.clear();
         txns.forEach(recent::add);
@@ -193,10 +214,12 @@ public final class History {
     }
 
     public void truncationRefused() {
+        rewritings--;
         unanswered--;
     }
 
     public void installed(Zxid zxid) {
+        rewritings--;
         unanswered--;
         durable = zxid;
         if (replacement != null) {

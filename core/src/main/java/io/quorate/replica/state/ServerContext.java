@@ -18,6 +18,7 @@ import io.quorate.zab.election.Election;
 import io.quorate.zab.election.ElectionOutput;
 import io.quorate.zab.quorum.Configurations;
 import io.quorate.zab.quorum.EnsembleConfig;
+import io.quorate.zab.synchronization.RecentTxns;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
@@ -48,6 +49,7 @@ public final class ServerContext implements ElectionOutput {
     private long wallMillis;
     private long lastDialled;
     private final Oracle oracle = new Oracle(this);
+    private final DiskWatchdog disk = new DiskWatchdog(this);
     private boolean needsSnapshot;
     private boolean isMissed;
     private boolean hasSynchronised;
@@ -58,11 +60,9 @@ public final class ServerContext implements ElectionOutput {
         random = new SplittableRandom(settings.seed());
         masters = new ObserverMasterChoice(random);
         wallMillis = startMillis;
-        history = new History(
-                recovered,
-                settings.recentTxns(),
-                settings.peers().syncs().recentBytes(),
-                settings.service().watchHistoryBytes());
+        RecentTxns recent =
+                new RecentTxns(settings.recentTxns(), settings.peers().syncs().recentBytes(), settings.txnCacheBytes());
+        history = new History(recovered, recent, settings.service().watchHistoryBytes());
         mayVote = recovered.mayVote();
         election = new Election(settings.self(), configurations, repeats(settings.peers()), this);
         membership = new Membership(this, configurations, recovered.tree().configText());
@@ -110,6 +110,10 @@ public final class ServerContext implements ElectionOutput {
 
     public History history() {
         return history;
+    }
+
+    public DiskWatchdog disk() {
+        return disk;
     }
 
     public Oracle oracle() {

@@ -11,8 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The last txns of this server's history, without a hole, kept for learners that were away for a
-/// moment. Bounded: at least `minCount` are kept, and more while they are no larger than `maxBytes`
-/// together.
+/// moment. `minCount` are kept, and more while they are no larger than `maxBytes` together. Large
+/// txns are fewer: only the very last one may exceed `limitBytes`.
 ///
 /// They are kept as bytes, one behind the other. There are tens of thousands, and hardly any is
 /// ever looked at again: as objects they would cost the collector more than everything else that a
@@ -25,6 +25,7 @@ public final class RecentTxns {
 
     private final int minCount;
     private final long maxBytes;
+    private final long limitBytes;
 
     private final ArrayDeque<Piece> pieces = new ArrayDeque<>();
 
@@ -80,9 +81,10 @@ public final class RecentTxns {
         }
     }
 
-    public RecentTxns(int minCount, long maxBytes) {
+    public RecentTxns(int minCount, long maxBytes, long limitBytes) {
         this.minCount = minCount;
         this.maxBytes = maxBytes;
+        this.limitBytes = limitBytes;
     }
 
     public void add(LoggedTxn txn) {
@@ -98,7 +100,7 @@ public final class RecentTxns {
         last = txn.zxid();
         count++;
         bytes += encoded.length;
-        while (count > minCount && bytes > maxBytes) {
+        while ((count > minCount && bytes > maxBytes) || (count > 1 && bytes > limitBytes)) {
             forgetOldest();
         }
     }

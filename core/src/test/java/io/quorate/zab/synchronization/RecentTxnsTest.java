@@ -19,7 +19,7 @@ final class RecentTxnsTest {
     /// Several pieces are forgotten and filled again; some txns need one of their own.
     @Test
     void theLastOnesAreAsTheyWereHoweverManyCameBefore() {
-        RecentTxns recent = new RecentTxns(FEWEST, 200_000);
+        RecentTxns recent = new RecentTxns(FEWEST, 200_000, 1_000_000);
         List<LoggedTxn> all = new ArrayList<>();
         for (int counter = 1; counter <= 5000; counter++) {
             LoggedTxn txn = txn(counter, counter % 1000 == 0 ? 150_000 : counter % 700);
@@ -35,6 +35,18 @@ final class RecentTxnsTest {
                                 .toList());
             }
         }
+    }
+
+    @Test
+    void largeOnesAreFewerAndTheLastOneIsAlwaysKept() {
+        RecentTxns recent = new RecentTxns(FEWEST, 200_000, 1_000_000);
+        for (int counter = 1; counter <= FEWEST; counter++) {
+            recent.add(txn(counter, 300_000));
+        }
+        assertThat(recent.first()).isEqualTo(Zxid.of(1, FEWEST - 2));
+
+        recent.add(txn(FEWEST + 1, 1_020_000));
+        assertThat(recent.first()).isEqualTo(Zxid.of(1, FEWEST + 1));
     }
 
     private static LoggedTxn txn(int counter, int bytes) {

@@ -87,7 +87,7 @@ class SyncPlanTest {
 
     @Test
     void anEmptyMemoryServesOnlyAnEqualHistory() {
-        RecentTxns none = new RecentTxns(500, 1 << 20);
+        RecentTxns none = new RecentTxns(500, 1 << 20, 1 << 20);
         assertThat(choose(last, none, last)).isEqualTo(new SyncPlan.Diff(last, List.of()));
         assertThat(choose(Zxid.of(1, 10), none, last)).isEqualTo(new SyncPlan.Survey());
     }
@@ -118,7 +118,7 @@ class SyncPlanTest {
     }
 
     private static RecentTxns recent(int minCount, long maxBytes, long epoch, long first, long last) {
-        RecentTxns recent = new RecentTxns(minCount, maxBytes);
+        RecentTxns recent = new RecentTxns(minCount, maxBytes, Long.MAX_VALUE);
         add(recent, epoch, first, last);
         return recent;
     }

@@ -1,11 +1,15 @@
 package io.quorate.runtime.disk;
 
+import io.quorate.admin.DiskCondition;
+import io.quorate.admin.DiskCondition.Housekeeping;
 import io.quorate.metrics.Measurements;
 import io.quorate.metrics.Metric;
+import io.quorate.model.Invariant;
 import io.quorate.replica.Event;
 import io.quorate.runtime.ExitCode;
 import io.quorate.runtime.lifecycle.FatalErrorHandler;
 import io.quorate.storage.DataDirectory;
+import io.quorate.storage.StorageFailure;
 import io.quorate.storage.snapshot.SnapshotExport;
 import io.quorate.tree.Tree;
 import java.io.IOException;
@@ -22,19 +26,26 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Writes snapshots in the background and purges what they make superfluous.
+/// Writes snapshots in the background and purges what they make superfluous. The log has every txn, so a
+/// failure of either is reported and does not end the server.
 public final class SnapshotThread {
     private static final Logger LOG = LoggerFactory.getLogger("io.quorate.Snapshot");
 
     private final DataDirectory directory;
     private final Consumer<Event> done;
     private final Measurements measurements;
+    private final DiskCondition condition;
     private final FatalErrorHandler fatalErrors;
     private final ScheduledExecutorService executor;
     private @Nullable Future<?> purging;
 
     public SnapshotThread(
-            DataDirectory directory, Consumer<Event> done, Measurements measurements, FatalErrorHandler fatalErrors) {
+            DataDirectory directory,
+            Consumer<Event> done,
+            Measurements measurements,
+            DiskCondition condition,
+            FatalErrorHandler fatalErrors) {
+        this.condition = condition;
         this.directory = directory;
         this.measurements = measurements;
         this.done = done;
@@ -55,10 +66,30 @@ public final class SnapshotThread {
             return;
         }
         purging = executor.scheduleWithFixedDelay(
-                () -> fatalErrors.guarded("snapshot", ExitCode.SNAPSHOT, () -> directory.purge(retainedSnapshots)),
+                () -> fatalErrors.guarded("snapshot", ExitCode.SNAPSHOT, () -> purge(retainedSnapshots)),
                 0,
                 interval.toMillis(),
                 TimeUnit.MILLISECONDS);
+    }
+
+    private void purge(int retainedSnapshots) {
+        attempt(
+                Housekeeping.PURGE,
+                "Old snapshots and log files stay until a purge succeeds",
+                () -> directory.purge(retainedSnapshots));
+    }
+
+    private void attempt(Housekeeping kind, String consequence, Runnable work) {
+        try {
+            work.run();
+            condition.succeeded(kind);
+        } catch (Invariant.Broken e) {
+            throw e;
+        } catch (RuntimeException e) { // the edge of the thread: the next attempt may succeed
+            String sentence = consequence + ": " + (e instanceof StorageFailure ? e.getMessage() : e);
+            LOG.warn("{}", sentence, e);
+            condition.failed(kind, sentence);
+        }
     }
 
     void take(Tree tree) {
@@ -71,13 +102,20 @@ public final class SnapshotThread {
     }
 
     private void write(Tree tree) {
+        attempt(
+                Housekeeping.SNAPSHOT,
+                "The log grows and a restart takes longer until a snapshot succeeds",
+                () -> writeFile(tree));
+        done.accept(new Event.SnapshotTaken(tree.zxid()));
+    }
+
+    private void writeFile(Tree tree) {
         long began = System.nanoTime();
         if (directory.writeSnapshot(tree)) {
             taken(tree, began);
         } else {
             LOG.info("Discarded the snapshot at {}: the history was replaced while it was written", tree.zxid());
         }
-        done.accept(new Event.SnapshotTaken(tree.zxid()));
     }
 
     private void taken(Tree tree, long beganNanos) {

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /// Carries out what concerns the disk, in the order it was asked for, and says when it is durable.
 ///
-/// All that waits is one batch of {@link StorageWork}. While that goes on the next orders gather,
+/// What waits is one batch of {@link StorageWork}. While that goes on the next orders gather,
 /// so the flushes grow with the load and a single txn waits for nobody.
 ///
 /// To wake a thread and to be woken by it takes about as long as a good disk needs for a txn. So whoever orders may
@@ -30,16 +30,20 @@ import org.slf4j.LoggerFactory;
 public final class StorageThread {
     private static final Logger LOG = LoggerFactory.getLogger("io.quorate.Storage");
 
-    /// What may wait for the disk before the replica is held up.
-    private static final long LIMIT_BYTES = 64L << 20;
+    /// What may wait for the disk before the replica gets no more writes. The replica keeps a decoded copy of each
+    /// txn, so this takes twice as much of the heap.
+    private static final long LIMIT_BYTES = Math.clamp(Runtime.getRuntime().maxMemory() / 16, 4L << 20, 128L << 20);
+
+    /// Taken from the mailbox at a time, so that there is room again after a few flushes.
+    private static final long BATCH_BYTES = 2L << 20;
 
     /// More than so many txns at a time mean that more are on their way.
     private static final int FEW_TXNS = 2;
 
     private static final long QUICK_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
-    /// What anything costs besides its content.
-    private static final int ITEM_BYTES = 128;
+    /// What anything costs besides its content; on a leader that includes a version of the tree.
+    private static final int ITEM_BYTES = 512;
 
     private final DataDirectory directory;
     private final StorageWork storageWork;
@@ -90,9 +94,9 @@ public final class StorageThread {
         thread.join();
     }
 
-    /// Returns once it is worth asking for more: a disk that cannot follow holds up whoever produces.
-    public void awaitRoom() {
-        mailbox.awaitRoom();
+    /// Whether the disk keeps up. Once it does again, an answer follows that wakes the replica.
+    public boolean hasRoom() {
+        return mailbox.hasRoom();
     }
 
     public void add(List<Effect.StorageOrder> orders) {
@@ -126,7 +130,7 @@ public final class StorageThread {
 
     private void work() {
         while (true) {
-            List<Effect.StorageOrder> orders = mailbox.takeAll();
+            List<Effect.StorageOrder> orders = mailbox.take(BATCH_BYTES);
             if (orders.isEmpty()) {
                 return;
             }

@@ -87,8 +87,12 @@ public final class StorageWork {
         boolean unflushed = false;
         for (Effect.StorageOrder order : orders) {
             if (order instanceof Effect.Append(LoggedTxn txn)) {
-                directory.log().append(txn);
                 unflushed = true;
+                if (directory.log().add(txn)) {
+                    // Each flush is reported: the replica takes a disk that is silent for long as stalled.
+                    flush();
+                    unflushed = false;
+                }
             } else {
                 if (unflushed) {
                     flush();

@@ -50,9 +50,9 @@ public final class EffectExecutor {
         this.replicaLog = replicaLog;
     }
 
-    /// Returns once there is room for more.
-    void awaitRoom() {
-        storage.awaitRoom();
+    /// Whether the disk keeps up.
+    boolean hasRoom() {
+        return storage.hasRoom();
     }
 
     /// When {@link #carryOut} is to be called again at the latest, whether anything has happened or not.
@@ -75,9 +75,10 @@ public final class EffectExecutor {
         clients.flush();
         if (peers != null) {
             peers.quorum().flush();
+            peers.quorum().pauseReading(!storage.hasRoom());
         }
         if (atOnce) {
-            storage.carryOut(orders);
+            stats.diskCondition().flushOnLoop(() -> storage.carryOut(orders));
         }
         orders.clear();
     }

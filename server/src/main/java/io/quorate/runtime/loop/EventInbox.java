@@ -201,9 +201,14 @@ public final class EventInbox implements Inbox {
 
     /// Whether the taker has to come again by itself; if not, the bell will ring.
     boolean hasMore() {
+        return hasMore(true);
+    }
+
+    /// @param ofClients whether the taker wants events of clients at present
+    boolean hasMore(boolean ofClients) {
         lock.lock();
         try {
-            rung = waiting() > 0;
+            rung = !others.isEmpty() || (ofClients && clientEvents > 0);
             return rung;
         } finally {
             lock.unlock();

@@ -1,21 +1,22 @@
 package io.quorate.runtime.loop;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.ToLongFunction;
 
-/// What some threads leave for one other, which takes all of it at once. Whoever adds is never held
-/// up; who produces much looks from time to time whether there is room.
+/// What some threads leave for one other, which takes it in batches. Adding never blocks: the
+/// producer checks {@link #hasRoom} and slows down.
 public final class Mailbox<T> {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition filled = lock.newCondition();
-    private final Condition emptied = lock.newCondition();
     private final long limit;
     private final ToLongFunction<T> weightOf;
-    private List<T> waiting = new ArrayList<>();
-    private long weight;
+    private final ArrayDeque<T> waiting = new ArrayDeque<>();
+    private final AtomicLong weight = new AtomicLong();
     private boolean closed;
 
     /// @param limit of the weight of all that waits
@@ -24,7 +25,7 @@ public final class Mailbox<T> {
         this.weightOf = weightOf;
     }
 
-    /// Adds whatever the weight. Who takes gets all of it together.
+    /// Adds whatever the weight.
     public void add(List<? extends T> items) {
         if (items.isEmpty()) {
             return;
@@ -32,10 +33,12 @@ public final class Mailbox<T> {
         lock.lock();
         try {
             if (!closed) {
-                waiting.addAll(items);
+                long added = 0;
                 for (T item : items) {
-                    weight += weightOf.applyAsLong(item);
+                    waiting.addLast(item);
+                    added += weightOf.applyAsLong(item);
                 }
+                weight.addAndGet(added);
                 filled.signal();
             }
         } finally {
@@ -43,29 +46,25 @@ public final class Mailbox<T> {
         }
     }
 
-    /// Returns once there is room.
-    public void awaitRoom() {
-        lock.lock();
-        try {
-            while (weight >= limit && !closed) {
-                emptied.awaitUninterruptibly();
-            }
-        } finally {
-            lock.unlock();
-        }
+    public boolean hasRoom() {
+        return weight.get() < limit;
     }
 
-    /// Takes all there is, oldest first; waits for something. Nothing, if the mailbox was closed and is empty.
-    public List<T> takeAll() {
+    /// Waits for something, and takes the oldest items until they weigh `enough` or none is left. Nothing, if the
+    /// mailbox was closed and is empty.
+    public List<T> take(long enough) {
         lock.lock();
         try {
             while (waiting.isEmpty() && !closed) {
                 filled.awaitUninterruptibly();
             }
-            List<T> taken = waiting;
-            waiting = new ArrayList<>();
-            weight = 0;
-            emptied.signalAll();
+            List<T> taken = new ArrayList<>();
+            long takenWeight = 0;
+            while (takenWeight < enough && !waiting.isEmpty()) {
+                taken.add(waiting.removeFirst());
+                takenWeight += weightOf.applyAsLong(taken.getLast());
+            }
+            weight.addAndGet(-takenWeight);
             return taken;
         } finally {
             lock.unlock();
@@ -78,7 +77,6 @@ public final class Mailbox<T> {
         try {
             closed = true;
             filled.signalAll();
-            emptied.signalAll();
         } finally {
             lock.unlock();
         }

@@ -93,7 +93,7 @@ public final class ReplicaLoop {
         inbox.close();
         CountDownLatch done = new CountDownLatch(1);
         home.execute(() -> {
-            while (!stopped && (inbox.hasMore() || executor.wakeAtNanos() != Long.MAX_VALUE)) {
+            while (!stopped && (inbox.hasMore(takesRequests()) || executor.wakeAtNanos() != Long.MAX_VALUE)) {
                 guarded(this::work);
             }
             stopped = true;
@@ -104,7 +104,7 @@ public final class ReplicaLoop {
 
     private void takeTurn() {
         guarded(this::work);
-        if (!stopped && inbox.hasMore()) {
+        if (!stopped && inbox.hasMore(takesRequests())) {
             home.executeNextRound(this::takeTurn);
         }
     }
@@ -119,9 +119,14 @@ public final class ReplicaLoop {
         }
     }
 
+    /// Requests wait while the disk does not keep up. The loop itself must not: the replica needs the time to notice a
+    /// stalled disk. A server that does not serve only rejects clients.
+    private boolean takesRequests() {
+        return executor.hasRoom() || !stats.status().serving();
+    }
+
     private void work() {
-        executor.awaitRoom();
-        List<Event> events = inbox.take(pace.events());
+        List<Event> events = inbox.take(takesRequests() ? pace.events() : 0);
         for (int from = 0; from == 0 || from < events.size(); from += BATCH_EVENTS) {
             batch(events.subList(from, Math.min(from + BATCH_EVENTS, events.size())));
         }
@@ -152,6 +157,7 @@ public final class ReplicaLoop {
         // Published first: who hears an answer and asks for the state must not get one from before.
         Status now = replica.status();
         Tree tree = replica.tree();
+        stats.diskCondition().setStalled(replica.isDiskStalled());
         stats.publish(now, tree);
         metrics.became(now);
         metrics.holds(tree);
@@ -168,7 +174,7 @@ public final class ReplicaLoop {
             home.executeIn(wake - System.nanoTime(), () -> {
                 if (alarmNanos == wake) {
                     alarmNanos = Long.MAX_VALUE;
-                    guarded(this::work);
+                    takeTurn();
                 }
             });
         }

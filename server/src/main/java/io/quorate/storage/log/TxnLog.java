@@ -60,6 +60,15 @@ public final class TxnLog {
     ///
     /// @throws Invariant.Broken if `txn` is not the successor of the one before
     public void append(LoggedTxn txn) {
+        if (add(txn)) {
+            flush();
+        }
+    }
+
+    /// Like {@link #append}, but never writes.
+    ///
+    /// @return whether the caller must {@link #flush} before it adds more
+    public boolean add(LoggedTxn txn) {
         checkUsable();
         Zxid zxid = txn.zxid();
         byte[] entry = txn.encoded();
@@ -84,9 +93,7 @@ public final class TxnLog {
             firstUnwritten = zxid;
         }
         last = zxid;
-        if (unwritten.size() >= LogFile.BATCH_BYTES) {
-            flush();
-        }
+        return unwritten.size() >= LogFile.BATCH_BYTES;
     }
 
     /// Returns once everything that was appended is durable.

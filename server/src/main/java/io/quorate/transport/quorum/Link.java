@@ -41,6 +41,7 @@ final class Link extends ChannelInboundHandlerAdapter {
     private @Nullable PeerDialer dial;
     private volatile @Nullable Channel channel;
     private boolean over;
+    private boolean paused;
 
     private final LinkActivity activity = new LinkActivity(this::moved);
     private final LinkTraffic traffic;
@@ -169,11 +170,23 @@ final class Link extends ChannelInboundHandlerAdapter {
                 if (reader.isInTheMiddle()) {
                     activity.moved();
                 }
+                if (port.isReadingPaused()) {
+                    paused = true;
+                    context.channel().config().setAutoRead(false);
+                }
             }
         } catch (MalformedException e) {
             lose(String.valueOf(e.getMessage()));
         } finally {
             ReferenceCountUtil.release(message);
+        }
+    }
+
+    void resumeReading() {
+        Channel from = channel;
+        if (paused && from != null) {
+            paused = false;
+            from.config().setAutoRead(true);
         }
     }
 

@@ -63,6 +63,8 @@ public final class QuorumPort implements AutoCloseable {
     /// Belongs to the event loop.
     private @Nullable Future<?> snapshotExpiry;
 
+    private volatile boolean readingPaused;
+
     /// Those that are open; none if nobody is accepted.
     private volatile List<PeerListener> open = List.of();
 
@@ -154,6 +156,16 @@ public final class QuorumPort implements AutoCloseable {
         encoded = null;
         if (jute.buffer().length > KEPT_BYTES) {
             jute = new JuteWriter(KEPT_BYTES);
+        }
+    }
+
+    /// While paused, a link stops reading after its next read, and TCP slows the other side down.
+    public void pauseReading(boolean paused) {
+        if (paused != readingPaused) {
+            readingPaused = paused;
+            if (!paused) {
+                links.values().forEach(link -> execute(link, link::resumeReading));
+            }
         }
     }
 
@@ -276,6 +288,10 @@ public final class QuorumPort implements AutoCloseable {
     }
 
     // ---- for its links
+
+    boolean isReadingPaused() {
+        return readingPaused;
+    }
 
     void touched(Link link) {
         touched.add(link);

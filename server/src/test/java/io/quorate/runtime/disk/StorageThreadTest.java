@@ -2,6 +2,7 @@ package io.quorate.runtime.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.admin.DiskCondition;
 import io.quorate.metrics.Measurements;
 import io.quorate.model.Acl;
 import io.quorate.model.OpCode;
@@ -23,7 +24,6 @@ import io.quorate.tree.TtlForms;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
@@ -41,8 +41,9 @@ final class StorageThreadTest {
     Path dataDir;
 
     private final List<Event> told = new CopyOnWriteArrayList<>();
-    private final List<Integer> ends = new ArrayList<>();
+    private final List<Integer> ends = new CopyOnWriteArrayList<>();
     private final FatalErrorHandler fatalErrors = new FatalErrorHandler(ends::add);
+    private final DiskCondition condition = DiskCondition.healthy();
     private DataDirectory directory;
     private SnapshotThread snapshots;
     private StorageThread storage;
@@ -51,7 +52,7 @@ final class StorageThreadTest {
     void begin() {
         directory = DataDirectory.open(new RealDisk(), dataDir, dataDir, StorageSettings.defaults());
         directory.load(new TreeRecovery(TtlForms.MARKED));
-        snapshots = new SnapshotThread(directory, told::add, new Measurements(), fatalErrors);
+        snapshots = new SnapshotThread(directory, told::add, new Measurements(), condition, fatalErrors);
         storage = new StorageThread(
                 directory, null, TtlForms.MARKED, snapshots, told::add, 60_000, new Measurements(), fatalErrors);
     }
@@ -194,6 +195,45 @@ final class StorageThreadTest {
         assertThat(told).isEmpty();
     }
 
+    @Test
+    void progressIsReportedWithEachFlushOfALongBatch() throws InterruptedException {
+        for (int counter = 1; counter <= 4; counter++) {
+            storage.add(List.of(new Effect.Append(txn(1, counter, 1_048_576))));
+        }
+        carryOut();
+
+        assertThat(told).hasSize(4);
+    }
+
+    @Test
+    void aSnapshotThatCannotBeWrittenEndsNothing() throws Exception {
+        Files.createDirectories(dataDir.resolve("version-2/unfinished-snapshot.100000001/obstacle"));
+        storage.add(List.of(new Effect.Append(txn(1, 1)), new Effect.TakeSnapshot(treeAt(1, 1))));
+        carryOut();
+        snapshots.stop(Duration.ofSeconds(20));
+
+        assertThat(ends).isEmpty();
+        assertThat(told).contains(new Event.SnapshotTaken(Zxid.of(1, 1)));
+        assertThat(condition.failures()).singleElement().asString().contains("cannot write the snapshot");
+    }
+
+    @Test
+    void aPurgeThatFailsEndsNothingAndIsTriedAgain() throws Exception {
+        Path obstacle = Files.createDirectories(dataDir.resolve("version-2/snapshot.1/obstacle"));
+        directory.writeSnapshot(treeAt(1, 1));
+        snapshots.purgeEvery(Duration.ofMillis(5), 1);
+        while (condition.failures().isEmpty() && ends.isEmpty()) {
+            Thread.onSpinWait();
+        }
+        assertThat(ends).isEmpty();
+
+        Files.delete(obstacle);
+        while (!condition.failures().isEmpty()) {
+            Thread.onSpinWait();
+        }
+        assertThat(names()).contains("snapshot.100000001").doesNotContain("snapshot.1");
+    }
+
     private void carryOut() throws InterruptedException {
         storage.start();
         storage.stop();
@@ -213,10 +253,14 @@ final class StorageThreadTest {
     }
 
     private static LoggedTxn txn(long epoch, long counter) {
+        return txn(epoch, counter, 1);
+    }
+
+    private static LoggedTxn txn(long epoch, long counter, int dataBytes) {
         Zxid zxid = Zxid.of(epoch, counter);
         return TxnCodec.seal(
                 new TxnHeader(new SessionId(1), 0, zxid, 1_700_000_000_000L),
-                new Txn.Create(OpCode.CREATE, "/t" + counter, new byte[] {1}, Acl.OPEN, false, -1, 0),
+                new Txn.Create(OpCode.CREATE, "/t" + counter, new byte[dataBytes], Acl.OPEN, false, -1, 0),
                 null);
     }
 }

@@ -16,13 +16,13 @@ final class MailboxTest {
         mailbox.add(List.of("a", "b"));
         mailbox.add(List.of("c"));
 
-        assertThat(mailbox.takeAll()).containsExactly("a", "b", "c");
+        assertThat(mailbox.take(100)).containsExactly("a", "b", "c");
     }
 
     @Test
     void waitsForSomethingAndThenGetsAllThatCameTogether() throws InterruptedException {
         List<String> taken = new ArrayList<>();
-        Thread taker = Thread.ofPlatform().start(() -> taken.addAll(mailbox.takeAll()));
+        Thread taker = Thread.ofPlatform().start(() -> taken.addAll(mailbox.take(100)));
         mailbox.add(List.of());
         mailbox.add(List.of("late", "later"));
         taker.join();
@@ -31,16 +31,13 @@ final class MailboxTest {
     }
 
     @Test
-    void whoAsksForRoomWaitsWhileItIsFull() throws InterruptedException {
-        mailbox.awaitRoom();
-        mailbox.add(List.of("0123456789"));
-        Thread asking = Thread.ofPlatform().start(mailbox::awaitRoom);
-        while (asking.getState() != Thread.State.WAITING) {
-            Thread.onSpinWait();
-        }
+    void thereIsRoomAgainAsSoonAsEnoughHasBeenTaken() {
+        mailbox.add(List.of("012", "345", "678", "9ab", "cde"));
+        assertThat(mailbox.take(3)).containsExactly("012");
+        assertThat(mailbox.hasRoom()).isFalse();
 
-        assertThat(mailbox.takeAll()).containsExactly("0123456789");
-        asking.join();
+        assertThat(mailbox.take(4)).containsExactly("345", "678");
+        assertThat(mailbox.hasRoom()).isTrue();
     }
 
     @Test
@@ -48,7 +45,7 @@ final class MailboxTest {
         mailbox.add(List.of("0123456789"));
         mailbox.add(List.of("more"));
 
-        assertThat(mailbox.takeAll()).hasSize(2);
+        assertThat(mailbox.take(100)).hasSize(2);
     }
 
     @Test
@@ -57,7 +54,7 @@ final class MailboxTest {
         mailbox.close();
         mailbox.add(List.of("too late"));
 
-        assertThat(mailbox.takeAll()).containsExactly("last");
-        assertThat(mailbox.takeAll()).isEmpty();
+        assertThat(mailbox.take(100)).containsExactly("last");
+        assertThat(mailbox.take(100)).isEmpty();
     }
 }

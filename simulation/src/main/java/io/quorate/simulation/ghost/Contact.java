@@ -1,15 +1,20 @@
 package io.quorate.simulation.ghost;
 
 import io.quorate.model.ServerId;
+import io.quorate.model.Zxid;
 import java.util.HashMap;
 import java.util.Map;
 
-/// When a server heard of its leader last, or as the leader, of each learner; all by its own clock.
+/// When a server heard of its leader last, or as the leader, of each learner, and how long it has been
+/// waiting for its disk; all by its own clock.
 final class Contact {
     private long tickedAtNanos = Long.MIN_VALUE;
     private long patientUntilNanos = Long.MIN_VALUE;
     private long awakeNanos;
     private long leaderHeardAtNanos;
+    private Zxid appended = Zxid.UNKNOWN;
+    private boolean awaitsFlush;
+    private long diskHeardAwakeNanos;
     private final Map<ServerId, Long> heardAwakeNanos = new HashMap<>();
 
     /// Time passes. Right after it has slept a server cannot know whether others were silent or it was
@@ -43,7 +48,26 @@ final class Contact {
         return heard == null ? Long.MAX_VALUE : awakeNanos - heard;
     }
 
+    void appended(Zxid zxid) {
+        appended = zxid;
+        if (!awaitsFlush) {
+            awaitsFlush = true;
+            diskHeardAwakeNanos = awakeNanos;
+        }
+    }
+
+    void flushed(Zxid zxid) {
+        awaitsFlush &= appended.isAfter(zxid);
+        diskHeardAwakeNanos = awakeNanos;
+    }
+
+    /// For how long a txn has been waiting for a disk that has flushed nothing.
+    long diskSilenceNanos() {
+        return awaitsFlush ? awakeNanos - diskHeardAwakeNanos : 0;
+    }
+
     void forget() {
+        awaitsFlush = false;
         tickedAtNanos = Long.MIN_VALUE;
         patientUntilNanos = Long.MIN_VALUE;
         heardAwakeNanos.clear();

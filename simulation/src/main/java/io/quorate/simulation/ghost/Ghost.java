@@ -200,6 +200,8 @@ public final class Ghost implements Witness {
         ServerState before = server.state();
         if (event instanceof Event.Tick(long nowNanos, long _)) {
             staleness.ticked(server, nowNanos);
+        } else if (event instanceof Event.LogFlushed(Zxid zxid)) {
+            server.contact().flushed(zxid);
         }
         messages.happened(server, event);
         for (Effect effect : effects) {
@@ -320,6 +322,7 @@ public final class Ghost implements Witness {
     }
 
     private void append(Subject server, LoggedTxn txn) {
+        server.contact().appended(txn.zxid());
         Shelf shelf = server.shelf();
         Past end = shelf.ordered();
         if (server.isEstablished()) {

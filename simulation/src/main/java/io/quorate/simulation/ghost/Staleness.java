@@ -5,7 +5,7 @@ import io.quorate.simulation.Violation;
 import java.util.Collection;
 import java.util.concurrent.TimeUnit;
 
-/// Servers that have lost the ensemble must notice, and serve nobody. I-STALE-BOUND.
+/// Servers that have lost the ensemble, or whose disk hangs, must notice, and serve nobody. I-STALE-BOUND.
 final class Staleness {
     /// A leader looks once per tick whether it still has a quorum, and drops a learner half a tick after
     /// its time.
@@ -28,6 +28,14 @@ final class Staleness {
 
     /// A server answers a client.
     void answered(Subject server) {
+        long diskSilence = server.contact().diskSilenceNanos();
+        if (!server.appliesAhead() && diskSilence > syncLimitTicks * tickNanos) {
+            throw new Violation(
+                    "I-STALE-BOUND",
+                    "server %s answers a client, but its disk has flushed nothing for %s ms",
+                    server,
+                    TimeUnit.NANOSECONDS.toMillis(diskSilence));
+        }
         if (server.state() == ServerState.LEADING) {
             leaderAnswered(server);
         } else if (server.state() == ServerState.FOLLOWING || server.state() == ServerState.OBSERVING) {

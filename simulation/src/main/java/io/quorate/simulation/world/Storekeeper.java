@@ -38,6 +38,9 @@ final class Storekeeper {
     private List<Effect.StorageOrder> inHand = new ArrayList<>();
     private boolean busy;
 
+    /// Stays set if the storage thread's work throws.
+    private boolean storageFailed;
+
     /// Which visit to the disk is the last begun: of a visit that was shortened, the planned end no longer counts.
     private int visit;
 
@@ -104,7 +107,9 @@ final class Storekeeper {
     private void workOff() {
         List<Effect.StorageOrder> orders = inHand;
         inHand = List.of();
+        storageFailed = true;
         store.carryOut(orders);
+        storageFailed = false;
     }
 
     private void done(Event answer) {
@@ -129,18 +134,35 @@ final class Storekeeper {
         FaultyDisk disk = process.machine().disk();
         interruptSomewhere(disk);
         process.touchDisk(() -> {
-            if (store.writeSnapshot(tree)) {
-                world.count("snapshot taken");
-                process.tidied(tree.zxid());
-            } else {
-                world.count("snapshot overtaken by a new history");
-            }
+            housekeeping(() -> write(tree));
             process.post(new Event.SnapshotTaken(tree.zxid()));
         });
         disk.interruptedBy(null);
         snapshots.pollFirst();
         if (!snapshots.isEmpty()) {
             world.timeline().after(SNAPSHOT_NANOS, this::snapshot);
+        }
+    }
+
+    private void write(Tree tree) {
+        if (store.writeSnapshot(tree)) {
+            world.count("snapshot taken");
+            process.tidied(tree.zxid());
+        } else {
+            world.count("snapshot overtaken by a new history");
+        }
+    }
+
+    /// A failed snapshot or purge does not end the process. A failure of the storage thread in the
+    /// middle of it does.
+    private void housekeeping(Runnable work) {
+        try {
+            work.run();
+        } catch (StorageFailure failure) {
+            if (storageFailed || directory == null || !process.machine().hasDiskTrouble()) {
+                throw failure;
+            }
+            world.count("housekeeping failed");
         }
     }
 
@@ -188,11 +210,11 @@ final class Storekeeper {
     }
 
     void purge(int retained) {
-        process.touchDisk(() -> {
+        process.touchDisk(() -> housekeeping(() -> {
             store.purge(retained);
             world.count("purge");
             process.tidied(process.logic().tree().zxid());
-        });
+        }));
     }
 
     // ----

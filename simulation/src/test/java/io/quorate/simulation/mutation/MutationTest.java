@@ -35,7 +35,7 @@ final class MutationTest {
     @Test
     void everyMutationFitsTheSourceAndCompiles() throws IOException {
         List<Mutation> rest = all();
-        assertThat(rest).hasSizeGreaterThanOrEqualTo(159);
+        assertThat(rest).hasSizeGreaterThanOrEqualTo(160);
         for (Mutation mutation : rest) {
             mutation.mutate(hunt::source);
         }

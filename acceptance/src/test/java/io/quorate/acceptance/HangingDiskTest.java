@@ -1,0 +1,126 @@
+package io.quorate.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.Eventually;
+import io.quorate.acceptance.harness.Flavor;
+import io.quorate.acceptance.harness.HangingDisk;
+import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.Stage;
+import io.quorate.acceptance.harness.StockClient;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.Watcher.Event.KeeperState;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/// A disk that neither fails nor completes a flush. Its server stops serving, reports why, and comes
+/// back with the disk.
+final class HangingDiskTest {
+    private static final Map<String, String> SETTINGS = Map.of("syncLimit", "8", "admin.enableServer", "true");
+
+    @RegisterExtension
+    final Stage stage = new Stage();
+
+    @Test
+    void aLeaderWhoseDiskHangsIsReplacedAndItsClientsSeeTheNewValue() throws Exception {
+        replaceLeader(0);
+    }
+
+    /// The followers' clients write more than the leader's heap holds.
+    @Test
+    @Tag("long")
+    void aLeaderWhoseDiskHangsSurvivesLargeWrites() throws Exception {
+        replaceLeader(250);
+    }
+
+    private void replaceLeader(int largeWrites) throws Exception {
+        Ensemble ensemble = stage.ensemble(Collections.nCopies(3, Flavor.underTest()), SETTINGS);
+        Member leader = ensemble.member(3);
+        leader.keepDataIn(leader.dataDirectory(), leader.directory().resolve("txns"));
+        HangingDisk disk = stage.closing(new HangingDisk(leader));
+        ensemble.startLedBy(3);
+        StockClient writer = stage.closing(StockClient.connect(List.of(ensemble.member(1), ensemble.member(2))));
+        writer.zk().create("/large", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        StockClient reader = stage.closing(StockClient.connect(leader));
+        reader.zk().create("/value", new byte[] {1}, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        reader.zk().getData("/value", true, null);
+
+        disk.hang();
+        Eventually.passes("the followers commit", () -> writer.zk().setData("/value", new byte[] {2}, -1));
+        for (int i = 0; i < largeWrites; i++) {
+            Eventually.passes("a large write", () -> writer.zk().setData("/large", new byte[1_000_000], -1));
+        }
+        awaitReport(leader);
+        Eventually.holds(
+                "its client is disconnected", () -> reader.events().states().contains(KeeperState.Disconnected));
+        Eventually.passes("the others go on", () -> writer.zk().setData("/value", new byte[] {3}, -1));
+        assertThat(get(leader, "/ready").statusCode()).isEqualTo(503);
+
+        disk.resume();
+        awaitRecovery(leader);
+        Eventually.passes("its client sees the change", () -> {
+            assertThat(reader.zk().getData("/value", false, null)).containsExactly(3);
+            assertThat(reader.events().ofZnodes()).hasSize(1);
+        });
+    }
+
+    /// With a single client and a fast disk, the flush hangs on the event loop itself.
+    @Test
+    void aStandaloneServerReportsThatItsDiskHangs() throws Exception {
+        Ensemble ensemble = stage.ensemble(List.of(Flavor.underTest()), SETTINGS);
+        Member server = ensemble.member(1);
+        HangingDisk disk = stage.closing(new HangingDisk(server));
+        ensemble.start();
+        StockClient client = stage.closing(StockClient.connect(server));
+        client.zk().create("/value", new byte[] {1}, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        for (int i = 0; i < 20; i++) {
+            client.zk().setData("/value", new byte[] {1}, -1);
+        }
+
+        disk.hang();
+        client.zk().setData("/value", new byte[] {2}, -1, (_, _, _, _) -> {}, null);
+        awaitReport(server);
+
+        disk.resume();
+        awaitRecovery(server);
+        Eventually.passes(
+                "the session goes on",
+                () -> assertThat(client.zk().getData("/value", false, null)).containsExactly(2));
+    }
+
+    private static void awaitReport(Member server) throws Exception {
+        server.awaitPages();
+        Eventually.holds("it is not ready", () -> get(server, "/ready").statusCode() == 503);
+        Eventually.passes("it names the disk", () -> {
+            HttpResponse<String> health = get(server, "/health");
+            assertThat(health.statusCode()).isEqualTo(503);
+            assertThat(health.body()).contains("not serving", "The disk has not completed a write");
+        });
+        assertThat(get(server, "/live").statusCode()).isEqualTo(200);
+    }
+
+    private static void awaitRecovery(Member server) throws Exception {
+        Eventually.holds("it is ready", () -> get(server, "/ready").statusCode() == 200);
+        assertThat(get(server, "/health").body()).doesNotContain("The disk has not");
+    }
+
+    private static HttpResponse<String> get(Member server, String path) throws Exception {
+        URI page = URI.create("http://127.0.0.1:" + server.adminPort() + path);
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            return http.send(
+                    HttpRequest.newBuilder(page).timeout(Duration.ofSeconds(30)).build(),
+                    HttpResponse.BodyHandlers.ofString());
+        }
+    }
+}

@@ -1,0 +1,159 @@
+package io.quorate.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.model.ServerId;
+import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.ElectionNotification;
+import io.quorate.protocol.peer.ServerState;
+import io.quorate.protocol.peer.Vote;
+import io.quorate.zab.quorum.EnsembleConfig;
+import io.quorate.zab.quorum.Member;
+import java.util.Objects;
+import java.util.Random;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// A disk stops answering while a write waits for it.
+final class StalledDiskTest {
+    private static final int SYNC_LIMIT_MILLIS = 5 * TestEnsemble.TICK_MILLIS;
+
+    /// For the write to reach the server.
+    private static final int SLACK_MILLIS = 20;
+
+    private TestEnsemble ensemble = new TestEnsemble(3, new Random(1));
+    private final TestClient client = new TestClient("c");
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
+    void aLeaderGivesUpAndStaysOutOfElectionsUntilItsDiskIsBack(int seed) {
+        ensemble = new TestEnsemble(3, new Random(seed));
+        startWithClientAt(1);
+        long leader = leader();
+
+        stallAndWrite(leader);
+        assertThat(status(leader).serving()).isFalse();
+        assertThat(status(leader).leader()).isNull();
+        ensemble.trace.clear();
+        ensemble.run(5_000);
+        assertThat(leader()).isNotEqualTo(leader);
+        assertThat(status(leader).state()).isEqualTo(ServerState.LOOKING);
+        assertThat(ensemble.trace).noneMatch(line -> line.contains("follows " + leader));
+
+        resume();
+    }
+
+    /// The former leader's last word was that it leads. Together with a follower that has not
+    /// noticed yet, that would be a quorum.
+    @Test
+    void aFormerLeaderDoesNotClaimToLead() {
+        startWithClientAt(1);
+        long leader = leader();
+        stallAndWrite(leader);
+
+        Effects effects = new Effects();
+        ensemble.server(leader).running().step(new Event.NotificationReceived(new ServerId(1), looking(1)), effects);
+
+        assertThat(effects.drain()).noneMatch(Effect.Notify.class::isInstance);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {2, 4})
+    void aFollowerOrAnObserverStopsServing(long learner) {
+        TreeMap<ServerId, Member> members =
+                new TreeMap<>(TestEnsemble.participants(3).members());
+        members.put(new ServerId(4), TestEnsemble.member(4, Member.Role.OBSERVER));
+        ensemble = new TestEnsemble(new EnsembleConfig(members, 0), new Random(1));
+        startWithClientAt(1);
+        long epoch = status(1).epoch();
+
+        stallAndWrite(learner);
+        assertThat(status(learner).serving()).isFalse();
+
+        resume();
+        assertThat(status(1).epoch()).isEqualTo(epoch);
+    }
+
+    @Test
+    void aStandaloneServerStopsServingAndKeepsItsSessions() {
+        ensemble = new TestEnsemble(1, new Random(1));
+        startWithClientAt(1);
+
+        stallAndWrite(1);
+        assertThat(status(1).serving()).isFalse();
+        ensemble.run(10_000);
+
+        resume();
+        assertThat(ensemble.server(1).running().tree().sessions().get(client.session))
+                .isNotNull();
+    }
+
+    /// The leader falls ever further behind its followers, but each flush ends within `syncLimit`.
+    @Test
+    void aSlowDiskCausesNoElection() {
+        startWithClientAt(1);
+        TestEnsemble.Server leader = ensemble.server(leader());
+        long epoch = status(1).epoch();
+        ensemble.stuckDisks.add(leader.id.value());
+
+        for (int i = 0; i < 20; i++) {
+            client.create();
+            client.create();
+            ensemble.run(SYNC_LIMIT_MILLIS - TestEnsemble.TICK_MILLIS);
+            leader.post(Objects.requireNonNull(leader.disk.work(1)));
+        }
+
+        assertThat(client.acknowledged).hasSize(40);
+        assertThat(ensemble.allServe()).isTrue();
+        assertThat(status(1).epoch()).isEqualTo(epoch);
+    }
+
+    /// After a pause, the time arrives before the disk's answer does.
+    @Test
+    void aPauseOfTheProcessIsNotAStall() {
+        ensemble = new TestEnsemble(1, new Random(1));
+        startWithClientAt(1);
+
+        client.create();
+        ensemble.sleep(10 * SYNC_LIMIT_MILLIS);
+        ensemble.run(SLACK_MILLIS);
+
+        assertThat(client.acknowledged).hasSize(1);
+    }
+
+    private void startWithClientAt(long server) {
+        ensemble.onSay = say -> client.hear(say.message());
+        ensemble.startAll();
+        assertThat(ensemble.runUntil(ensemble::allServe, 20)).isTrue();
+        client.connect(ensemble.server(server));
+        assertThat(ensemble.runUntil(client::isConnected, 5)).isTrue();
+        ensemble.run(SLACK_MILLIS);
+    }
+
+    private void stallAndWrite(long server) {
+        ensemble.stuckDisks.add(server);
+        client.create("/written", 0);
+        ensemble.run(SYNC_LIMIT_MILLIS + SLACK_MILLIS);
+    }
+
+    private void resume() {
+        ensemble.stuckDisks.clear();
+        assertThat(ensemble.runUntil(ensemble::allServe, 20)).isTrue();
+        assertThat(ensemble.servers.values())
+                .allMatch(server -> server.running().tree().find("/written") != null);
+    }
+
+    private static ElectionNotification looking(long server) {
+        return new ElectionNotification(ServerState.LOOKING, new Vote(new ServerId(server), Zxid.ZERO, 9, 1), 2, "", 0);
+    }
+
+    private long leader() {
+        return Objects.requireNonNull(ensemble.leader()).id.value();
+    }
+
+    private Status status(long server) {
+        return ensemble.server(server).running().status();
+    }
+}

@@ -242,6 +242,29 @@ final class KeyStoresTest {
         assertRefused("protocols (TLSv9)", "all.jks", good, "ssl.enabledProtocols=TLSv9");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "admin.forceHttps=true, ssl.quorum.keyStore",
+        "sslQuorum=true, ssl.quorum.keyStore",
+        "sslQuorum=true, ssl.quorum.client.keyStore"
+    })
+    void theStoresOfOtherPortsAreProvenToo(String purpose, String key) throws Exception {
+        Path bad = Files.write(directory.resolve("bad.jks"), withForeignKey());
+        Files.writeString(Files.createDirectory(directory.resolve("data")).resolve("myid"), "1");
+
+        assertThatThrownBy(() -> serve(
+                        "all.pem",
+                        pem(own),
+                        "initLimit=10\nsyncLimit=5\nstandaloneEnabled=false",
+                        "server.1=127.0.0.1:" + Ports.reserve() + ":" + Ports.reserve(),
+                        "admin.enableServer=true\nadmin.serverPort=" + Ports.reserve(),
+                        "ssl.quorum.keyStore.location=" + directory.resolve("all.pem"),
+                        key + ".location=" + bad,
+                        purpose))
+                .isInstanceOf(StartFailedException.class)
+                .hasMessageContaining("A trial handshake with the key store " + bad + " (JKS) fails");
+    }
+
     @Test
     void aStoreThatCannotBeReadIsRefusedWithItsCause() throws Exception {
         byte[] locked = Stores.binary("PKCS12", "sesame", authority, own);

@@ -71,6 +71,35 @@ class TlsSectionTest {
         assertThat(tls.settings().toString()).doesNotContain("from file");
     }
 
+    @ParameterizedTest
+    @CsvSource({"TLS, '', false", "TLSv1.3, TLSv1.3, false", "tlsv1.2, TLSv1.2, false", "SSLv3, '', true"})
+    void theProtocolRestrictsOnlyIfItIsAnEnabledVersion(String protocol, String versions, boolean warns)
+            throws Exception {
+        Values values =
+                values("sslQuorum", "true", "ssl.quorum.keyStore.location", "a.pem", "ssl.quorum.protocol", protocol);
+        TlsSettings tls = Objects.requireNonNull(TlsSection.ofPeers(values)).settings();
+
+        assertThat(String.join(",", tls.protocols())).isEqualTo(versions);
+        assertThat(String.join("", values.warnings()).startsWith("ssl.quorum.protocol=" + protocol + " cannot be used"))
+                .isEqualTo(warns);
+    }
+
+    @Test
+    void settingsAreCopiedAsInTheFirstRelease() throws Exception {
+        TlsSettings tls = ofClients("ssl.keyStore.location", "a.pem", "ssl.trustStore.location", "b.pem")
+                .settings();
+
+        assertThat(new TlsSettings(
+                        tls.keys(),
+                        tls.trusted(),
+                        tls.proof(),
+                        tls.protocols(),
+                        tls.ciphers(),
+                        tls.names(),
+                        tls.revocation()))
+                .isEqualTo(tls);
+    }
+
     @Test
     void whatIsMissingOrWrongIsNamed() {
         assertRefused("expected ssl.keyStore.location to name");

@@ -2,7 +2,6 @@ package io.quorate.installation;
 
 import io.quorate.probe.ServerEntry;
 import io.quorate.protocol.JuteReader;
-import io.quorate.runtime.configuration.ConfigReader;
 import io.quorate.runtime.configuration.ConfigText;
 import io.quorate.runtime.configuration.InvalidConfigException;
 import io.quorate.runtime.configuration.ServerConfig;
@@ -22,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// @param servers the `server.N` lines
 /// @param config the parsed configuration; null if a server would not start with it
 /// @param complaint why it would not
+/// @param jaasAssumed see {@link ForeignConfig}
 /// @param data the dataDir; null if it is unknown
 /// @param log the dataLogDir; the same as `data` by default
 public record ConfiguredServer(
@@ -30,6 +30,7 @@ public record ConfiguredServer(
         List<ServerEntry> servers,
         @Nullable ServerConfig config,
         Optional<String> complaint,
+        boolean jaasAssumed,
         @Nullable Path data,
         @Nullable Path log,
         JvmFlags flags) {
@@ -51,6 +52,7 @@ public record ConfiguredServer(
                 List.of(),
                 null,
                 Optional.empty(),
+                false,
                 data,
                 log == null ? data : log,
                 new JvmFlags(List.of(), List.of()));
@@ -60,11 +62,11 @@ public record ConfiguredServer(
     public static ConfiguredServer read(Path file, @Nullable Path data, @Nullable Path log) throws IOException {
         JvmFlags flags = JvmFlags.beside(file);
         Map<String, String> entries = Map.of();
-        ServerConfig config = null;
+        ForeignConfig read = null;
         Optional<String> complaint = Optional.empty();
         try {
             entries = ConfigText.read(file).entries();
-            config = ConfigReader.read(List.of(file.toString()), flags.properties());
+            read = ForeignConfig.read(file, flags.properties());
         } catch (InvalidConfigException failure) {
             complaint = Optional.of(String.valueOf(failure.getMessage()));
         }
@@ -74,8 +76,9 @@ public record ConfiguredServer(
                 file,
                 entries,
                 ServerEntry.in(withDynamic(entries)),
-                config,
+                read == null ? null : read.config(),
                 complaint,
+                read != null && read.jaasAssumed(),
                 ownData,
                 ownLog == null ? ownData : ownLog,
                 flags);

@@ -5,11 +5,11 @@ import io.quorate.doctor.checks.RunningEnsembleCheck;
 import io.quorate.doctor.findings.Findings;
 import io.quorate.installation.ApacheAdminServer;
 import io.quorate.installation.ConfiguredServer;
+import io.quorate.installation.ForeignConfig;
 import io.quorate.installation.ServerRelease;
 import io.quorate.migrate.MigrationPlan.Planned;
 import io.quorate.probe.RunningServer;
 import io.quorate.probe.ServerEntry;
-import io.quorate.runtime.configuration.ConfigReader;
 import io.quorate.runtime.configuration.InvalidConfigException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -114,9 +114,11 @@ final class PreflightCheck {
                                     entry.getKey() + "=" + entry.getValue().replace("\\", "\\\\") + "\n")
                             .collect(Collectors.joining()),
                     StandardCharsets.ISO_8859_1);
-            for (String warning : ConfigReader.read(
-                            List.of(copy.toString()), configured.flags().properties())
-                    .warnings()) {
+            ForeignConfig read = ForeignConfig.read(copy, configured.flags().properties());
+            if (read.jaasAssumed()) {
+                findings.note(config, ForeignConfig.JAAS_UNCHECKED, ForeignConfig.JAAS_REMEDY);
+            }
+            for (String warning : read.config().warnings()) {
                 // `quorate doctor` reports it as a note as well.
                 findings.note(config, warning, "");
             }

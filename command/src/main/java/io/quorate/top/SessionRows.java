@@ -47,7 +47,7 @@ final class SessionRows {
                         Cell.of(client.address()),
                         session.isEmpty() ? Cell.UNKNOWN : Cell.of(session),
                         Cell.of(client.perSecond(), "%,.1f"),
-                        Cell.of(client.number("avglat"), "%.2f"),
+                        Cell.of(client.number("avglat"), "%.0f"),
                         Cell.count(client.number("maxlat")),
                         size(server.ephemerals(session)),
                         size(server.watches(session)),

@@ -55,6 +55,20 @@ final class ConfigurationFindingsTest {
     }
 
     @Test
+    void saslIsCheckedWithTheJaasFileOfTheServer() throws Exception {
+        String sasl = "quorum.auth.enableSasl=true\n";
+        assertThat(found(sasl)).singleElement().asString().contains("JAAS configuration, which was not checked");
+
+        Path jaas = Files.writeString(temporary.resolve("jaas.conf"), "QuorumServer { DigestLoginModule required; };");
+        Files.writeString(temporary.resolve("a/java.env"), "ZK_SERVER_HEAP=1000\nSERVER_JVMFLAGS=-Djava.security.auth.login.config=" + jaas);
+        assertThat(found(sasl)).isEmpty();
+        assertThat(found(sasl + "quorum.auth.learnerRequireSasl=true\n"))
+                .singleElement()
+                .asString()
+                .contains("would not start", "QuorumLearner");
+    }
+
+    @Test
     void aUsualConfigurationHasNothingWrong() throws Exception {
         assertThat(found("")).isEmpty();
     }

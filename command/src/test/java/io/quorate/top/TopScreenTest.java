@@ -3,11 +3,13 @@ package io.quorate.top;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.client.ServerAddress;
+import io.quorate.probe.Refusal;
 import io.quorate.probe.RunningServer;
 import java.time.LocalTime;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jline.utils.AttributedString;
 import org.junit.jupiter.api.Test;
@@ -102,6 +104,18 @@ final class TopScreenTest {
         assertThat(line("zk2")).isEqualTo("zk2:2181  NO REPLY  no reply for 4s");
         assertThat(line("zk3")).startsWith("zk3:2181  DOWN      Connection refused");
         assertThat(line("zk1")).contains("leader");
+    }
+
+    @Test
+    void serversThatRefuseAreNeitherDownNorWithoutQuorum() {
+        Refusal refusal = Refusal.TLS_REQUIRED;
+        for (ServerAddress address : addresses) {
+            ensemble.replied(
+                    new RunningServer(address, Map.of(), refusal.reason(), Optional.of(refusal)), nanos, time());
+        }
+
+        assertThat(line("zk1")).isEqualTo("zk1:2181  REFUSED  the port requires TLS; see --client-configuration");
+        assertThat(String.join("\n", lines(79, 24))).doesNotContain("DOWN", "NO QUORUM", "NO SERVER REPLIES");
     }
 
     @Test
@@ -220,12 +234,12 @@ final class TopScreenTest {
                 """, nanos);
         server.replied("cons", """
                 /10.0.0.1:999[0](queued=0,recved=1,sent=0)
-                /10.0.0.1:4711[1](queued=0,recved=8,sent=8,sid=0xada,lop=PING,avglat=0.25,maxlat=3)
+                /10.0.0.1:4711[1](queued=0,recved=8,sent=8,sid=0xada,lop=PING,avglat=17,maxlat=30)
                 """, nanos);
 
         assertThat(line("role")).contains("follower", "3.9.6");
         assertThat(line("memory")).contains("30 of 100 MB");
-        assertThat(line("10.0.0.1")).startsWith("10.0.0.1:4711  0xada").contains("0.25", " 2 ");
+        assertThat(line("10.0.0.1")).startsWith("10.0.0.1:4711  0xada").contains(" 17 ", " 2 ");
         assertThat(line("For more")).isEqualTo("For more, add to 4lw.commands.whitelist: wchc");
         screen.press(Key.ENTER, "", nanos);
         assertThat(lines(79, 24)).anyMatch(line -> line.matches("/lock +ephemeral znode"));

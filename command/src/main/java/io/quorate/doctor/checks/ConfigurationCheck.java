@@ -2,9 +2,10 @@ package io.quorate.doctor.checks;
 
 import io.quorate.doctor.findings.Findings;
 import io.quorate.installation.ConfiguredServer;
+import io.quorate.installation.ForeignConfig;
+import io.quorate.runtime.configuration.Whitelist;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -51,6 +52,9 @@ public final class ConfigurationCheck {
                         configured.name(),
                         "A server would not start: " + sentence + ".",
                         "Correct it and check again."));
+        if (configured.jaasAssumed()) {
+            findings.note(configured.name(), ForeignConfig.JAAS_UNCHECKED, ForeignConfig.JAAS_REMEDY);
+        }
         if (configured.config() != null) {
             for (String warning : configured.config().warnings()) {
                 if (warning.endsWith("has no effect.") || warning.contains("relative path")) {
@@ -110,9 +114,7 @@ public final class ConfigurationCheck {
                     "reconfigEnabled=true with skipACL=yes: every client may remove servers from the ensemble.",
                     "Remove one of them.");
         }
-        List<String> words = Arrays.stream(
-                        configured.setting("4lw.commands.whitelist", "").split(",", -1))
-                .map(String::strip)
+        List<String> words = Whitelist.words(configured.setting("4lw.commands.whitelist", "")).stream()
                 .filter(COSTLY_WORDS::contains)
                 .toList();
         if (!words.isEmpty()) {

@@ -41,7 +41,7 @@ function circle(servers) {
 }
 
 function role(server) {
-  const told = server.role ? t(server.role) : html`<span title=${t('Its line in the configuration names no client port.')}>${t('unknown')}</span>`;
+  const told = server.role ? t(server.role) : html`<span title=${server.refusal ?? t('Its line in the configuration names no client port.')}>${t('unknown')}</span>`;
   return html`${isSilent(server) ? html`<s>${told}</s>` : told}${server.id === state().self ? html` <small>(${t('this server')})</small>` : ''}`;
 }
 
@@ -54,6 +54,9 @@ function newest(servers) {
 function health(server) {
   if (isSilent(server)) {
     return html`<b class="wrong">${t('no reply for {time}', { time: duration(server.silent_millis) })}</b>`;
+  }
+  if (server.refusal) {
+    return html`<span class="slow" title=${server.refusal}>${t('runs, but TLS with the stores of this server fails')}</span>`;
   }
   if (server.serving === undefined) {
     return '';

@@ -8,5 +8,8 @@ export function explain(error) {
   if (error instanceof TypeError || ABORTED.has(error.name)) {
     return t('The server does not reply');
   }
+  if (error.message === 'Not authorized') {
+    return t('Not authorized. Sign in as a user who has all permissions on /.');
+  }
   return t(error.message);
 }

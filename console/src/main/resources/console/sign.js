@@ -66,6 +66,6 @@ export const signing = (draw, refresh) => html`
           <button>${t('Sign in')}</button>
         </form>`}
       <p class=${signedInAs() ? 'hint' : 'wrong'} role="status">${outcome()}</p>
-      <p class="hint">${t('For znodes with an ACL: the user and password of addauth digest.')}</p>
+      <p class="hint">${t('For znodes with an ACL: the user and password of addauth digest, or of SASL if the server requires it.')}</p>
     </div>
   </details>`;

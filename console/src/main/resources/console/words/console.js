@@ -29,7 +29,16 @@ export const CHINESE = {
   password: '密码',
   'Wrong password for {user}.': '{user} 的密码错误。',
   'Signed in, but no znode names this user with this password in its ACL.': '已登录，但没有节点的 ACL 包含此用户和密码。',
-  'For znodes with an ACL: the user and password of addauth digest.': '用于有 ACL 的节点：addauth digest 的用户和密码。',
+  'For znodes with an ACL: the user and password of addauth digest, or of SASL if the server requires it.':
+    '用于有 ACL 的节点：addauth digest 的用户和密码；如果服务器要求 SASL，则为 SASL 的用户和密码。',
+  'Clients need a certificate here. Sign in as the super user, or set admin.tokenPath.':
+    '此服务器要求客户端证书。请以超级用户登录，或设置 admin.tokenPath。',
+  'This server requires SASL. Sign in with the password of a SASL user.': '此服务器要求 SASL。请用 SASL 用户的密码登录。',
+  'This server serves only clients that authenticate. Sign in to see its znodes.': '此服务器只为已认证的客户端服务。请登录后查看节点。',
+  'This server requires more than a password. Sign in as the super user, or use quorate shell.':
+    '此服务器不接受仅凭密码的认证。请以超级用户登录，或使用 quorate shell。',
+  'The server has no SASL user with this password.': '服务器上没有使用此密码的 SASL 用户。',
+  'This server opens no sessions at present. Try again.': '此服务器目前无法建立会话。请重试。',
   'This server does not accept users with passwords.': '此服务器不接受用户名和密码。',
 
   // Durations.
@@ -70,6 +79,7 @@ export const CHINESE = {
   '{count} servers': '{count} 个服务器',
   'this server runs for {time}': '本服务器已运行 {time}',
   'no reply for {time}': '已有 {time} 无响应',
+  'runs, but TLS with the stores of this server fails': '正在运行，但无法用本服务器的证书建立 TLS 连接',
   'serves no clients': '不为客户端服务',
   'serves reads only': '只提供读取',
   'up to date': '最新',
@@ -165,7 +175,7 @@ export const CHINESE = {
   'Snapshots are disabled by admin.snapshot.enabled=false.': '快照已由 admin.snapshot.enabled=false 关闭。',
   'The server writes one snapshot in {time} (admin.rateLimiterIntervalInMS). Try again later.':
     '服务器每 {time}只写入一个快照（admin.rateLimiterIntervalInMS）。请稍后再试。',
-  'Not authorized': '没有权限。请用拥有 / 全部权限的用户登录。',
+  'Not authorized. Sign in as a user who has all permissions on /.': '没有权限。请用拥有 / 全部权限的用户登录。',
   'Continuous backup': '持续备份',
   'Each run copies only new changes. DIR is the directory of the backup.': '每次运行只复制新的变更。DIR 是备份目录。',
   'Use snapshots to back up a standalone server.': '单机服务器请用快照备份。',

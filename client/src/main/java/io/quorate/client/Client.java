@@ -37,13 +37,13 @@ public final class Client implements AutoCloseable {
     private final EventDispatcher events;
     private final Session session;
 
-    private Client(ClientSettings settings, Consumer<WatchEvent> listener) {
+    private Client(ClientSettings settings, @Nullable Dialer dialer, Consumer<WatchEvent> listener) {
         this.settings = settings;
         this.chroot = settings.servers().chroot();
         this.calls = new CallQueue();
         this.watches = new WatchTable();
         this.events = new EventDispatcher(listener);
-        this.session = new Session(settings, calls, watches, events);
+        this.session = new Session(settings, dialer, calls, watches, events);
     }
 
     private Client(Client whole, Chroot chroot) {
@@ -59,9 +59,17 @@ public final class Client implements AutoCloseable {
     ///
     /// @param listener receives the events of watches and of the connection, in order, on a thread of its own
     public static Client open(ClientSettings settings, Consumer<WatchEvent> listener) {
-        Client client = new Client(settings, listener);
-        client.session.start();
-        return client;
+        return new Client(settings, null, listener).started();
+    }
+
+    /// The same over connections that `dialer` opens.
+    public static Client open(ClientSettings settings, Dialer dialer, Consumer<WatchEvent> listener) {
+        return new Client(settings, dialer, listener).started();
+    }
+
+    private Client started() {
+        session.start();
+        return this;
     }
 
     /// The same session without the chroot, for system znodes below `/zookeeper`.

@@ -29,19 +29,41 @@ final class FramedConnection implements AutoCloseable {
         this.out = socket.getOutputStream();
     }
 
+    /// @param dialer null to connect to the addresses of the server
+    static FramedConnection open(
+            ServerAddress server, int timeoutMillis, ClientSettings settings, @Nullable Dialer dialer)
+            throws IOException {
+        if (dialer == null) {
+            return open(server, timeoutMillis, settings);
+        }
+        Socket socket = dialer.connect(server, timeoutMillis);
+        try {
+            return over(socket, server, timeoutMillis, settings);
+        } catch (IOException e) {
+            socket.close();
+            throw e;
+        }
+    }
+
+    private static FramedConnection over(
+            Socket socket, ServerAddress server, int timeoutMillis, ClientSettings settings) throws IOException {
+        socket.setTcpNoDelay(true);
+        socket.setSoTimeout(timeoutMillis);
+        Tls tls = settings.tls();
+        return new FramedConnection(tls == null ? socket : tls.over(socket, server), settings.maxFrameBytes());
+    }
+
     /// Tries each address of the host in turn; `timeoutMillis` is for all of them together.
-    static FramedConnection open(ServerAddress server, int timeoutMillis, ClientSettings settings) throws IOException {
+    private static FramedConnection open(ServerAddress server, int timeoutMillis, ClientSettings settings)
+            throws IOException {
         InetAddress[] addresses = InetAddress.getAllByName(server.host());
         int share = Math.max(1, timeoutMillis / addresses.length);
         IOException refusal = null;
         for (InetAddress address : addresses) {
             Socket socket = new Socket();
             try {
-                socket.setTcpNoDelay(true);
                 socket.connect(new InetSocketAddress(address, server.port()), share);
-                socket.setSoTimeout(share);
-                Tls tls = settings.tls();
-                return new FramedConnection(tls == null ? socket : tls.over(socket, server), settings.maxFrameBytes());
+                return over(socket, server, share, settings);
             } catch (IOException e) {
                 socket.close();
                 refusal = worse(refusal, e);

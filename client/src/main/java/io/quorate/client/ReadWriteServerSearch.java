@@ -1,13 +1,18 @@
 package io.quorate.client;
 
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 
 /// Searches for a server with a quorum while the client is connected to a read-only one. When one is found, it
 /// becomes the next server, and the current connection is closed. Ends when it is interrupted.
 ///
 /// @param readOnlyConnection the current connection
 record ReadWriteServerSearch(
-        ServerAddress here, ServerSelector servers, ClientSettings settings, FramedConnection readOnlyConnection)
+        ServerAddress here,
+        ServerSelector servers,
+        ClientSettings settings,
+        @Nullable Dialer dialer,
+        FramedConnection readOnlyConnection)
         implements Runnable {
     private static final long FIRST_PAUSE_MILLIS = 100;
     private static final long LONGEST_PAUSE_MILLIS = 60_000;
@@ -38,7 +43,7 @@ record ReadWriteServerSearch(
     }
 
     private boolean canWrite(ServerAddress server) {
-        try (FramedConnection connection = FramedConnection.open(server, PATIENCE_MILLIS, settings)) {
+        try (FramedConnection connection = FramedConnection.open(server, PATIENCE_MILLIS, settings, dialer)) {
             return connection.ask("isro").equals("rw");
         } catch (IOException ignored) {
             // This server cannot be reached.

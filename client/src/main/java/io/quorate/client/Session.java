@@ -25,6 +25,7 @@ final class Session {
     private static final long SHORT_NANOS = Duration.ofMillis(200).toNanos();
 
     private final ClientSettings settings;
+    private final @Nullable Dialer dialer;
     private final ServerSelector servers;
     private final CallQueue calls;
     private final WatchTable watches;
@@ -48,8 +49,15 @@ final class Session {
     private byte[] password = new byte[16];
     private long lastHeardNanos = System.nanoTime();
 
-    Session(ClientSettings settings, CallQueue calls, WatchTable watches, EventDispatcher events) {
+    /// @param dialer null for connections to the addresses of the servers
+    Session(
+            ClientSettings settings,
+            @Nullable Dialer dialer,
+            CallQueue calls,
+            WatchTable watches,
+            EventDispatcher events) {
         this.settings = settings;
+        this.dialer = dialer;
         this.calls = calls;
         this.watches = watches;
         this.events = events;
@@ -166,7 +174,7 @@ final class Session {
     private void connectAndConverse() {
         while (isOpen()) {
             ServerAddress next = servers.next();
-            try (FramedConnection opened = FramedConnection.open(next, connectTimeoutMillis(), settings)) {
+            try (FramedConnection opened = FramedConnection.open(next, connectTimeoutMillis(), settings, dialer)) {
                 if (handshake(opened, next)) {
                     servers.answered();
                     converse(opened, next);
@@ -266,7 +274,7 @@ final class Session {
         Thread search = Thread.ofPlatform()
                 .daemon()
                 .name("client-search")
-                .unstarted(new ReadWriteServerSearch(with, servers, settings, opened));
+                .unstarted(new ReadWriteServerSearch(with, servers, settings, dialer, opened));
         if (state() == ConnectionState.CONNECTEDREADONLY) {
             search.start();
         }

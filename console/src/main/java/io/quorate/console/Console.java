@@ -3,12 +3,12 @@ package io.quorate.console;
 import io.quorate.admin.Fields;
 import io.quorate.admin.Json;
 import io.quorate.admin.RecentEvents;
-import io.quorate.admin.ServerStats;
 import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.http.ConsolePages;
 import io.quorate.runtime.http.HostHeader;
+import io.quorate.runtime.monitoring.LiveServerStats;
 import io.quorate.transport.web.WebRequest;
 import io.quorate.transport.web.WebResponse;
 import java.io.IOException;
@@ -31,12 +31,13 @@ final class Console implements ConsolePages {
     private final String host;
 
     /// @param clients the client address of this server: `host:port`
-    Console(ServerStats stats, RecentEvents events, Supplier<String> clients, ServerConfig config) {
+    Console(LiveServerStats stats, RecentEvents events, Supplier<String> clients, ServerConfig config) {
         this.events = events;
-        this.ensemble = new EnsemblePage(stats, config.admin().changes());
-        this.znodes = new ZnodeRoutes(stats, new VisitorSessions(clients), config);
+        this.ensemble = new EnsemblePage(stats, config);
+        VisitorSessions visitors = new VisitorSessions(stats, clients, config);
+        this.znodes = new ZnodeRoutes(stats, visitors, config);
         this.sessions = new SessionsPage(stats);
-        this.signIn = new PasswordCheck(stats, config.auth());
+        this.signIn = new PasswordCheck(stats, config.auth(), visitors);
         this.backups = new BackupPage(config);
         this.changes = config.admin().changes();
         this.host = config.admin().host();

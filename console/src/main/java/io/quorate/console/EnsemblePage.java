@@ -4,7 +4,9 @@ import io.quorate.admin.Fields;
 import io.quorate.admin.ServerStats;
 import io.quorate.client.ConnectString;
 import io.quorate.client.ServerAddress;
+import io.quorate.console.PeerReplies.Port;
 import io.quorate.replica.Status;
+import io.quorate.runtime.configuration.ServerConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -17,12 +19,12 @@ import org.jspecify.annotations.Nullable;
 final class EnsemblePage {
     private final ServerStats stats;
     private final boolean changes;
-    private final PeerReplies replies = new PeerReplies();
+    private final PeerReplies replies;
 
-    /// @param changes whether visitors may make some
-    EnsemblePage(ServerStats stats, boolean changes) {
+    EnsemblePage(ServerStats stats, ServerConfig config) {
         this.stats = stats;
-        this.changes = changes;
+        this.changes = config.admin().changes();
+        this.replies = new PeerReplies(new PeerProbe(config.clientTls()));
     }
 
     /// This server's own status, and the last replies of the others if the configuration contains their client
@@ -30,14 +32,14 @@ final class EnsemblePage {
     Fields fields() throws InterruptedException {
         Status status = stats.status();
         long self = stats.configured().serverId();
-        Map<Long, ServerAddress> addresses = stats.peers().stream()
+        Map<Long, Port> addresses = stats.peers().stream()
                 .filter(peer -> peer.id() != self)
                 .flatMap(peer -> Stream.ofNullable(address(peer)).map(address -> Map.entry(peer.id(), address)))
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
-        Map<ServerAddress, PeerReplies.Reply> heard = replies.ask(addresses.values());
+        Map<Port, PeerReplies.Reply> heard = replies.ask(addresses.values());
         List<Fields> servers = new ArrayList<>();
         for (ServerStats.Peer peer : stats.peers()) {
-            ServerAddress address = addresses.get(peer.id());
+            Port address = addresses.get(peer.id());
             servers.add(
                     peer.id() == self
                             ? self(peer, status)
@@ -64,11 +66,14 @@ final class EnsemblePage {
     }
 
     /// Null if the list of servers does not contain its client address.
-    private static @Nullable ServerAddress address(ServerStats.Peer peer) {
+    private static @Nullable Port address(ServerStats.Peer peer) {
+        boolean tls = peer.clientAddress().isEmpty();
         try {
-            ServerAddress address =
-                    ConnectString.parse(peer.clientAddress()).servers().getFirst();
-            return address.host().equals("0.0.0.0") ? new ServerAddress(peer.host(), address.port()) : address;
+            ServerAddress address = ConnectString.parse(tls ? peer.secureClientAddress() : peer.clientAddress())
+                    .servers()
+                    .getFirst();
+            return new Port(
+                    address.host().equals("0.0.0.0") ? new ServerAddress(peer.host(), address.port()) : address, tls);
         } catch (IllegalArgumentException ignored) {
             return null;
         }
@@ -96,14 +101,16 @@ final class EnsemblePage {
     private static Fields other(ServerStats.Peer peer, PeerReplies.@Nullable Reply reply, Status status) {
         Fields fields = named(peer);
         if (reply == null) {
-            return fields.with(
-                    "role", status.leader() != null && status.leader().value() == peer.id() ? "leading" : null);
+            return fields.with("role", roleOfUnasked(peer, status));
         }
         fields.with("silent_millis", reply.silentMillis())
                 .with("silence", reply.silentMillis() == 0 ? "" : "no answer");
         var server = reply.server();
         if (server == null) {
             return fields.with("serving", false).with("connections", 0);
+        }
+        if (server.refuses()) {
+            return fields.with("role", roleOfUnasked(peer, status)).with("refusal", server.silence());
         }
         return fields.with("role", server.mode().map(EnsemblePage::role).orElse("looking"))
                 .with("serving", server.isServing() && !server.is("read-only"))
@@ -115,6 +122,11 @@ final class EnsemblePage {
                 .with(
                         "connections",
                         server.connections().isPresent() ? server.connections().getAsLong() - 1 : null);
+    }
+
+    /// This server knows its leader without asking.
+    private static @Nullable String roleOfUnasked(ServerStats.Peer peer, Status status) {
+        return status.leader() != null && status.leader().value() == peer.id() ? "leading" : null;
     }
 
     /// The first txn after which the other server had other data than this one; null if none is known.

@@ -18,15 +18,22 @@ import java.util.List;
 final class PasswordCheck {
     private final ServerStats stats;
     private final AuthSettings settings;
+    private final VisitorSessions sessions;
 
-    PasswordCheck(ServerStats stats, AuthSettings settings) {
+    PasswordCheck(ServerStats stats, AuthSettings settings, VisitorSessions sessions) {
+        this.sessions = sessions;
         this.stats = stats;
         this.settings = settings;
     }
 
     /// @return `known`: `yes`, `unknown`, or `other password` if ACLs contain the user with other passwords only
-    Fields check(WebRequest request) throws HttpErrorException {
+    Fields check(WebRequest request) throws HttpErrorException, InterruptedException {
         String credentials = Visitor.credentials(request);
+        if (sessions.way(credentials, settings) == Admission.Way.SASL) {
+            // The login fails with a wrong password.
+            sessions.visitor(request, settings);
+            return new Fields().with("known", "yes");
+        }
         Survey survey = stats.survey();
         List<List<Acl>> acls = survey == null ? List.of() : survey.tree().recentAcls();
         if (!(settings.authenticate(DigestScheme.WORD, credentials.getBytes(StandardCharsets.UTF_8), "")

@@ -1,7 +1,6 @@
 package io.quorate.console;
 
 import io.quorate.client.ServerAddress;
-import io.quorate.probe.FourLetterWord;
 import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
 import java.io.IOException;
@@ -24,7 +23,15 @@ final class PeerReplies {
 
     private static final long DIGESTS_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    private final Map<ServerAddress, Peer> peers = new HashMap<>();
+    private final Map<Port, Peer> peers = new HashMap<>();
+    private final PeerProbe secure;
+
+    PeerReplies(PeerProbe secure) {
+        this.secure = secure;
+    }
+
+    /// Where a server is asked.
+    record Port(ServerAddress address, boolean tls) {}
 
     /// @param server its last reply; null if there was none
     /// @param silentMillis 0 if it has replied to the last question
@@ -35,15 +42,15 @@ final class PeerReplies {
         private volatile @Nullable String digests;
 
         private volatile long digestsNanos;
-        private final ServerAddress address;
+        private final Port port;
         private @Nullable RunningServer last;
         private long heardNanos = System.nanoTime();
         private long askedNanos;
         private boolean asking;
         private boolean silent;
 
-        private Peer(ServerAddress address) {
-            this.address = address;
+        private Peer(Port port) {
+            this.port = port;
         }
 
         private synchronized boolean begin() {
@@ -57,7 +64,7 @@ final class PeerReplies {
 
         private synchronized void end(RunningServer server) {
             asking = false;
-            silent = !server.answersAtAll();
+            silent = !server.isRunning();
             if (!silent) {
                 last = server;
                 heardNanos = System.nanoTime();
@@ -72,11 +79,11 @@ final class PeerReplies {
     }
 
     /// Asks all servers that are not being asked already, and returns what is known after a moment.
-    synchronized Map<ServerAddress, Reply> ask(Collection<ServerAddress> addresses) throws InterruptedException {
-        peers.keySet().retainAll(addresses);
+    synchronized Map<Port, Reply> ask(Collection<Port> ports) throws InterruptedException {
+        peers.keySet().retainAll(ports);
         List<Peer> asked = new ArrayList<>();
-        for (ServerAddress address : addresses) {
-            Peer peer = peers.computeIfAbsent(address, Peer::new);
+        for (Port port : ports) {
+            Peer peer = peers.computeIfAbsent(port, Peer::new);
             if (peer.begin()) {
                 asked.add(peer);
             }
@@ -84,18 +91,20 @@ final class PeerReplies {
         CountDownLatch replied = new CountDownLatch(asked.size());
         for (Peer peer : asked) {
             Thread.ofVirtual().name("console-peer").start(() -> {
-                peer.end(withDigests(RunningServer.askBriefly(peer.address, Probe.PLAIN, TIMEOUT_MILLIS), peer));
+                Probe probe = peer.port.tls() ? secure.current() : Probe.PLAIN;
+                peer.end(
+                        withDigests(RunningServer.askBriefly(peer.port.address(), probe, TIMEOUT_MILLIS), probe, peer));
                 replied.countDown();
             });
         }
         boolean unused = replied.await(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
-        Map<ServerAddress, Reply> replies = new HashMap<>();
-        peers.forEach((address, peer) -> replies.put(address, peer.reply()));
+        Map<Port, Reply> replies = new HashMap<>();
+        peers.forEach((port, peer) -> replies.put(port, peer.reply()));
         return replies;
     }
 
     /// Apache's servers log a warning when they are asked for `hash`.
-    private static RunningServer withDigests(RunningServer server, Peer peer) {
+    private static RunningServer withDigests(RunningServer server, Probe probe, Peer peer) {
         if (server.version().filter(version -> version.contains("quorate")).isEmpty()) {
             return server;
         }
@@ -104,7 +113,7 @@ final class PeerReplies {
             peer.digestsNanos = now;
             try {
                 // If the word is not allowed, the reply contains no digests.
-                peer.digests = FourLetterWord.ask(server.address(), "hash", TIMEOUT_MILLIS);
+                peer.digests = probe.ask(server.address(), "hash", TIMEOUT_MILLIS);
             } catch (IOException ignored) {
                 peer.digests = "";
             }

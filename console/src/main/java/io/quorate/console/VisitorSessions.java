@@ -1,13 +1,22 @@
 package io.quorate.console;
 
+import io.quorate.admin.Fields;
 import io.quorate.auth.AuthSettings;
 import io.quorate.client.Client;
 import io.quorate.client.ClientSettings;
 import io.quorate.client.ConnectString;
+import io.quorate.client.ConnectionState;
+import io.quorate.client.Sasl;
+import io.quorate.console.Admission.Way;
+import io.quorate.model.Identity;
+import io.quorate.runtime.configuration.ServerConfig;
+import io.quorate.runtime.monitoring.LiveServerStats;
+import io.quorate.sasl.Login;
 import io.quorate.transport.web.WebRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -19,9 +28,12 @@ final class VisitorSessions implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
     private static final long IDLE_MILLIS = TimeUnit.MINUTES.toMillis(1);
     private static final long STRANDED_MILLIS = 2_000;
+    private static final long LOGIN_MILLIS = 5_000;
     private static final int MOST = 32;
 
-    private final Supplier<String> server;
+    private final LiveServerStats server;
+    private final Supplier<String> address;
+    private final Admission admission;
     private final Map<String, VisitorSession> byCredentials = new HashMap<>();
 
     private static final class VisitorSession {
@@ -40,22 +52,37 @@ final class VisitorSessions implements AutoCloseable {
         }
     }
 
-    /// @param server the client address of this server: `host:port`
-    VisitorSessions(Supplier<String> server) {
+    /// @param address the client address of this server: `host:port`
+    VisitorSessions(LiveServerStats server, Supplier<String> address, ServerConfig config) {
         this.server = server;
+        this.address = address;
+        this.admission = new Admission(config);
     }
 
     /// The visitor who has sent this request.
+    ///
+    /// @throws HttpErrorException if the server does not serve this visitor
     Visitor visitor(WebRequest request, AuthSettings auth) throws HttpErrorException, InterruptedException {
         String credentials = Visitor.credentials(request);
-        String host = ConnectString.parse(server.get()).servers().getFirst().host();
-        return Visitor.of(session(credentials), auth, credentials, host);
+        Way way = way(credentials, auth);
+        List<Identity> identities = way == Way.SASL
+                ? Visitor.identitiesBySasl(auth, Visitor.user(credentials), host())
+                : Visitor.identities(auth, credentials, host());
+        return new Visitor(session(credentials, way), auth, identities);
     }
 
-    /// The session for these credentials.
-    ///
     /// @param credentials `user:password`; empty for an anonymous visitor
-    synchronized Client session(String credentials) throws HttpErrorException {
+    /// @throws HttpErrorException if the server does not serve this visitor
+    Way way(String credentials, AuthSettings auth) throws HttpErrorException {
+        return admission.of(
+                Visitor.identities(auth, credentials, host()), !credentials.isEmpty(), server.hasPlainPort());
+    }
+
+    private String host() {
+        return ConnectString.parse(address.get()).servers().getFirst().host();
+    }
+
+    private synchronized Client session(String credentials, Way way) throws HttpErrorException, InterruptedException {
         VisitorSession known = byCredentials.get(credentials);
         if (known != null && known.isStranded()) {
             // Without a connection this does not wait.
@@ -65,7 +92,7 @@ final class VisitorSessions implements AutoCloseable {
             if (known == null && byCredentials.size() >= MOST) {
                 throw new HttpErrorException(503, "Too many visitors are using this console.");
             }
-            known = new VisitorSession(open(credentials));
+            known = new VisitorSession(way == Way.SASL ? openBySasl(credentials) : openByDigest(credentials, way));
             byCredentials.put(credentials, known);
             closeWhenIdle(credentials, known);
         }
@@ -73,18 +100,51 @@ final class VisitorSessions implements AutoCloseable {
         return known.client;
     }
 
-    private Client open(String credentials) {
-        Client client = Client.open(
-                ClientSettings.of(ConnectString.parse(server.get()))
-                        .withSessionTimeout(SESSION)
-                        .withRequestTimeout(PATIENCE)
-                        // To see the data is what a visitor wants who finds the ensemble without a quorum.
-                        .withReadOnlyAllowed(true),
-                ignored -> {});
+    private Client openByDigest(String credentials, Way way) {
+        Client client = open(settings(), way);
         if (!credentials.isEmpty()) {
             var unused = client.addAuth("digest", credentials.getBytes(StandardCharsets.UTF_8));
         }
         return client;
+    }
+
+    /// Waits for the login, so that wrong passwords do not use up the sessions.
+    private Client openBySasl(String credentials) throws HttpErrorException, InterruptedException {
+        String user = Visitor.user(credentials);
+        Login login =
+                Login.withPassword(user, credentials.substring(Math.min(credentials.length(), user.length() + 1)));
+        Client client = open(settings().withSasl(new Sasl(login, null, "zookeeper", false)), Way.SASL);
+        ConnectionState state = ConnectionState.CLOSED;
+        try {
+            state = client.awaitConnected(LOGIN_MILLIS);
+        } finally {
+            if (!state.isConnected()) {
+                client.close();
+            }
+        }
+        if (state == ConnectionState.AUTH_FAILED) {
+            throw new HttpErrorException(
+                    403, "WRONG_PASSWORD", "The server has no SASL user with this password.", new Fields());
+        }
+        if (!state.isConnected()) {
+            throw new HttpErrorException(
+                    503, "NO_QUORUM", "This server opens no sessions at present. Try again.", new Fields());
+        }
+        return client;
+    }
+
+    private ClientSettings settings() {
+        return ClientSettings.of(ConnectString.parse(address.get()))
+                .withSessionTimeout(SESSION)
+                .withRequestTimeout(PATIENCE)
+                // To see the data is what a visitor wants who finds the ensemble without a quorum.
+                .withReadOnlyAllowed(true);
+    }
+
+    private Client open(ClientSettings settings, Way way) {
+        return server.hasPlainPort() && way != Way.SUPER_USER
+                ? Client.open(settings, ignored -> {})
+                : Client.open(settings, (ignored, timeoutMillis) -> server.connect(timeoutMillis), ignored -> {});
     }
 
     private void closeWhenIdle(String credentials, VisitorSession session) {

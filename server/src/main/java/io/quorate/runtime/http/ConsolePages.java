@@ -1,8 +1,8 @@
 package io.quorate.runtime.http;
 
 import io.quorate.admin.RecentEvents;
-import io.quorate.admin.ServerStats;
 import io.quorate.runtime.configuration.ServerConfig;
+import io.quorate.runtime.monitoring.LiveServerStats;
 import io.quorate.transport.web.WebAnswers;
 import java.util.function.Supplier;
 
@@ -17,6 +17,6 @@ public interface ConsolePages extends WebAnswers, AutoCloseable {
     /// Named in `META-INF/services`.
     interface Provider {
         /// @param clients where this server takes clients: `host:port`
-        ConsolePages open(ServerStats stats, RecentEvents events, Supplier<String> clients, ServerConfig config);
+        ConsolePages open(LiveServerStats stats, RecentEvents events, Supplier<String> clients, ServerConfig config);
     }
 }

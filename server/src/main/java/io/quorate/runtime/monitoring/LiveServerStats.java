@@ -21,11 +21,15 @@ import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.loop.ReplicaLoop;
 import io.quorate.runtime.peers.ObserverLinks;
 import io.quorate.transport.clients.ClientListener;
+import io.quorate.transport.clients.OwnConnections;
 import io.quorate.tree.Tree;
 import io.quorate.zab.quorum.Member;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,6 +48,8 @@ import org.jspecify.annotations.Nullable;
 public final class LiveServerStats implements ServerStats {
     /// ZooKeeper's at its start.
     private static final long USUAL_TRACE_MASK = 0b1_0011_0010;
+
+    private static final int USUAL_CLIENT_PORT = 2181;
 
     private volatile ServerConfig config;
     private volatile SortedMap<String, String> changedSettings = Collections.emptySortedMap();
@@ -145,13 +151,32 @@ public final class LiveServerStats implements ServerStats {
         secureClientPort = port;
     }
 
-    /// Where a client on this machine reaches this server.
+    /// Where a client on this machine reaches this server: at the port for TLS clients if there is no other.
     public String clientAddress() {
-        String host = config.clients().host();
-        if (host == null || host.equals("0.0.0.0") || host.equals("::")) {
-            return "127.0.0.1:" + clientPort;
+        String host = clientHost();
+        int port = hasPlainPort() ? clientPort : secureClientPort;
+        // Without any, the address is only a name for connections of `connect`.
+        return (host.contains(":") ? "[" + host + "]" : host) + ":" + (port < 0 ? USUAL_CLIENT_PORT : port);
+    }
+
+    private String clientHost() {
+        ServerConfig.ClientTls tls = config.clientTls();
+        String host = hasPlainPort() || tls == null ? config.clients().host() : tls.host();
+        return host == null || host.equals("0.0.0.0") || host.equals("::") ? "127.0.0.1" : host;
+    }
+
+    /// Whether clients can connect without TLS.
+    public boolean hasPlainPort() {
+        return clientPort >= 0;
+    }
+
+    /// A client connection to this server from the host of {@link #clientAddress}; see {@link OwnConnections}.
+    public Socket connect(int timeoutMillis) throws IOException {
+        ClientListener listener = clients;
+        if (listener == null) {
+            throw new ConnectException("the server is starting");
         }
-        return (host.contains(":") ? "[" + host + "]" : host) + ":" + clientPort;
+        return OwnConnections.open(listener, InetAddress.getAllByName(clientHost())[0], timeoutMillis);
     }
 
     private static boolean isLeader(Status status) {

@@ -119,13 +119,14 @@ public final class ClientListener implements AutoCloseable {
 
     /// One more kind of port, not open yet.
     public ListeningPort port(Encryption encryption) {
-        ListeningPort port = new ListeningPort(address -> bind(address, encryption));
+        ListeningPort port = new ListeningPort(address -> bind(address, channel -> admit(channel, encryption)));
         ports.add(port);
         return port;
     }
 
-    private Channel bind(InetSocketAddress address, Encryption encryption) {
-        ServerBootstrap door = ListenSockets.bootstrap(loops, loops, channel -> admit(channel, encryption))
+    /// @param accepted gets each connection, on its event loop
+    Channel bind(InetSocketAddress address, Consumer<SocketChannel> accepted) {
+        ServerBootstrap door = ListenSockets.bootstrap(loops, loops, accepted)
                 .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
                 .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, UNREAD_OUTPUT);
         if (settings.backlog() >= 0) {
@@ -180,6 +181,10 @@ public final class ClientListener implements AutoCloseable {
     }
 
     // ---- accepting
+
+    void admitPlain(SocketChannel channel) {
+        admit(channel, Encryption.NONE);
+    }
 
     private void admit(SocketChannel channel, Encryption ofPort) {
         InetSocketAddress remote = channel.remoteAddress();

@@ -76,6 +76,11 @@ final class Greeting {
         connection
                 .delivery()
                 .heard()
-                .add(new Event.ClientHandshake(connection.id(), request, connection.address(), subject));
+                .add(new Event.ClientHandshake(
+                        connection.id(),
+                        request,
+                        connection.address(),
+                        subject,
+                        OwnConnections.contains(connection.channel())));
     }
 }

@@ -1,0 +1,13 @@
+package io.quorate.client;
+
+import java.io.IOException;
+import java.net.Socket;
+
+/// Opens the connections of a client that does not simply connect to the addresses of its servers.
+@FunctionalInterface
+public interface Dialer {
+    /// Called by the client's threads, possibly at the same time.
+    ///
+    /// @return a connected socket, which the client closes. The client adds TLS if its settings have it.
+    Socket connect(ServerAddress server, int timeoutMillis) throws IOException;
+}

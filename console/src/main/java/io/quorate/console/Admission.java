@@ -1,0 +1,79 @@
+package io.quorate.console;
+
+import io.quorate.admin.Fields;
+import io.quorate.auth.AuthSettings;
+import io.quorate.auth.DigestScheme;
+import io.quorate.auth.SaslScheme;
+import io.quorate.model.Identity;
+import io.quorate.runtime.configuration.ServerConfig;
+import io.quorate.sasl.Login;
+import io.quorate.sasl.LoginFailure;
+import io.quorate.sasl.Mechanism;
+import io.quorate.transport.tls.TlsSettings;
+import java.util.List;
+
+/// How a visitor gets a session on a server that does not serve everybody. The console must not be a way around what
+/// the server requires of its clients, and a browser can give it nothing but a password and the token.
+final class Admission {
+    enum Way {
+        /// As any client, with `addauth digest` if the visitor has signed in.
+        DIGEST,
+        /// With the visitor's user and password as a SASL login.
+        SASL,
+        /// As the super user, who is served on the server's own connections whatever it requires of others.
+        SUPER_USER
+    }
+
+    private final ServerConfig config;
+    private final AuthSettings auth;
+
+    Admission(ServerConfig config) {
+        this.config = config;
+        this.auth = config.auth();
+    }
+
+    /// @param identities of the visitor: by address, and by the scheme `digest` if signed in
+    /// @param plainPort whether the server has a port for clients without TLS
+    /// @throws HttpErrorException with what the visitor has to do
+    Way of(List<Identity> identities, boolean signedIn, boolean plainPort) throws HttpErrorException {
+        // The token stands in for a client certificate.
+        boolean reachable =
+                plainPort || !requiresCertificate() || config.admin().token() != null;
+        if (reachable && auth.admits(identities)) {
+            return Way.DIGEST;
+        }
+        if (identities.contains(Identity.SUPER)) {
+            return Way.SUPER_USER;
+        }
+        if (!reachable) {
+            throw signIn("Clients need a certificate here. Sign in as the super user, or set admin.tokenPath.");
+        }
+        if (auth.required().contains(SaslScheme.WORD) && hasSaslPasswords()) {
+            if (signedIn) {
+                return Way.SASL;
+            }
+            throw signIn("This server requires SASL. Sign in with the password of a SASL user.");
+        }
+        throw auth.required().contains(DigestScheme.WORD)
+                ? signIn("This server serves only clients that authenticate. Sign in to see its znodes.")
+                : signIn("This server requires more than a password. Sign in as the super user, or use quorate shell.");
+    }
+
+    private boolean requiresCertificate() {
+        ServerConfig.ClientTls tls = config.clientTls();
+        return tls == null || tls.settings().proof() == TlsSettings.Proof.NEED;
+    }
+
+    private boolean hasSaslPasswords() {
+        ServerConfig.ClientSasl sasl = config.clientSasl();
+        try {
+            return sasl != null && Login.mechanismOf(sasl.section()) == Mechanism.DIGEST_MD5;
+        } catch (LoginFailure e) {
+            throw new IllegalStateException("the server has started with this JAAS configuration", e);
+        }
+    }
+
+    private static HttpErrorException signIn(String sentence) {
+        return new HttpErrorException(403, "SIGN_IN", sentence, new Fields());
+    }
+}

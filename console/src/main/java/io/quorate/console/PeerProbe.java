@@ -1,0 +1,51 @@
+package io.quorate.console;
+
+import io.quorate.client.Tls;
+import io.quorate.probe.Probe;
+import io.quorate.runtime.configuration.ServerConfig;
+import io.quorate.transport.tls.KeyFile;
+import io.quorate.transport.tls.KeyMaterial;
+import io.quorate.transport.tls.TlsSettings;
+import io.quorate.transport.tls.UnusableKeysException;
+import java.security.GeneralSecurityException;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+
+/// Asks the ports for TLS clients of other servers, with the stores that this server has for its own such port.
+final class PeerProbe {
+    /// The stores are read again after this time, as certificates are renewed.
+    private static final long FRESH_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    private final ServerConfig.@Nullable ClientTls tls;
+    private @Nullable Probe probe;
+    private long readNanos;
+
+    PeerProbe(ServerConfig.@Nullable ClientTls tls) {
+        this.tls = tls;
+    }
+
+    /// Without usable stores a plain one, which finds out that the other server runs.
+    synchronized Probe current() {
+        if (tls != null && (probe == null || System.nanoTime() - readNanos > FRESH_NANOS)) {
+            readNanos = System.nanoTime();
+            try {
+                probe = Probe.with(read(tls.settings()));
+            } catch (UnusableKeysException | GeneralSecurityException ignored) {
+                // The server logs this when it reloads them. The former ones stay in use.
+                probe = probe == null ? Probe.PLAIN : probe;
+            }
+        }
+        return probe == null ? Probe.PLAIN : probe;
+    }
+
+    private static Tls read(TlsSettings settings) throws UnusableKeysException, GeneralSecurityException {
+        KeyFile trusted = settings.connecting().trusted();
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(
+                KeyMaterial.keyManagers(settings.connecting().keys()),
+                trusted == null ? null : KeyMaterial.trustManagers(trusted),
+                null);
+        return new Tls(context, settings.names().ofServers());
+    }
+}

@@ -110,6 +110,11 @@ public final class Programs {
     ///
     /// @param directory among the resources: `package.json`, `package-lock.json` and `main.js`
     public static Command inNode(String directory, String... arguments) {
+        return scriptInNode(directory, "main.js", arguments);
+    }
+
+    /// The same for another script of the directory.
+    public static Command scriptInNode(String directory, String main, String... arguments) {
         require(Command.of("node", "--version"), "Node.js is not there", "nodejs");
         Path home = brought(directory);
         try (DirectoryStream<Path> scripts = Files.newDirectoryStream(RESOURCES.resolve(directory), "*.js")) {
@@ -119,7 +124,7 @@ public final class Programs {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write into " + home, e);
         }
-        return run(List.of("node", home.resolve("main.js").toString()), arguments);
+        return run(List.of("node", home.resolve(main).toString()), arguments);
     }
 
     /// Where the packages are that a directory among the resources asks for.

@@ -55,7 +55,8 @@ final class StatusOverTlsTest {
             Outcome unknown = zkServer("status").run();
             assertThat(unknown.exitCode()).isEqualTo(1);
             assertThat(unknown.out())
-                    .contains("CLIENT_JVMFLAGS has to name", "Error contacting service. It is probably not running.\n");
+                    .contains("certificate is not trusted", "CLIENT_JVMFLAGS", "Error contacting service.")
+                    .doesNotContain("not running");
         } finally {
             server.destroy();
             int _ = server.waitFor();

@@ -1,0 +1,127 @@
+package io.quorate.acceptance.secure;
+
+import static io.quorate.acceptance.secure.SecuredEnsemble.SASL_USER;
+import static io.quorate.acceptance.secure.SecuredEnsemble.SUPER_USER;
+import static io.quorate.acceptance.secure.SecuredEnsemble.TOKEN;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quorate.acceptance.harness.Eventually;
+import io.quorate.acceptance.harness.Programs;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import org.junit.jupiter.api.function.Executable;
+
+/// Visits the console of a secured ensemble that has the znode `/app`.
+final class SecuredConsole {
+    private static final String ZNODE = "znode?path=/app";
+
+    private final SecuredEnsemble ensemble;
+    private final Protection protection;
+
+    private record Reply(int status, String body) {}
+
+    SecuredConsole(SecuredEnsemble ensemble) {
+        this.ensemble = ensemble;
+        this.protection = ensemble.protection();
+    }
+
+    List<Executable> requests() {
+        return List.of(this::otherServerIsSeen, this::znodesAreServed, this::strangersAreToldWhatToDo);
+    }
+
+    /// Who has to sign in to see znodes; empty if nobody has to.
+    private String visitor() {
+        return switch (protection) {
+            case PLAIN, TLS_ONLY, MUTUAL_TLS_AND_TOKEN -> "";
+            case MUTUAL_TLS, EVERYTHING -> SUPER_USER;
+            case SASL_REQUIRED -> SASL_USER;
+            case HARDENED -> "anybody:anything";
+        };
+    }
+
+    private void otherServerIsSeen() {
+        Eventually.passes("the console knows both roles", () -> {
+            JsonNode servers =
+                    new ObjectMapper().readTree(get("ensemble", "").body()).get("servers");
+            assertThat(servers.findValuesAsText("role")).containsExactlyInAnyOrder("leading", "following");
+            assertThat(servers.findValuesAsText("serving")).containsExactly("true", "true");
+        });
+    }
+
+    private void znodesAreServed() throws Exception {
+        for (String route : List.of(ZNODE, "children?path=/", "history?path=/app", "export?path=/app")) {
+            Reply reply = get(route, visitor());
+            assertThat(reply.status()).as(route + ": " + reply).isEqualTo(200);
+        }
+        Reply created = send(request("znode?path=/app/by-console", visitor())
+                .header("x-quorate-console", "1")
+                .POST(HttpRequest.BodyPublishers.ofString("new")));
+        assertThat(created.status()).as(created.body()).isEqualTo(200);
+        for (String route : List.of("news", "sessions", "backups")) {
+            assertThat(get(route, "").status()).as(route).isEqualTo(200);
+        }
+    }
+
+    /// The console is no way around what the server requires.
+    private void strangersAreToldWhatToDo() throws Exception {
+        if (visitor().isEmpty()) {
+            return;
+        }
+        assertRejected(get(ZNODE, ""), "Sign in");
+        switch (protection) {
+            case SASL_REQUIRED -> assertRejected(get(ZNODE, "alice:guess"), "no SASL user with this password");
+            case MUTUAL_TLS, EVERYTHING -> assertRejected(get(ZNODE, "super:guess"), "Sign in as the super user");
+            default -> assertThat(get("visitor", visitor()).status()).isEqualTo(200);
+        }
+    }
+
+    private static void assertRejected(Reply reply, String advice) {
+        assertThat(reply.body()).contains(advice).doesNotContain("KeeperErrorCode");
+        assertThat(reply.status()).isEqualTo(403);
+    }
+
+    /// Opens each page in a browser. To look at the pictures, keep them: -Dconsole.pictures=DIR.
+    void pages() throws Exception {
+        Path pictures = Path.of(System.getProperty(
+                        "console.pictures", ensemble.file("pictures").toString()))
+                .resolve(protection.name().toLowerCase(Locale.ROOT));
+        assertThat(Programs.scriptInNode(
+                                "browser",
+                                "secured.js",
+                                Integer.toString(ensemble.first().adminPort()),
+                                protection.hasToken() ? TOKEN : "",
+                                visitor(),
+                                Files.createDirectories(pictures)
+                                        .toAbsolutePath()
+                                        .toString())
+                        .run()
+                        .succeeded())
+                .isEmpty();
+    }
+
+    private Reply get(String route, String credentials) throws Exception {
+        return send(request(route, credentials));
+    }
+
+    private HttpRequest.Builder request(String route, String credentials) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(
+                        URI.create("http://127.0.0.1:" + ensemble.first().adminPort() + "/console/api/" + route))
+                .header("Cookie", "quorate-token=" + TOKEN);
+        return credentials.isEmpty() ? request : request.header("Authorization", "digest " + credentials);
+    }
+
+    private static Reply send(HttpRequest.Builder request) throws Exception {
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            HttpResponse<String> response = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
+            return new Reply(response.statusCode(), response.body());
+        }
+    }
+}

@@ -61,6 +61,9 @@ final class Console implements ConsolePages {
         try {
             String route = name.substring(API.length());
             check(route, request);
+            if (route.equals("export") && request.method().equals("GET")) {
+                return znodes.export(request);
+            }
             return WebResponse.text(200, JSON, Json.of(answer(route, request)));
         } catch (HttpErrorException e) {
             return WebResponse.text(e.status(), JSON, Json.of(e.fields()));

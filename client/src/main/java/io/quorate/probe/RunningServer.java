@@ -44,11 +44,6 @@ public record RunningServer(
         this(address, answers, silence, Optional.empty());
     }
 
-    /// Without TLS.
-    public static List<RunningServer> ask(List<ServerAddress> addresses) throws InterruptedException {
-        return ask(addresses, Probe.PLAIN);
-    }
-
     /// Sends all servers every word at once; blocks until they have replied or timed out.
     public static List<RunningServer> ask(List<ServerAddress> addresses, Probe probe) throws InterruptedException {
         return ask(addresses, probe, WORDS);

@@ -73,7 +73,7 @@ final class SecuredCommands {
         return configured("quorate", arguments).run().succeeded();
     }
 
-    private void shell() {
+    void shell() {
         Outcome outcome = configured("quorate", "shell", "--server", servers)
                 .typing("create /app secured", "create -e /app/mine", "who /app/mine", "get /app")
                 .run();

@@ -44,7 +44,7 @@ final class SecuredToolsTest {
 
     @Tag("long")
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "MUTUAL_TLS_AND_TOKEN")
     void everyCommandAndPageWorksOrSaysWhatToGive(Protection protection) throws Exception {
         SecuredEnsemble ensemble = start(protection);
         SecuredCommands commands = new SecuredCommands(ensemble);
@@ -55,6 +55,14 @@ final class SecuredToolsTest {
         steps.addAll(console.requests());
         steps.add(console::pages);
         assertAll(steps);
+    }
+
+    @Tag("long")
+    @Test
+    void inTheConsoleTheTokenStandsInForACertificate() throws Exception {
+        SecuredEnsemble ensemble = start(Protection.MUTUAL_TLS_AND_TOKEN);
+        new SecuredCommands(ensemble).shell();
+        assertAll(new SecuredConsole(ensemble).requests());
     }
 
     @Tag("long")

@@ -73,7 +73,8 @@ final class BackupTest {
             String _ = client.zk().create("/mark", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             early = TreeImage.of(client.zk());
             moment = "0x" + Long.toHexString(early.at("/mark").stat().getCzxid());
-            Flood.create(client.zk(), "/after", 300);
+            // More than a ZooKeeper leader keeps in memory or sends from its log.
+            Flood.create(client.zk(), "/after", 1200);
         }
         // Only what is new comes.
         assertThat(quorate(backup).succeeded()).doesNotContain("Received");

@@ -48,7 +48,7 @@ final class BackupObserver {
         /// The leader has sent the txn with which the chapter's snapshot ends.
         void snapshotDated(long millis) throws IOException;
 
-        /// Asked whenever the chapter is up to date.
+        /// Whether to go on once the chapter is up to date.
         boolean follows();
     }
 
@@ -218,6 +218,9 @@ final class BackupObserver {
             end = fault == null ? null : new End.OtherHistory(fault);
             sameHistory = true;
             listener.received(txn);
+            if (end == null && upToDate && !listener.follows()) {
+                confirm(0);
+            }
         }
     }
 

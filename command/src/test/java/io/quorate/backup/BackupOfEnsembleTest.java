@@ -9,6 +9,7 @@ import io.quorate.tree.Tree;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import org.apache.zookeeper.ZKUtil;
 import org.apache.zookeeper.ZooKeeper;
@@ -153,6 +154,34 @@ final class BackupOfEnsembleTest {
 
             assertThat(backUp(servers)).contains("chapter-1 cannot be continued", "Complete");
             assertThat(restored("end").find("/app/1")).isNotNull();
+        }
+    }
+
+    @Test
+    void aBackupThatFollowsGoesOnOverAnElectionAndAFullChapter() throws Exception {
+        try (ThreeServers servers = new ThreeServers(directory, "").start()) {
+            Stat _ = create(servers, "/app");
+            String _ = backUp(servers);
+            Thread follower = Thread.ofPlatform()
+                    .start(() ->
+                            Tool.backup(archive(), "--config", servers.config(1), "--follow", "--chapter-size", 10));
+            Instant time;
+            try {
+                servers.restartLeader();
+                time = writeMuchAndDeleteAll(servers);
+                Zxid last = new Zxid(create(servers, "/last").getCzxid());
+                Path target = directory.resolve("last");
+                while (Tool.restore(archive(), "--at", last, "--to", target).exitCode() != 0) {
+                    assertThat(follower.join(Duration.ofMillis(200))).isFalse();
+                }
+            } finally {
+                follower.interrupt();
+                follower.join();
+            }
+            assertThat(restored(time).find("/app/important")).isNotNull();
+            assertThat(Tool.backup("verify", archive()).succeeded())
+                    .contains("chapter-2: ")
+                    .containsOnlyOnce("Can be restored");
         }
     }
 

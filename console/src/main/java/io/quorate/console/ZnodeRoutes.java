@@ -76,7 +76,6 @@ final class ZnodeRoutes implements AutoCloseable {
                     "poll",
                     "below",
                     "history",
-                    "export",
                     "acl",
                     "copy",
                     "move",
@@ -121,7 +120,6 @@ final class ZnodeRoutes implements AutoCloseable {
             case "znode" -> new ZnodePages(client).znode(path);
             case "below" -> new Fields().with("count", Client.await(client.getAllChildrenNumber(path)));
             case "history" -> history.of(visitor, path);
-            case "export" -> new SubtreeExport(path, new Subtree(client, path).copies()).fields();
             default -> null;
         };
     }

@@ -1,13 +1,21 @@
-/* Preloaded into a server: every flush waits while the file named by HANGING_DISK exists. */
+/* Preloaded into a server: every flush waits while the file named by HANGING_DISK exists, and takes
+   0.3 s longer while the one named by SLOW_DISK does. */
 #define _GNU_SOURCE
 #include <stdlib.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
+static int is_on(const char *variable) {
+    const char *marker = getenv(variable);
+    return marker != NULL && access(marker, F_OK) == 0;
+}
+
 static void wait_for_disk(void) {
-    const char *marker = getenv("HANGING_DISK");
-    while (marker != NULL && access(marker, F_OK) == 0) {
+    while (is_on("HANGING_DISK")) {
         usleep(20000);
+    }
+    if (is_on("SLOW_DISK")) {
+        usleep(300000);
     }
 }
 

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooDefs.Ids;
@@ -73,6 +74,57 @@ final class HangingDiskTest {
             assertThat(reader.zk().getData("/value", false, null)).containsExactly(3);
             assertThat(reader.events().ofZnodes()).hasSize(1);
         });
+    }
+
+    /// The leader's disk needs several times `syncLimit` for what the followers commit, and its heap
+    /// would not hold all of it.
+    @Test
+    @Tag("long")
+    void aLeaderWhoseDiskIsSlowSlowsWritesDownAndGoesOnLeading() throws Exception {
+        Ensemble ensemble = stage.ensemble(Collections.nCopies(3, Flavor.underTest()), SETTINGS);
+        Member leader = ensemble.member(3);
+        HangingDisk disk = stage.closing(new HangingDisk(leader));
+        ensemble.startLedBy(3);
+        StockClient writer = stage.closing(StockClient.connect(ensemble.member(1)));
+        writer.zk().create("/large", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        StockClient reader = stage.closing(StockClient.connect(leader));
+
+        disk.slowDown();
+        for (int i = 0; i < 150; i++) {
+            writer.zk().setData("/large", new byte[1_000_000], i);
+        }
+        Eventually.holds("the leader has it", () -> reader.zk().exists("/large", false).getVersion() == 150);
+
+        assertThat(reader.events().states()).doesNotContain(KeeperState.Disconnected);
+        assertThat(ensemble.leader()).isSameAs(leader);
+    }
+
+    @Test
+    @Tag("long")
+    void aFollowerAndAnObserverWhoseDisksHangStopServing() throws Exception {
+        Ensemble ensemble =
+                stage.ensemble(new Ensemble.Plan(Collections.nCopies(4, Flavor.underTest()), 4, Set.of(4)), SETTINGS);
+        List<Member> learners = List.of(ensemble.member(2), ensemble.member(4));
+        List<HangingDisk> disks =
+                learners.stream().map(HangingDisk::new).map(stage::closing).toList();
+        ensemble.startLedBy(3);
+        StockClient writer = stage.closing(StockClient.connect(ensemble.member(1)));
+
+        for (HangingDisk disk : disks) {
+            disk.hang();
+        }
+        writer.zk().create("/value", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        for (Member learner : learners) {
+            awaitReport(learner);
+        }
+
+        for (HangingDisk disk : disks) {
+            disk.resume();
+        }
+        for (Member learner : learners) {
+            awaitRecovery(learner);
+        }
+        assertThat(writer.events().states()).doesNotContain(KeeperState.Disconnected);
     }
 
     /// With a single client and a fast disk, the flush hangs on the event loop itself.

@@ -9,11 +9,13 @@ public final class HangingDisk implements AutoCloseable {
     private static final Path SOURCE = Path.of("src/test/resources/hanging_disk.c");
 
     private final Path marker;
+    private final Path slowMarker;
 
     /// Takes effect at the next start of `member`.
     public HangingDisk(Member member) {
         Path directory = member.directory().toAbsolutePath();
         marker = directory.resolve("disk-hangs");
+        slowMarker = directory.resolve("disk-is-slow");
         String library = directory.resolve("hanging_disk.so").toString();
         String source = SOURCE.toAbsolutePath().toString();
         String _ = Command.of("gcc", "-Wall", "-Werror", "-shared", "-fPIC", "-o", library, source)
@@ -21,13 +23,20 @@ public final class HangingDisk implements AutoCloseable {
                 .succeeded();
         member.give("LD_PRELOAD", library);
         member.give("HANGING_DISK", marker.toString());
+        member.give("SLOW_DISK", slowMarker.toString());
     }
 
     public void hang() throws IOException {
         Files.createFile(marker);
     }
 
+    /// Each flush takes 0.3 s longer.
+    public void slowDown() throws IOException {
+        Files.createFile(slowMarker);
+    }
+
     public void resume() throws IOException {
+        Files.deleteIfExists(slowMarker);
         Files.deleteIfExists(marker);
     }
 

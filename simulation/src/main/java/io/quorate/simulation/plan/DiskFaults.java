@@ -5,11 +5,16 @@ final class DiskFaults {
     /// What a start takes, about.
     private static final long BOOT_MILLIS = 1500;
 
+    /// So many times slower that no flush ends before the disk is repaired.
+    private static final int HANGING = 1_000_000;
+
     private DiskFaults() {}
 
+    /// A third of them hang.
     static void slowDisk(Draft draft, long at) {
         int server = draft.anyone();
-        draft.add(at, Deed.SLOW_DISK, server, 3 + draft.random().nextInt(100));
+        int times = 3 + draft.random().nextInt(100);
+        draft.add(at, Deed.SLOW_DISK, server, times % 3 == 0 ? HANGING : times);
         draft.add(at + draft.aWhile(), Deed.REPAIR_DISK, server);
     }
 

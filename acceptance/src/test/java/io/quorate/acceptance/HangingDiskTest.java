@@ -93,7 +93,8 @@ final class HangingDiskTest {
         for (int i = 0; i < 150; i++) {
             writer.zk().setData("/large", new byte[1_000_000], i);
         }
-        Eventually.holds("the leader has it", () -> reader.zk().exists("/large", false).getVersion() == 150);
+        Eventually.holds(
+                "the leader has it", () -> reader.zk().exists("/large", false).getVersion() == 150);
 
         assertThat(reader.events().states()).doesNotContain(KeeperState.Disconnected);
         assertThat(ensemble.leader()).isSameAs(leader);

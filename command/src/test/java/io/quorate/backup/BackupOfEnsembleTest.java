@@ -133,6 +133,29 @@ final class BackupOfEnsembleTest {
     }
 
     @Test
+    void theTimeThatARestoreHasUndoneIsNotTakenForQuiet() throws Exception {
+        try (ThreeServers servers = new ThreeServers(directory, "").start()) {
+            Stat _ = create(servers, "/app");
+            String _ = backUp(servers);
+            Instant undone = Instant.ofEpochMilli(create(servers, "/lost").getCtime());
+            servers.stop();
+            for (int id : ThreeServers.IDS) {
+                RestoreTarget.deleteAll(servers.data(id).resolve("version-2"));
+                RestoreTarget.deleteAll(servers.log(id));
+                String _ =
+                        Tool.restore(archive(), "--config", servers.config(id)).succeeded();
+            }
+            Stat _ = create(servers.start(), "/new");
+            String _ = Tool.backup(archive(), "--config", servers.config(servers.leader()))
+                    .succeeded();
+
+            assertThat(Tool.restore(archive(), "--at", undone, "--to", directory.resolve("x"))
+                            .refused())
+                    .contains("is in a gap");
+        }
+    }
+
+    @Test
     void damageIsToldAndTheNextBackupBeginsAnew() throws Exception {
         try (ThreeServers servers = new ThreeServers(directory, "").start()) {
             Stat _ = create(servers, "/app");

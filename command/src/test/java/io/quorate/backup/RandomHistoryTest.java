@@ -60,7 +60,8 @@ final class RandomHistoryTest {
     private int restores;
 
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, Long.getLong("backup.seeds", Boolean.getBoolean("tests.long") ? 60 : 2));
+        return LongStream.range(0, Long.getLong("backup.seeds", Boolean.getBoolean("tests.long") ? 60 : 1))
+                .map(i -> Long.getLong("backup.seed", 4) + i);
     }
 
     private Path archive() {

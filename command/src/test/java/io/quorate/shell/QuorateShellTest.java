@@ -6,6 +6,7 @@ import io.quorate.apache.ApacheServer;
 import io.quorate.client.ClientSettings;
 import io.quorate.client.ConnectionState;
 import io.quorate.client.CreateMode;
+import io.quorate.command.ClientConfiguration;
 import io.quorate.model.Acl;
 import io.quorate.shell.session.Command;
 import io.quorate.shell.session.Flag;
@@ -114,17 +115,19 @@ final class QuorateShellTest {
     }
 
     @Test
-    void optionsMayFollowTheCommandOrComeFromTheEnvironment() {
+    void optionsMayFollowTheCommandOrComeFromTheEnvironment() throws Exception {
         Map<String, String> environment = Map.of("QUORATE_SERVER", "zk1", "QUORATE_AUTH", "a:b");
         ShellOptions options =
                 ShellOptions.of(ShellStyle.QUORATE, environment, "get", "-s", "/a", "--output=json", "--", "--server");
         assertThat(options.server()).isEqualTo("zk1");
-        assertThat(options.credentials()).isEqualTo("a:b");
+        ClientConfiguration configuration = ClientConfiguration.read(null, environment);
+        assertThat(configuration.credentials(options.credentials())).isEqualTo("a:b");
         assertThat(options.wantsJson()).isTrue();
         assertThat(options.command()).containsExactly("get", "-s", "/a", "--", "--server");
         assertThat(ShellOptions.of(ShellStyle.QUORATE, environment, "--server", "zk2", "--auth", "c:d"))
                 .satisfies(given -> assertThat(given.server()).isEqualTo("zk2"))
-                .satisfies(given -> assertThat(given.credentials()).isEqualTo("c:d"));
+                .satisfies(given -> assertThat(configuration.credentials(given.credentials()))
+                        .isEqualTo("c:d"));
         // An unset variable in a script must not lead to another ensemble.
         assertThat(ShellOptions.of(ShellStyle.QUORATE, environment, "--server", "")
                         .server())

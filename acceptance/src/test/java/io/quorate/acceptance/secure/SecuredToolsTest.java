@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import io.netty.pkitesting.CertificateBuilder;
 import io.quorate.acceptance.harness.Command.Outcome;
 import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.Eventually;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.Ports;
@@ -78,7 +79,9 @@ final class SecuredToolsTest {
         Member server = startAlone(flavor, tools, port);
         String secure = "127.0.0.1:" + port;
 
-        assertThat(status(tools, secure, trust, key).succeeded()).contains("STANDALONE");
+        // ZooKeeper loads its stores in the first handshake, which can take longer than `status` waits.
+        Eventually.holds(
+                "it is seen", () -> status(tools, secure, trust, key).out().contains("STANDALONE"));
         assertRefused(tools.script("quorate", "status", "--server", secure).run(), "requires TLS");
         assertRefused(status(tools, secure, trust), "requires a client certificate");
         assertRefused(

@@ -10,7 +10,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 
 /// What was recorded of one release.
@@ -21,12 +24,16 @@ record Release(Path folder) {
             .normalize();
 
     private static final String PROGRAM = "program.jar";
+    private static final String CONFLICTS = "conflicts.txt";
+
+    /// What today's build is asked.
+    static final Questions QUESTIONS = new Questions(FOLDERS.resolve("program"), Questions.TODAY);
 
     static List<Release> all() {
         try (Stream<Path> folders = Files.list(FOLDERS)) {
             return folders.filter(folder -> Files.exists(folder.resolve(PROGRAM)))
-                    .sorted()
                     .map(Release::new)
+                    .sorted(Comparator.comparing(Release::toString, Questions::compare))
                     .toList();
         } catch (IOException e) {
             throw new UncheckedIOException("cannot look into " + FOLDERS, e);
@@ -82,14 +89,40 @@ record Release(Path folder) {
         return Flavor.marked(Command.of(words));
     }
 
-    /// What monitors found on a server of this role.
-    List<String> metrics(String mode) throws IOException {
-        return text("metrics.txt")
-                .lines()
-                .map(line -> line.split(": ", 2))
-                .filter(line -> List.of(line[1].split(" ", -1)).contains(mode))
-                .map(line -> line[0])
+    List<String> lines(String name) throws IOException {
+        return text(name).lines().toList();
+    }
+
+    /// The lines of `server.txt` for a server of this role.
+    List<String> told(String mode) throws IOException {
+        String letter = mode.substring(0, 1).toUpperCase(Locale.ROOT);
+        return lines("server.txt").stream()
+                .map(line -> line.split(" ", 2))
+                .filter(line -> line[0].contains(letter))
+                .map(line -> line[1])
                 .toList();
+    }
+
+    /// What cannot be kept because a later release has it differently: the lines of `conflicts.txt`.
+    List<String> conflicts() throws IOException {
+        return !Files.exists(file(CONFLICTS))
+                ? List.of()
+                : lines(CONFLICTS).stream()
+                        .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                        .toList();
+    }
+
+    /// Expects that today's listing has every recorded line, except conflicts.
+    void expectKept(List<String> recorded, Collection<String> today) throws IOException {
+        assertThat(recorded).isNotEmpty();
+        expectOnlyConflicts(JsonFields.missing(recorded, today));
+    }
+
+    void expectOnlyConflicts(List<String> breaks) throws IOException {
+        List<String> conflicts = conflicts();
+        assertThat(breaks.stream().filter(line -> !conflicts.contains(line)))
+                .as("what %s had and this build has not", this)
+                .isEmpty();
     }
 
     /// The commands that begin with a word, `quorate` or `shell`.

@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -42,15 +41,12 @@ final class ReleasedDataTest {
         release.expect(file, znodes, stage.directory());
     }
 
-    private static void expectMetrics(Release release, ReleasedServer server) throws IOException {
-        // Times of requests are told once there has been one.
-        StockClient.connect(server.address(), StockClient.SESSION_TIMEOUT_MILLIS)
-                .close();
-        Eventually.passes(server + " has all metrics", () -> {
-            Set<String> metrics = server.metrics();
-            assertThat(release.metrics(server.awaitMode()).stream().filter(metric -> !metrics.contains(metric)))
-                    .isEmpty();
-        });
+    /// Metrics, routes and JSON fields. Some appear only once the server has heard from the others.
+    private static void expectNames(Release release, ReleasedServer server) {
+        var listing = new ServerListing(server.clientPort(), server.adminPort(), Release.QUESTIONS);
+        Eventually.passes(
+                server + " tells all that " + release + " did",
+                () -> release.expectKept(release.told(server.awaitMode()), listing.ask()));
     }
 
     @ParameterizedTest
@@ -61,24 +57,10 @@ final class ReleasedDataTest {
         assertThat(server.awaitMode()).isEqualTo("standalone");
         expectZnodes("alone.txt", release, server);
 
-        expectMetrics(release, server);
-        expectRoutes(release, server);
         goOnWithTheSession("alone.session", release, server);
         importWhatWasExported(release, server);
         askTheShellForItsOptions(release, server);
-    }
-
-    private static void expectRoutes(Release release, ReleasedServer server) throws IOException {
-        List<String> routes = release.text("routes.txt").lines().toList();
-        assertThat(routes).isNotEmpty();
-        String commands = server.page("/commands");
-        for (String route : routes) {
-            if (route.startsWith("/commands/")) {
-                assertThat(commands).contains('"' + route + '"');
-            } else {
-                assertThat(server.page(route)).as(route).isNotEmpty();
-            }
-        }
+        expectNames(release, server);
     }
 
     /// A client that was connected when its server was replaced does not notice.
@@ -103,8 +85,8 @@ final class ReleasedDataTest {
         }
     }
 
-    private String shell(ReleasedServer server, List<String> lines) {
-        return Release.today("io.quorate.shell.ShellMain", "--server", server.address(), "--wait-for-connection")
+    private String shell(String main, ReleasedServer server, List<String> lines) {
+        return Release.today("io.quorate.shell." + main, "--server", server.address(), "--wait-for-connection")
                 .in(stage.directory())
                 .typing(lines.toArray(String[]::new))
                 .run()
@@ -113,7 +95,9 @@ final class ReleasedDataTest {
 
     private void askTheShellForItsOptions(Release release, ReleasedServer server) throws IOException {
         List<Options> all = release.options("shell");
+        // In 0.1.0, `quorate shell` was the same program as `zkCli.sh`.
         String help = shell(
+                release.toString().equals("0.1.0") ? "ShellMain" : "QuorateShellMain",
                 server,
                 all.stream()
                         .map(command -> "help " + command.words().getFirst())
@@ -135,7 +119,7 @@ final class ReleasedDataTest {
             lines.add("import " + release.file("app." + form) + " /" + form);
             lines.add("export /" + form + " again." + form);
         }
-        String said = shell(server, lines);
+        String said = shell("ShellMain", server, lines);
         for (String form : List.of("json", "yaml")) {
             Path again = stage.directory().resolve("again." + form);
             assertThat(again).as(said).exists();
@@ -152,11 +136,11 @@ final class ReleasedDataTest {
         servers.forEach(stage::closing);
         for (ReleasedServer server : servers) {
             assertThat(server.awaitMode()).isIn("leader", "follower");
-            expectMetrics(release, server);
         }
         // The last one had missed what the others have written.
         expectZnodes("ensemble.txt", release, servers.getLast());
         goOnWithTheSession("ensemble.session", release, servers.getLast());
+        servers.forEach(server -> expectNames(release, server));
     }
 
     @ParameterizedTest
@@ -186,6 +170,7 @@ final class ReleasedDataTest {
                             .build(),
                     HttpResponse.BodyHandlers.ofString());
             assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+            release.expectKept(release.lines("restore.txt"), JsonFields.of("POST /commands/restore", response.body()));
         }
         expectZnodes("snapshot.txt", release, server);
     }

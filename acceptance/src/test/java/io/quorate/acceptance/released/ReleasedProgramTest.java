@@ -8,9 +8,14 @@ import io.quorate.acceptance.harness.Command.Outcome;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Stage;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -18,6 +23,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// What people have built on earlier releases: programs, configurations and scripts.
 final class ReleasedProgramTest {
     private static final String RELEASES = "io.quorate.acceptance.released.Release#all";
+
+    /// Each command is asked once for all releases.
+    private static final Map<List<String>, String> HELP = new ConcurrentHashMap<>();
 
     @RegisterExtension
     final Stage stage = new Stage();
@@ -59,16 +67,49 @@ final class ReleasedProgramTest {
     /// Services and runbooks name them.
     @ParameterizedTest
     @MethodSource(RELEASES)
-    void scriptsAndSettingsAreWhereTheyWere(Release release) throws IOException {
-        assertThat(release.text("files.txt").lines().map(Archive.unpackedOnce()::resolve))
-                .isNotEmpty()
-                .allSatisfy(file -> assertThat(file).exists());
+    void scriptsSettingsAndJarsAreWhereTheyWere(Release release) throws IOException {
+        Path home = Archive.unpackedOnce();
+        try (Stream<Path> files = Files.walk(home, 2)) {
+            release.expectKept(
+                    release.lines("files.txt"),
+                    files.filter(Files::isRegularFile)
+                            .map(file -> home.relativize(file).toString().replaceFirst("-\\d+(\\.\\d+)+", "-VERSION"))
+                            .toList());
+        }
+    }
+
+    /// The manual of 0.1.0 names this jar.
+    @Test
+    void aSchemeCompilesAgainstTheFormerJarOfTheCore() throws IOException {
+        Path jar;
+        try (var found = Files.newDirectoryStream(Archive.unpackedOnce().resolve("lib"), "core-*.jar")) {
+            jar = found.iterator().next();
+        }
+        Path source = Release.QUESTIONS.folder().resolve("WatchwordScheme.java");
+
+        assertThat(ToolProvider.getSystemJavaCompiler()
+                        .run(
+                                null,
+                                null,
+                                null,
+                                "-proc:none",
+                                "-nowarn",
+                                "-d",
+                                stage.directory().toString(),
+                                "-cp",
+                                jar.toString(),
+                                source.toString()))
+                .isZero();
+        // A copy would put its classes on `lib/*` twice.
+        assertThat(jar.toRealPath()).hasFileName("quorate-" + jar.getFileName());
     }
 
     private String explained(Options command) {
-        return quorate(Stream.concat(command.words().stream(), Stream.of("--help"))
-                        .toArray(String[]::new))
-                .succeeded();
+        return HELP.computeIfAbsent(
+                command.words(),
+                words -> quorate(Stream.concat(words.stream(), Stream.of("--help"))
+                                .toArray(String[]::new))
+                        .succeeded());
     }
 
     private Outcome quorate(String... words) {

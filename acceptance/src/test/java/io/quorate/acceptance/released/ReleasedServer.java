@@ -14,9 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// A server of today on the files of an earlier one.
@@ -81,16 +79,6 @@ record ReleasedServer(Path directory, int clientPort, int adminPort, Process pro
                 URI.create("http://127.0.0.1:" + adminPort + path).toURL().openStream()) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }
-    }
-
-    /// What monitors can read, as `mntr zk_uptime` and `metrics uptime`.
-    Set<String> metrics() throws IOException {
-        Stream<String> words = ask("mntr").lines().map(line -> "mntr " + line.split("\t", 2)[0]);
-        Stream<String> samples = page("/metrics")
-                .lines()
-                .filter(line -> !line.startsWith("#"))
-                .map(line -> "metrics " + line.split("[{ ]", 2)[0]);
-        return Stream.concat(words, samples).collect(Collectors.toSet());
     }
 
     /// Blocks until it serves clients; returns its role.

@@ -5,7 +5,8 @@
 /// users have.
 ///
 /// What newcomers get wrong: a test that fails here is not to be adapted. Somebody out there has the same file,
-/// program, script or dashboard.
+/// program, script or dashboard. Only where two releases contradict each other does the older one get a line in its
+/// `conflicts.txt`.
 @NullMarked
 package io.quorate.acceptance.released;
 

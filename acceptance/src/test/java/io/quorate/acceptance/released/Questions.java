@@ -1,0 +1,41 @@
+package io.quorate.acceptance.released;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// The files in `src/released/program` that say what a build is asked, a line for each question. Lines that follow
+/// `since VERSION` are for that release and later ones.
+///
+/// @param version of the build that is asked
+record Questions(Path folder, String version) {
+    /// Later than every release.
+    static final String TODAY = String.valueOf(Integer.MAX_VALUE);
+
+    private static final String SINCE = "since ";
+
+    List<String> in(String file) throws IOException {
+        List<String> questions = new ArrayList<>();
+        boolean applies = true;
+        for (String line : Files.readAllLines(folder.resolve(file))) {
+            if (line.startsWith(SINCE)) {
+                applies = compare(line.substring(SINCE.length()), version) <= 0;
+            } else if (applies && !line.isBlank() && !line.startsWith("#")) {
+                questions.add(line);
+            }
+        }
+        return questions;
+    }
+
+    static int compare(String version, String other) {
+        return Arrays.compare(numbers(version), numbers(other));
+    }
+
+    private static int[] numbers(String version) {
+        return Stream.of(version.split("\\.", -1)).mapToInt(Integer::parseInt).toArray();
+    }
+}

@@ -1,0 +1,82 @@
+package io.quorate.acceptance.released;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.acceptance.harness.Archive;
+import io.quorate.acceptance.harness.Flavor;
+import io.quorate.acceptance.harness.Stage;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/// What scripts rely on. Today's commands run once, on the data of the newest release, and are compared with all.
+final class ReleasedCommandTest {
+    @RegisterExtension
+    final Stage stage = new Stage();
+
+    private ReleasedServer start() throws IOException {
+        Release newest = Release.all().getLast();
+        Path directory = newest.unpack("alone.tar.gz", stage.directory().resolve("alone"));
+        Path _ = newest.unpack("backup.tar.gz", directory.resolve("backup"));
+        ReleasedServer server =
+                stage.closing(ReleasedServer.start(List.of(directory)).getFirst());
+        assertThat(server.awaitMode()).isEqualTo("standalone");
+        return server;
+    }
+
+    private static CommandListing commands(ReleasedServer server) {
+        return new CommandListing(
+                Archive.unpackedOnce(), server.directory(), server.clientPort(), Release.QUESTIONS, Flavor::marked);
+    }
+
+    @Test
+    void jsonHasItsFieldsAndScriptsTheirExitCodes() throws Exception {
+        ReleasedServer server = start();
+        Set<String> today = new TreeSet<>(commands(server).ofInvocations("invocations"));
+        today.addAll(commands(server).ofShell());
+
+        for (Release release : Release.all()) {
+            release.expectKept(release.lines("invocations.txt"), today);
+        }
+        expectTheConsolesFormerParameters(server);
+    }
+
+    /// Their replies have the right fields even if the parameters are ignored.
+    private static void expectTheConsolesFormerParameters(ReleasedServer server) throws Exception {
+        assertThat(server.page("/console/api/children?path=/app&after=config"))
+                .contains("\"large\"")
+                .doesNotContain("\"bytes\"", "\"config\"");
+
+        String znode = "/console/api/znode?path=/app/config";
+        URI uri = URI.create("http://127.0.0.1:" + server.adminPort() + znode + "&acl=world:anyone:ra,ip:127.0.0.1:w");
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            HttpResponse<String> response = http.send(
+                    HttpRequest.newBuilder(uri)
+                            .header("X-Quorate-Console", "1")
+                            .PUT(HttpRequest.BodyPublishers.noBody())
+                            .build(),
+                    HttpResponse.BodyHandlers.ofString());
+            assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        }
+        assertThat(server.page(znode)).contains("colour=blue", "\"world:anyone:ra\"", "\"ip:127.0.0.1:w\"");
+    }
+
+    @Test
+    @Tag("long")
+    void everyCommandHasItsExitCodes() throws IOException {
+        Set<String> today = commands(start()).ofInvocations("exits");
+
+        for (Release release : Release.all()) {
+            release.expectKept(release.lines("exits.txt"), today);
+        }
+    }
+}

@@ -117,7 +117,10 @@ final class ZnodeRoutes implements AutoCloseable {
         Client client = visitor.client();
         return switch (name) {
             case "children" -> new ChildrenPages(client).list(ChildrenPages.Wanted.of(parameters, path));
-            case "znode" -> new ZnodePages(client).znode(path);
+            case "znode" ->
+                new ZnodePages(client)
+                        .znode(path)
+                        .with("changes", config.admin().changes());
             case "below" -> new Fields().with("count", Client.await(client.getAllChildrenNumber(path)));
             case "history" -> history.of(visitor, path);
             default -> null;
@@ -147,7 +150,10 @@ final class ZnodeRoutes implements AutoCloseable {
         String to = parameters.getOrDefault("to", "");
         return switch (route) {
             case "POST poll" -> poll(visitor.client(), path, text(request));
-            case "PUT znode" -> changes.save(path, body(request), version);
+            case "PUT znode" -> {
+                String acl = parameters.get("acl");
+                yield acl == null ? changes.save(path, body(request), version) : setAcl(visitor, path, acl, version);
+            }
             case "POST znode" -> changes.create(path, body(request), parameters);
             case "DELETE znode" -> changes.delete(path, version);
             case "DELETE subtree" -> subtrees.delete(path);
@@ -167,6 +173,13 @@ final class ZnodeRoutes implements AutoCloseable {
                         Boolean.parseBoolean(parameters.get("sure")));
             default -> null;
         };
+    }
+
+    /// The request of 0.1.0, which has commas between the entries. The pages use `PUT acl`.
+    private static Fields setAcl(Visitor visitor, String path, String acl, int version)
+            throws InterruptedException, HttpErrorException {
+        return ZnodePages.stat(
+                Client.await(visitor.client().setAcl(path, AclLines.parse(acl.replace(',', '\n')), version)));
     }
 
     /// What has changed since the visitor has seen it: the stat of the open znode, and the lists of children.

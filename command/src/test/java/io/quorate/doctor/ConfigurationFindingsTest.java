@@ -60,7 +60,9 @@ final class ConfigurationFindingsTest {
         assertThat(found(sasl)).singleElement().asString().contains("JAAS configuration, which was not checked");
 
         Path jaas = Files.writeString(temporary.resolve("jaas.conf"), "QuorumServer { DigestLoginModule required; };");
-        Files.writeString(temporary.resolve("a/java.env"), "ZK_SERVER_HEAP=1000\nSERVER_JVMFLAGS=-Djava.security.auth.login.config=" + jaas);
+        Files.writeString(
+                temporary.resolve("a/java.env"),
+                "ZK_SERVER_HEAP=1000\nSERVER_JVMFLAGS=-Djava.security.auth.login.config=" + jaas);
         assertThat(found(sasl)).isEmpty();
         assertThat(found(sasl + "quorum.auth.learnerRequireSasl=true\n"))
                 .singleElement()

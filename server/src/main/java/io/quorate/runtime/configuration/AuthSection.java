@@ -169,6 +169,11 @@ final class AuthSection {
         if (sasl) {
             words.add(SaslScheme.WORD);
         }
+        if (words.isEmpty() && !digest) {
+            values.warn(HARDENED + "=true cannot require clients to authenticate: digest is disabled, and there is"
+                    + " neither TLS with client certificates nor SASL. Enable one, or name a scheme in " + SCHEMES
+                    + ".");
+        }
         return words.isEmpty() && digest ? Set.of("digest") : words;
     }
 

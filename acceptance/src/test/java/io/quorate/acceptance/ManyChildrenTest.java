@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Command;
 import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.Eventually;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.Stage;
@@ -67,6 +68,10 @@ final class ManyChildrenTest {
             create(client.zk(), MANY);
             assertThatThrownBy(() -> client.zk().getChildren("/app/members", false))
                     .isInstanceOf(KeeperException.ConnectionLossException.class);
+            // The client fails the request before it changes its state, so it may still seem connected.
+            Eventually.holds(
+                    "the client has connected again",
+                    () -> client.events().states().size() >= 3);
             client.awaitConnected();
             assertThat(client.zk().exists("/app/members" + PARTS, false)).isNull();
             assertThatThrownBy(() -> client.zk().getChildren("/app/members" + PARTS, true))

@@ -241,7 +241,7 @@ final class ShellTest {
                 "zookeeper.client.secure=true\nzookeeper.ssl.trustStore.location=/nowhere/trust.pem\n");
         Outcome unusable = Outcome.of("-client-configuration", file.toString(), "ls", "/");
         assertThat(unusable.exitCode()).isEqualTo(2);
-        assertThat(unusable.err()).contains("zookeeper.ssl.trustStore.location /nowhere/trust.pem");
+        assertThat(unusable.err()).contains("zookeeper.ssl.trustStore.location", "/nowhere/trust.pem does not exist");
     }
 
     @Test

@@ -99,8 +99,8 @@ final class PackagesTest {
         assertThat(root.resolve("etc/quorate/zoo.cfg")).content().contains("dataDir=/var/lib/quorate");
         assertThat(root.resolve("var/lib/quorate")).isDirectory();
         assertThat(root.resolve("usr/bin/quorate")).isSymbolicLink().isExecutable();
-        try (var formerName = Files.newDirectoryStream(root.resolve("usr/share/quorate/lib"), "core-*.jar")) {
-            assertThat(formerName)
+        try (var jars = Files.list(root.resolve("usr/share/quorate/lib"))) {
+            assertThat(jars.filter(jar -> jar.getFileName().toString().startsWith("core-")))
                     .singleElement()
                     .matches(Files::isSymbolicLink)
                     .matches(Files::isRegularFile);

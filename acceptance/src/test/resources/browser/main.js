@@ -34,7 +34,8 @@ async function visitEnsemble(page, picture) {
   await page.locator('tr.following').nth(1).waitFor();
   await page.getByText(/^Server \d leads since/).waitFor();
   await page.getByText('Votes', { exact: true }).press('Enter');
-  await page.getByText(/follows \d, whom a majority has chosen|is elected and leads/).waitFor();
+  // There are two such lines if a better vote came just after this server had chosen.
+  await page.getByText(/follows \d, whom a majority has chosen|is elected and leads/).first().waitFor();
   await picture('ensemble');
 
   // What cannot be had does not blank the rest.

@@ -57,6 +57,9 @@ final class RandomHistoryTest {
     /// When the last backup ended, if no txn since then has been purged or given up; otherwise 0.
     private long unbrokenSinceMillis;
 
+    /// A restored ensemble without a txn has nothing by which a backup could prove that it is still the same.
+    private boolean idleSinceRestore;
+
     private int restores;
 
     static LongStream seeds() {
@@ -112,6 +115,7 @@ final class RandomHistoryTest {
     }
 
     private void write(ThreeServers servers, int count, int valueBytes) throws Exception {
+        idleSinceRestore = false;
         ZooKeeper client = servers.connect();
         try {
             for (int i = 0; i < count; i++) {
@@ -151,7 +155,7 @@ final class RandomHistoryTest {
         assertThat(Tool.backup(archive(), "--config", config, "--chapter-size", 20)
                         .succeeded())
                 .contains("Complete");
-        if (unbrokenSinceMillis != 0) {
+        if (unbrokenSinceMillis != 0 && !idleSinceRestore) {
             owed.add(new Window(
                     unbrokenSinceMillis,
                     Math.max(unbrokenSinceMillis, states.getLast().millis())));
@@ -187,6 +191,7 @@ final class RandomHistoryTest {
         assertThat(znodesOf(restored)).isEqualTo(znodes);
         states.add(new State(restored.zxid(), System.currentTimeMillis(), Map.copyOf(znodes)));
         unbrokenSinceMillis = 0;
+        idleSinceRestore = true;
         servers.start();
     }
 

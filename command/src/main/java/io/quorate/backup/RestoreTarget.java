@@ -103,7 +103,7 @@ record RestoreTarget(Path data, Path log) {
         handOver(logFiles);
     }
 
-    /// What root restores belongs to the owner of the directory, as whom the server runs.
+    /// Files that root restores go to the owner of their directory: the server runs as that user.
     private static void handOver(Path made) throws IOException {
         UserPrincipal owner = Files.getOwner(made.resolveSibling("."));
         if (Files.getOwner(made).getName().equals("root") && !owner.getName().equals("root")) {

@@ -41,7 +41,7 @@ final class ReleasedDataTest {
         release.expect(file, znodes, stage.directory());
     }
 
-    /// Metrics, routes and JSON fields. Some appear only once the server has heard from the others.
+    /// Metrics, routes and JSON fields. Some appear only once the server is connected to the others.
     private static void expectNames(Release release, ReleasedServer server) {
         var listing = new ServerListing(server.clientPort(), server.adminPort(), Release.QUESTIONS);
         Eventually.passes(

@@ -37,7 +37,7 @@ final class SecuredConsole {
         return List.of(this::otherServerIsSeen, this::znodesAreServed, this::strangersAreToldWhatToDo);
     }
 
-    /// Who has to sign in to see znodes; empty if nobody has to.
+    /// The user that must sign in to see znodes; empty if no sign-in is needed.
     private String visitor() {
         return switch (protection) {
             case PLAIN, TLS_ONLY, MUTUAL_TLS_AND_TOKEN -> "";

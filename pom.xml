@@ -19,21 +19,21 @@
   </licenses>
 
   <modules>
-    <module>apache</module>
+    <module>tests/oracle</module>
     <module>core</module>
     <module>sasl</module>
     <module>client</module>
     <module>server</module>
-    <module>console</module>
-    <module>command</module>
-    <module>zookeeper-mains</module>
-    <module>test-server</module>
-    <module>testkit</module>
-    <module>testkit-acceptance</module>
-    <module>simulation</module>
+    <module>cli/console</module>
+    <module>cli/command</module>
+    <module>cli/zookeeper-mains</module>
+    <module>testkit/server</module>
+    <module>testkit/api</module>
+    <module>tests/testkit</module>
+    <module>tests/simulation</module>
     <module>dist</module>
-    <module>acceptance</module>
-    <module>benchmark</module>
+    <module>tests/acceptance</module>
+    <module>tests/benchmark</module>
   </modules>
 
   <!-- Every version of everything is pinned here and nowhere else. -->
@@ -435,14 +435,14 @@
       </properties>
       <!-- So that somebody notices when it no longer compiles. -->
       <modules>
-        <module>benchmark/loops</module>
+        <module>tests/benchmark/loops</module>
       </modules>
     </profile>
-    <!-- The inner loops one by one; nothing else needs them. `benchmark/loops/run` builds and runs them. -->
+    <!-- The inner loops one by one; nothing else needs them. `tests/benchmark/loops/run` builds and runs them. -->
     <profile>
       <id>loops</id>
       <modules>
-        <module>benchmark/loops</module>
+        <module>tests/benchmark/loops</module>
       </modules>
     </profile>
     <!-- The formatter parses Java 25 with the compiler of the JVM that Maven runs on; `./check` runs Maven on a JDK 25. -->

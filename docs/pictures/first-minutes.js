@@ -49,7 +49,7 @@ async function see(pane, pattern, patience = 120) {
 async function browse(url) {
   const packages = path.join(sources, 'target/browser');
   if (!fs.existsSync(path.join(packages, 'node_modules'))) {
-    fs.cpSync(path.join(sources, 'acceptance/src/test/resources/browser'), packages, { recursive: true });
+    fs.cpSync(path.join(sources, 'tests/acceptance/src/test/resources/browser'), packages, { recursive: true });
     execFileSync('npm', ['ci', '--prefer-offline', '--ignore-scripts', '--no-audit', '--no-fund'], { cwd: packages });
   }
   const { chromium } = require(path.join(packages, 'node_modules/playwright-core'));

@@ -4,5 +4,5 @@
 #
 #     docs/pictures/record.py docs/pictures/migration.svg 100x17 240 docs/pictures/migration.sh
 cd "$(dirname "${BASH_SOURCE[0]}")/../.." || exit 1
-exec mvn -q -B -pl core,server,client,simulation,dist,acceptance -Dtest=RollingMigrationTest \
+exec mvn -q -B -pl tests/acceptance -am -Dtest=RollingMigrationTest \
   -Dsurefire.failIfNoSpecifiedTests=false -Dmigration.board="$(tty)" package >target/migration.log 2>&1

@@ -50,6 +50,14 @@
         <include>examples/*</include>
         <include>examples/*/pom.xml</include>
         <include>examples/*/src/**</include>
+      </includes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
+      <directory>${project.basedir}</directory>
+      <outputDirectory></outputDirectory>
+      <includes>
         <include>packaging/Dockerfile</include>
         <include>packaging/quorate.service</include>
         <include>packaging/kubernetes/**</include>

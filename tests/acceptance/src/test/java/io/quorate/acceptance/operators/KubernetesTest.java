@@ -1,0 +1,173 @@
+package io.quorate.acceptance.operators;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerPort;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PodAffinityTerm;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.Probe;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.VolumeMount;
+import io.fabric8.kubernetes.api.model.WeightedPodAffinityTerm;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.quorate.runtime.configuration.ConfigReader;
+import io.quorate.runtime.configuration.ServerConfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Whether the manifests are such that Kubernetes takes them, and lead to one another and to what servers do.
+final class KubernetesTest {
+    private static final Path FOLDER = Path.of("../../dist/packaging/kubernetes");
+
+    private final List<HasMetadata> all = new ArrayList<>();
+    private JsonNode kustomization;
+
+    @BeforeEach
+    void read() throws IOException {
+        kustomization = Manifests.YAML.readTree(Files.readString(FOLDER.resolve("kustomization.yaml")));
+        for (JsonNode resource : kustomization.get("resources")) {
+            all.addAll(Manifests.parse(Files.readString(FOLDER.resolve(resource.asText()))));
+        }
+    }
+
+    private <T> Stream<T> of(Class<T> kind) {
+        return all.stream().filter(kind::isInstance).map(kind::cast);
+    }
+
+    private StatefulSet servers() {
+        return of(StatefulSet.class).findAny().orElseThrow();
+    }
+
+    private Map<String, String> labels() {
+        return servers().getSpec().getTemplate().getMetadata().getLabels();
+    }
+
+    private PodSpec pod() {
+        return servers().getSpec().getTemplate().getSpec();
+    }
+
+    private Container container() {
+        return pod().getContainers().getFirst();
+    }
+
+    private Map<String, Integer> ports() {
+        return container().getPorts().stream()
+                .collect(Collectors.toMap(ContainerPort::getName, ContainerPort::getContainerPort));
+    }
+
+    @Test
+    void whatKubernetesDoesNotKnowIsNotTaken() throws IOException {
+        String text = Files.readString(FOLDER.resolve("servers.yaml"));
+        assertThatThrownBy(() -> Manifests.parse(text.replace("replicas:", "replicas_:")))
+                .hasMessageContaining("replicas_");
+        assertThatThrownBy(() -> Manifests.parse(text.replace("replicas: 3", "replicas: three")))
+                .hasMessageContaining("three");
+        assertThatThrownBy(() -> Manifests.parse(text.replace("serviceName: quorate-servers", "serviceName: 7")))
+                .hasMessageContaining("serviceName");
+    }
+
+    @Test
+    void everySelectorFindsTheServers() {
+        List<Map<String, String>> selectors = new ArrayList<>();
+        selectors.add(servers().getSpec().getSelector().getMatchLabels());
+        of(Service.class).forEach(service -> selectors.add(service.getSpec().getSelector()));
+        of(PodDisruptionBudget.class)
+                .forEach(budget -> selectors.add(budget.getSpec().getSelector().getMatchLabels()));
+        var apart = pod().getAffinity().getPodAntiAffinity();
+        Stream.concat(
+                        apart.getRequiredDuringSchedulingIgnoredDuringExecution().stream(),
+                        apart.getPreferredDuringSchedulingIgnoredDuringExecution().stream()
+                                .map(WeightedPodAffinityTerm::getPodAffinityTerm))
+                .map(PodAffinityTerm::getLabelSelector)
+                .forEach(selector -> selectors.add(selector.getMatchLabels()));
+        assertThat(selectors)
+                .hasSize(6)
+                .doesNotContain(Map.of())
+                .allSatisfy(selector -> assertThat(labels()).containsAllEntriesOf(selector));
+    }
+
+    @Test
+    void servicesAndProbesLeadToPortsThatThereAre() {
+        assertThat(of(Service.class).flatMap(service -> service.getSpec().getPorts().stream()))
+                .isNotEmpty()
+                .allSatisfy(port ->
+                        assertThat(ports()).containsEntry(port.getTargetPort().getStrVal(), port.getPort()));
+        assertThat(Stream.of(
+                                container().getStartupProbe(),
+                                container().getLivenessProbe(),
+                                container().getReadinessProbe())
+                        .map(Probe::getHttpGet))
+                .allSatisfy(page -> assertThat(page.getPort().getStrVal()).isEqualTo("admin"))
+                .extracting(page -> page.getPath())
+                .containsExactly("/live", "/live", "/ready");
+    }
+
+    @Test
+    void whatIsMountedExists() {
+        List<String> volumes = Stream.concat(
+                        pod().getVolumes().stream().map(Volume::getName),
+                        servers().getSpec().getVolumeClaimTemplates().stream()
+                                .map(claim -> claim.getMetadata().getName()))
+                .toList();
+        assertThat(container().getVolumeMounts())
+                .extracting(VolumeMount::getName)
+                .containsExactlyInAnyOrderElementsOf(volumes);
+        JsonNode generated = kustomization.get("configMapGenerator").get(0);
+        assertThat(pod().getVolumes())
+                .filteredOn(volume -> volume.getConfigMap() != null)
+                .singleElement()
+                .satisfies(volume -> assertThat(volume.getConfigMap().getName())
+                        .isEqualTo(generated.get("name").asText()));
+        assertThat(generated.get("files").get(0).asText()).isEqualTo("zoo.cfg");
+    }
+
+    @Test
+    void eachPodIsAServerOfTheConfiguration(@TempDir Path data) throws Exception {
+        String text = Files.readString(FOLDER.resolve("zoo.cfg"));
+        Path file = Files.writeString(data.resolve("zoo.cfg"), text.replace("=/data", "=" + data));
+        Service names = of(Service.class)
+                .filter(service -> "None".equals(service.getSpec().getClusterIP()))
+                .findAny()
+                .orElseThrow();
+        assertThat(servers().getSpec().getServiceName())
+                .isEqualTo(names.getMetadata().getName());
+        int first = servers().getSpec().getOrdinals().getStart();
+        for (int ordinal = first; ordinal < first + servers().getSpec().getReplicas(); ordinal++) {
+            Files.writeString(data.resolve("myid"), Integer.toString(ordinal));
+            ServerConfig config = ConfigReader.read(List.of(file.toString()), new Properties());
+            assertThat(config.warnings()).isEmpty();
+            assertThat(config.membership().ensemble().voters())
+                    .isEqualTo(servers().getSpec().getReplicas());
+            assertThat(config.membership().own().address().host())
+                    .isEqualTo(servers().getMetadata().getName() + "-" + ordinal + "."
+                            + names.getMetadata().getName());
+            assertThat(Map.of(
+                            "client", config.clients().port(),
+                            "quorum", config.membership().own().address().quorumPort(),
+                            "election", config.membership().own().address().electionPort(),
+                            "admin", config.admin().port(),
+                            "metrics",
+                                    Objects.requireNonNull(config.admin().metrics())
+                                            .getFirst()
+                                            .port()))
+                    .isEqualTo(ports());
+        }
+    }
+}

@@ -1,0 +1,146 @@
+package io.quorate.acceptance.operators;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.acceptance.harness.Archive;
+import io.quorate.acceptance.harness.Command;
+import io.quorate.acceptance.harness.Eventually;
+import io.quorate.acceptance.harness.Flavor;
+import io.quorate.acceptance.harness.FourLetterWord;
+import io.quorate.acceptance.harness.Ports;
+import io.quorate.acceptance.harness.Stage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/// What `quorate dist` makes beside the archive, installed and started.
+final class PackagesTest {
+    @RegisterExtension
+    final Stage stage = new Stage();
+
+    private Path packaged(String kind) throws IOException {
+        Path built = Path.of(System.getProperty("acceptance.archive", ""));
+        Path archive = Files.copy(built, stage.directory().resolve(built.getFileName()));
+        return Path.of(Command.of(Path.of("../../dist/packages").toRealPath().toString(), kind, archive.toString())
+                .in(stage.directory())
+                .run()
+                .succeeded()
+                .strip());
+    }
+
+    /// Nobody says where a Java is.
+    private void assertServes(Path scripts, Path configuration) throws Exception {
+        int port = Ports.reserve();
+        Path data = Files.createDirectories(stage.directory().resolve("data"));
+        Files.write(
+                configuration.resolve("zoo.cfg"),
+                List.of("clientPort=" + port, "dataDir=" + data, "admin.enableServer=false"));
+        Process server = Flavor.marked(Command.of(scripts.resolve("zkServer.sh").toString(), "start-foreground"))
+                .with("ZOOCFGDIR", configuration.toString())
+                .with("ZOO_LOG_DIR", data.toString())
+                .with("JAVA_HOME", "")
+                .with("ZOO_LOG_FORMAT", "json")
+                .in(stage.directory())
+                .startInto(stage.directory().resolve("server.log"));
+        try {
+            Eventually.holds("it serves", () -> FourLetterWord.ask(port, "srvr").contains("Mode: standalone"));
+            assertThat(stage.directory().resolve("server.log"))
+                    .content()
+                    .containsPattern("(?m)^\\{.*\"myid\":\"0\".*Reading configuration from");
+        } finally {
+            server.destroy();
+            int _ = server.waitFor();
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void anArchiveMayBringItsOwnJava() throws Exception {
+        Path archive = packaged("java");
+        String _ = Command.of("tar", "-xzf", archive.toString())
+                .in(stage.directory())
+                .run()
+                .succeeded();
+        Path home = stage.directory().resolve(archive.getFileName().toString().replaceFirst("-with-java.*", ""));
+        assertThat(Command.of(home.resolve("bin/zkServer.sh").toString(), "print-cmd")
+                        .with("JAVA_HOME", "")
+                        .in(stage.directory())
+                        .run()
+                        .succeeded())
+                .contains(home + "/runtime/bin/java");
+        assertServes(home.resolve("bin"), home.resolve("conf"));
+    }
+
+    @Test
+    void theDebianPackageBringsAService() throws Exception {
+        Path root = stage.directory().resolve("root");
+        for (String directory : List.of("info", "updates", "triggers", "parts", "alternatives")) {
+            Files.createDirectories(root.resolve("var/lib/dpkg").resolve(directory));
+        }
+        Files.createFile(root.resolve("var/lib/dpkg/status"));
+        String _ = Command.of(
+                        "dpkg",
+                        "--root=" + root,
+                        "--log=/dev/null",
+                        "--force-not-root",
+                        // Nothing is installed there.
+                        "--force-depends",
+                        "--force-script-chrootless",
+                        "--install",
+                        packaged("deb").toString())
+                .in(stage.directory())
+                .run()
+                .succeeded();
+        assertThat(root.resolve("usr/lib/systemd/system/quorate.service")).exists();
+        assertThat(root.resolve("etc/quorate/zoo.cfg")).content().contains("dataDir=/var/lib/quorate");
+        assertThat(root.resolve("var/lib/quorate")).isDirectory();
+        assertThat(root.resolve("usr/bin/quorate")).isSymbolicLink().isExecutable();
+        try (var jars = Files.list(root.resolve("usr/share/quorate/lib"))) {
+            assertThat(jars.filter(jar -> jar.getFileName().toString().startsWith("core-")))
+                    .singleElement()
+                    .matches(Files::isSymbolicLink)
+                    .matches(Files::isRegularFile);
+        }
+        assertServes(root.resolve("usr/share/quorate/bin"), root.resolve("etc/quorate"));
+    }
+
+    /// As docs/installation.md says, in a folder that scripts may stumble over.
+    @Test
+    void theServiceRunsAnArchiveFromAnyFolder() throws Exception {
+        Path home = Archive.unpackInto(stage.directory().resolve("a folder - of mine"));
+        String unit = Files.readString(Path.of("../../dist/packaging/quorate.service"))
+                .replace("/usr/share/quorate", home.toString())
+                .replace("/etc/quorate", home.resolve("conf").toString())
+                .replace("/var/log/quorate", home.resolve("logs").toString());
+        // Blanks, quotes and variables mean the same to a shell.
+        String start = "export " + setting(unit, "Environment") + "; exec " + setting(unit, "ExecStart");
+        Command service = Flavor.marked(Command.of("bash", "-c", start)).in(stage.directory());
+        assertThat(service.run().exitCode())
+                .as("there is no configuration yet")
+                .isEqualTo(Integer.parseInt(setting(unit, "RestartPreventExitStatus")));
+
+        int port = Ports.reserve();
+        Files.writeString(
+                home.resolve("conf/zoo.cfg"),
+                "clientPort=" + port + "\ndataDir=" + home.resolve("data") + "\nadmin.enableServer=false\n");
+        Process server = service.startInto(stage.directory().resolve("server.log"));
+        try {
+            Eventually.holds("it serves", () -> FourLetterWord.ask(port, "srvr").contains("Mode: standalone"));
+        } finally {
+            server.destroy();
+        }
+        assertThat(server.waitFor()).isIn(0, Integer.parseInt(setting(unit, "SuccessExitStatus")));
+    }
+
+    private static String setting(String unit, String key) {
+        return unit.lines()
+                .filter(line -> line.startsWith(key + "="))
+                .map(line -> line.substring(key.length() + 1))
+                .findAny()
+                .orElseThrow();
+    }
+}

@@ -1,0 +1,81 @@
+package io.quorate.acceptance.scripts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.acceptance.harness.Command;
+import io.quorate.acceptance.harness.Command.Outcome;
+import io.quorate.acceptance.harness.Stage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// `./quorate` in a checkout, with a Maven that builds at once and a Java that repeats what it was asked.
+final class CheckoutTest {
+    private static final Path SOURCES = Path.of(System.getProperty("acceptance.sources", "src/test/java"))
+            .resolve("../../../../..")
+            .normalize();
+
+    @RegisterExtension
+    final Stage stage = new Stage();
+
+    private Path checkout(String name) throws IOException {
+        Path root = Files.createDirectories(stage.directory().resolve(name));
+        Path scripts = Files.createDirectories(root.resolve("dist/src/main/bin"));
+        Files.copy(SOURCES.resolve("quorate"), root.resolve("quorate"));
+        Files.copy(SOURCES.resolve("dist/src/main/bin/java.sh"), scripts.resolve("java.sh"));
+        Files.createFile(root.resolve("pom.xml"));
+        script(root.resolve("mvnw"), """
+                mkdir -p dist/target/quorate-0.1.0/lib
+                echo "$RANDOM" >dist/target/quorate-0.1.0/lib/server.jar
+                tar -czf dist/target/quorate-0.1.0.tar.gz -C dist/target quorate-0.1.0
+                """);
+        Files.createDirectories(stage.directory().resolve("java/bin"));
+        Files.writeString(stage.directory().resolve("java/release"), "JAVA_VERSION=\"25.0.1\"\n");
+        script(stage.directory().resolve("java/bin/javac"), "");
+        script(stage.directory().resolve("java/bin/java"), """
+                for word in "$@"; do
+                  case $word in -XX:AOTCacheOutput=*) : >"${word#*=}" ;; esac
+                done
+                printf '%s\\n' "$@"
+                """);
+        return root;
+    }
+
+    private static void script(Path file, String text) throws IOException {
+        Files.writeString(file, "#!/usr/bin/env bash\n" + text);
+        assertThat(file.toFile().setExecutable(true)).isTrue();
+    }
+
+    private Outcome quorate(Path root, String verb) {
+        return Command.of(root.resolve("quorate").toString(), verb)
+                .with("JAVA_HOME", stage.directory().resolve("java").toString())
+                .in(stage.directory())
+                .run();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"quorate-main", "a-b c-'d' [e] $f*", "-7"})
+    void buildsInAFolderOfAnyName(String name) throws IOException {
+        Path root = checkout(name);
+        assertThat(quorate(root, "version").succeeded()).contains(root + "/target/launch/lib-1/server.jar\n");
+        assertThat(quorate(root, "version").succeeded()).contains("lib-1/server.jar\n");
+        assertThat(quorate(root, "dist").err())
+                .endsWith("The distribution is " + root + "/dist/target/quorate-0.1.0.tar.gz.\n");
+        assertThat(quorate(root, "version").succeeded()).contains("lib-2/server.jar\n");
+    }
+
+    /// Whoever ends a build in its last moments must not find a build within a build.
+    @Test
+    void whatAnInterruptedBuildHasLeftIsReplaced() throws IOException {
+        Path root = checkout("interrupted");
+        Files.createDirectories(root.resolve("target/launch/new"));
+        Files.createDirectories(root.resolve("dist/target/quorate-0.0.9/lib"));
+        String _ = quorate(root, "version").succeeded();
+        assertThat(root.resolve("target/launch/lib-1/lib")).doesNotExist();
+        assertThat(root.resolve("target/launch/lib-1/server.jar")).exists();
+    }
+}

@@ -20,6 +20,7 @@
 
   <modules>
     <module>tests/oracle</module>
+    <module>tests/harness</module>
     <module>core</module>
     <module>sasl</module>
     <module>client</module>
@@ -121,6 +122,11 @@
         <artifactId>quorate-apache</artifactId>
         <version>${project.version}</version>
         <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-harness</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.quorate</groupId>

@@ -23,6 +23,11 @@
   </properties>
 
   <dependencies>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>quorate-harness</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- For the order of the reactor: what is tested is the archive that this module packs. -->
     <dependency>
       <groupId>io.quorate</groupId>

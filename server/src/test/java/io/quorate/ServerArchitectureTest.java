@@ -32,6 +32,11 @@ final class ServerArchitectureTest {
     }
 
     @Test
+    void serverDoesNotUseTheDiskOfTests() {
+        outside("storage.memory", "io.quorate.storage.memory..");
+    }
+
+    @Test
     void onlyTransportKnowsNetty() {
         outside("transport", "io.netty..");
     }

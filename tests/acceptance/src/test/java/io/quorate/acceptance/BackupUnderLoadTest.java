@@ -4,12 +4,12 @@ import static io.quorate.acceptance.harness.Flavor.QUORATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Archive;
-import io.quorate.acceptance.harness.Command;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.Stage;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.harness.Command;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

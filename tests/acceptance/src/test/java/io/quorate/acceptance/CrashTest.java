@@ -3,10 +3,10 @@ package io.quorate.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Ensemble;
-import io.quorate.acceptance.harness.Eventually;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.Stage;
+import io.quorate.harness.Eventually;
 import java.util.Collections;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.acceptance.harness.DataFiles;
 import io.quorate.acceptance.harness.Ensemble;
-import io.quorate.acceptance.harness.Eventually;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.RawSession;
 import io.quorate.acceptance.harness.Stage;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.harness.Eventually;
 import io.quorate.runtime.Server;
 import io.quorate.runtime.configuration.ConfigReader;
 import io.quorate.runtime.configuration.InvalidConfigException;

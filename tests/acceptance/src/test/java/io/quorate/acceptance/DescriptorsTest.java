@@ -3,13 +3,13 @@ package io.quorate.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Ensemble;
-import io.quorate.acceptance.harness.Eventually;
 import io.quorate.acceptance.harness.Flavor;
-import io.quorate.acceptance.harness.FourLetterWord;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.RawSession;
 import io.quorate.acceptance.harness.Stage;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.harness.Eventually;
+import io.quorate.harness.FourLetterWord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

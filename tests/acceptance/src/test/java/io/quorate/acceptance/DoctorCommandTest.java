@@ -5,13 +5,13 @@ import static io.quorate.acceptance.harness.Flavor.QUORATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Archive;
-import io.quorate.acceptance.harness.Command;
-import io.quorate.acceptance.harness.Command.Outcome;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.Stage;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.harness.Command;
+import io.quorate.harness.Command.Outcome;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;

@@ -249,7 +249,7 @@ final class ExtensionOperationsTest {
             var events = new StockClient.Events();
             stock.zk().addWatch("/t", events, org.apache.zookeeper.AddWatchMode.PERSISTENT_RECURSIVE);
             succeeded(session.ask(REMOVE_RECURSIVE, pathAnd("/t", -1)));
-            io.quorate.acceptance.harness.Eventually.holds(
+            io.quorate.harness.Eventually.holds(
                     "all are heard of",
                     () -> events.ofZnodes().equals(List.of("NodeDeleted /t/a", "NodeDeleted /t/b", "NodeDeleted /t")));
         }

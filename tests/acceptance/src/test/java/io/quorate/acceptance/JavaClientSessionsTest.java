@@ -3,12 +3,12 @@ package io.quorate.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.acceptance.harness.Cable;
 import io.quorate.acceptance.harness.Ensemble;
-import io.quorate.acceptance.harness.Eventually;
 import io.quorate.acceptance.harness.RawSession;
 import io.quorate.acceptance.harness.SharedEnsemble;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.harness.Cable;
+import io.quorate.harness.Eventually;
 import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;

@@ -3,12 +3,12 @@ package io.quorate.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.acceptance.harness.Cable;
 import io.quorate.acceptance.harness.Ensemble;
-import io.quorate.acceptance.harness.Eventually;
 import io.quorate.acceptance.harness.SharedEnsemble;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.StockClient.Events;
+import io.quorate.harness.Cable;
+import io.quorate.harness.Eventually;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.zookeeper.AddWatchMode;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.Mode;
-import io.quorate.acceptance.harness.Ports;
 import io.quorate.acceptance.harness.Stage;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.harness.Mode;
+import io.quorate.harness.Ports;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

@@ -7,12 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.quorate.acceptance.harness.Ensemble;
-import io.quorate.acceptance.harness.Eventually;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.Mode;
 import io.quorate.acceptance.harness.Stage;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.harness.Eventually;
+import io.quorate.harness.Mode;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

@@ -6,12 +6,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Ensemble;
-import io.quorate.acceptance.harness.Eventually;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.Ports;
 import io.quorate.acceptance.harness.Stage;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.harness.Eventually;
+import io.quorate.harness.Ports;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -3,13 +3,13 @@ package io.quorate.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Archive;
-import io.quorate.acceptance.harness.Command;
-import io.quorate.acceptance.harness.Command.Outcome;
-import io.quorate.acceptance.harness.Eventually;
 import io.quorate.acceptance.harness.Flavor;
-import io.quorate.acceptance.harness.Ports;
 import io.quorate.acceptance.harness.Programs;
 import io.quorate.acceptance.harness.Stage;
+import io.quorate.harness.Command;
+import io.quorate.harness.Command.Outcome;
+import io.quorate.harness.Eventually;
+import io.quorate.harness.Ports;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;

@@ -33,11 +33,6 @@ class SimulationArchitectureTest {
     }
 
     @Test
-    void disksKnowNothingButFiles() {
-        room("disk", "storage");
-    }
-
-    @Test
     void clientsDoNotLookIntoServers() {
         // Configurations are what operators speak of.
         room("client", "model", "protocol", "zab.quorum", "simulation.world", "simulation.history");
@@ -64,7 +59,7 @@ class SimulationArchitectureTest {
                 .that()
                 .resideInAnyPackage(
                         "io.quorate.simulation.world..",
-                        "io.quorate.simulation.disk..",
+                        "io.quorate.storage.memory..",
                         "io.quorate.simulation.plan..",
                         "io.quorate.simulation.client..",
                         "io.quorate.simulation.ghost..")

@@ -1,6 +1,6 @@
 package io.quorate.acceptance.addresses;
 
-import io.quorate.acceptance.harness.Ports;
+import io.quorate.harness.Ports;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -3,11 +3,11 @@ package io.quorate.acceptance.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Ensemble;
-import io.quorate.acceptance.harness.Eventually;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.JavaClient;
 import io.quorate.acceptance.harness.Programs;
 import io.quorate.acceptance.harness.Stage;
+import io.quorate.harness.Eventually;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,11 +1,11 @@
 package io.quorate.acceptance.clients;
 
-import io.quorate.acceptance.harness.Command;
 import io.quorate.acceptance.harness.Conversation;
 import io.quorate.acceptance.harness.Ensemble;
-import io.quorate.acceptance.harness.Eventually;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.harness.Command;
+import io.quorate.harness.Eventually;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.quorate.acceptance.differential;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.quorate.acceptance.harness.Eventually;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.harness.Eventually;
 import io.quorate.model.Acl;
 import io.quorate.model.ErrorCode;
 import io.quorate.model.OpCode;

@@ -1,5 +1,6 @@
 package io.quorate.acceptance.harness;
 
+import io.quorate.harness.Cable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -2,6 +2,7 @@ package io.quorate.acceptance.harness;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.quorate.harness.Command;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;

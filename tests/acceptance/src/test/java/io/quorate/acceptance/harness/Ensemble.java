@@ -1,5 +1,7 @@
 package io.quorate.acceptance.harness;
 
+import io.quorate.harness.Eventually;
+import io.quorate.harness.Mode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -1,5 +1,7 @@
 package io.quorate.acceptance.harness;
 
+import io.quorate.harness.Command;
+import io.quorate.harness.Leash;
 import java.io.File;
 import java.net.URL;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package io.quorate.acceptance.harness;
 
+import io.quorate.harness.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,10 @@
 package io.quorate.acceptance.harness;
 
+import io.quorate.harness.Command;
+import io.quorate.harness.Eventually;
+import io.quorate.harness.FourLetterWord;
+import io.quorate.harness.Mode;
+import io.quorate.harness.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;

@@ -1,5 +1,6 @@
 package io.quorate.acceptance.harness;
 
+import io.quorate.harness.Eventually;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;

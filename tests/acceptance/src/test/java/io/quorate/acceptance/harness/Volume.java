@@ -1,5 +1,8 @@
 package io.quorate.acceptance.harness;
 
+import io.quorate.harness.Command;
+import io.quorate.harness.Eventually;
+import io.quorate.harness.Leash;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -18,7 +18,7 @@
 /// that what servers wrote stays on disk when a test failed.
 ///
 /// What newcomers get wrong: waiting. There are no sleeps; {@link
-/// io.quorate.acceptance.harness.Eventually} looks until something holds, and its patience is for slow
+/// io.quorate.harness.Eventually} looks until something holds, and its patience is for slow
 /// machines, not a time that anything is expected to take.
 @NullMarked
 package io.quorate.acceptance.harness;

@@ -3,7 +3,7 @@ package io.quorate.acceptance.migration;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.Mode;
+import io.quorate.harness.Mode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@ package io.quorate.acceptance.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.harness.Eventually;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.harness.Eventually;
 import org.apache.zookeeper.AddWatchMode;
 import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.Watcher;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.acceptance.harness.Ensemble;
-import io.quorate.acceptance.harness.Eventually;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.RawSession;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.harness.Eventually;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

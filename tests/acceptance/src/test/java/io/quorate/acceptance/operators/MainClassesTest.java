@@ -3,12 +3,12 @@ package io.quorate.acceptance.operators;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Archive;
-import io.quorate.acceptance.harness.Command;
-import io.quorate.acceptance.harness.Eventually;
 import io.quorate.acceptance.harness.Flavor;
-import io.quorate.acceptance.harness.Ports;
 import io.quorate.acceptance.harness.Programs;
 import io.quorate.acceptance.harness.Stage;
+import io.quorate.harness.Command;
+import io.quorate.harness.Eventually;
+import io.quorate.harness.Ports;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.quorate.acceptance.protocol;
 
-import io.quorate.acceptance.harness.Eventually;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.harness.Eventually;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

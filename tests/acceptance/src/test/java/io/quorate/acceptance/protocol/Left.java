@@ -1,11 +1,11 @@
 package io.quorate.acceptance.protocol;
 
 import io.quorate.acceptance.harness.Ensemble;
-import io.quorate.acceptance.harness.Eventually;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.Stage;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.harness.Eventually;
 import java.util.Collections;
 import java.util.Map;
 import org.apache.zookeeper.CreateMode;

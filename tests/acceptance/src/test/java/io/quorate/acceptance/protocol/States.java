@@ -2,9 +2,9 @@ package io.quorate.acceptance.protocol;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.quorate.acceptance.harness.Eventually;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.harness.Eventually;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;

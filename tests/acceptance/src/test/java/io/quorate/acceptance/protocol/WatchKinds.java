@@ -2,9 +2,9 @@ package io.quorate.acceptance.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.harness.Eventually;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.harness.Eventually;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.quorate.acceptance.released;
 
-import io.quorate.acceptance.harness.Command;
-import io.quorate.acceptance.harness.Command.Outcome;
-import io.quorate.acceptance.harness.Ports;
+import io.quorate.harness.Command;
+import io.quorate.harness.Command.Outcome;
+import io.quorate.harness.Ports;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

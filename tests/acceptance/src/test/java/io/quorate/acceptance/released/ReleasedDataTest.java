@@ -2,9 +2,9 @@ package io.quorate.acceptance.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.harness.Eventually;
 import io.quorate.acceptance.harness.Stage;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.harness.Eventually;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

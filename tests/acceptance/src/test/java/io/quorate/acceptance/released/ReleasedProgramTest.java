@@ -3,10 +3,10 @@ package io.quorate.acceptance.released;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Archive;
-import io.quorate.acceptance.harness.Command;
-import io.quorate.acceptance.harness.Command.Outcome;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Stage;
+import io.quorate.harness.Command;
+import io.quorate.harness.Command.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

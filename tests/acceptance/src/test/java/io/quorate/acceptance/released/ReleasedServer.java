@@ -1,8 +1,8 @@
 package io.quorate.acceptance.released;
 
-import io.quorate.acceptance.harness.Eventually;
-import io.quorate.acceptance.harness.FourLetterWord;
-import io.quorate.acceptance.harness.Ports;
+import io.quorate.harness.Eventually;
+import io.quorate.harness.FourLetterWord;
+import io.quorate.harness.Ports;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

@@ -1,6 +1,6 @@
 package io.quorate.acceptance.released;
 
-import io.quorate.acceptance.harness.FourLetterWord;
+import io.quorate.harness.FourLetterWord;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

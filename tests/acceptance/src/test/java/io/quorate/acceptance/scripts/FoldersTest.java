@@ -2,10 +2,10 @@ package io.quorate.acceptance.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.harness.Command;
 import io.quorate.acceptance.harness.Flavor;
-import io.quorate.acceptance.harness.Ports;
 import io.quorate.acceptance.harness.Stage;
+import io.quorate.harness.Command;
+import io.quorate.harness.Ports;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,8 +3,8 @@ package io.quorate.acceptance.scripts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Archive;
-import io.quorate.acceptance.harness.Command;
-import io.quorate.acceptance.harness.Command.Outcome;
+import io.quorate.harness.Command;
+import io.quorate.harness.Command.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

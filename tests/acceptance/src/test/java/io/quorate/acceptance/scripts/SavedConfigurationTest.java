@@ -6,9 +6,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Archive;
-import io.quorate.acceptance.harness.Command;
-import io.quorate.acceptance.harness.Ports;
 import io.quorate.acceptance.harness.Stage;
+import io.quorate.harness.Command;
+import io.quorate.harness.Ports;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package io.quorate.acceptance.scripts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Archive;
-import io.quorate.acceptance.harness.Command;
+import io.quorate.harness.Command;
 import org.junit.jupiter.api.Test;
 
 /// `quorate test-server` of the archive.

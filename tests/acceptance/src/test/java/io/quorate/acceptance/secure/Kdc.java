@@ -1,8 +1,8 @@
 package io.quorate.acceptance.secure;
 
-import io.quorate.acceptance.harness.Command;
-import io.quorate.acceptance.harness.Eventually;
-import io.quorate.acceptance.harness.Ports;
+import io.quorate.harness.Command;
+import io.quorate.harness.Eventually;
+import io.quorate.harness.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

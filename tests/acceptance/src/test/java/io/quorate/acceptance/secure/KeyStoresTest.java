@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
-import io.quorate.acceptance.harness.Command;
-import io.quorate.acceptance.harness.Eventually;
-import io.quorate.acceptance.harness.FourLetterWord;
-import io.quorate.acceptance.harness.Ports;
+import io.quorate.harness.Command;
+import io.quorate.harness.Eventually;
+import io.quorate.harness.FourLetterWord;
+import io.quorate.harness.Ports;
 import io.quorate.runtime.Server;
 import io.quorate.runtime.StartFailedException;
 import io.quorate.runtime.configuration.ConfigReader;

@@ -1,8 +1,8 @@
 package io.quorate.acceptance.secure;
 
 import io.quorate.acceptance.harness.Archive;
-import io.quorate.acceptance.harness.Command;
 import io.quorate.acceptance.harness.Flavor;
+import io.quorate.harness.Command;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

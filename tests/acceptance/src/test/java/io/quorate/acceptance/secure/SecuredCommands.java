@@ -2,8 +2,8 @@ package io.quorate.acceptance.secure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.harness.Command;
-import io.quorate.acceptance.harness.Command.Outcome;
+import io.quorate.harness.Command;
+import io.quorate.harness.Command.Outcome;
 import java.util.List;
 import org.junit.jupiter.api.function.Executable;
 

@@ -1,10 +1,10 @@
 package io.quorate.acceptance.secure;
 
 import io.quorate.acceptance.harness.Archive;
-import io.quorate.acceptance.harness.Command;
-import io.quorate.acceptance.harness.Eventually;
 import io.quorate.acceptance.harness.Flavor;
-import io.quorate.acceptance.harness.Ports;
+import io.quorate.harness.Command;
+import io.quorate.harness.Eventually;
+import io.quorate.harness.Ports;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.netty.pkitesting.CertificateBuilder;
-import io.quorate.acceptance.harness.Command.Outcome;
 import io.quorate.acceptance.harness.Ensemble;
-import io.quorate.acceptance.harness.Eventually;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.Ports;
 import io.quorate.acceptance.harness.Stage;
+import io.quorate.harness.Command.Outcome;
+import io.quorate.harness.Eventually;
+import io.quorate.harness.Ports;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

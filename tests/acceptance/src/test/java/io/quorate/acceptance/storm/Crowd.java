@@ -2,8 +2,8 @@ package io.quorate.acceptance.storm;
 
 import io.quorate.acceptance.harness.Cables;
 import io.quorate.acceptance.harness.Ensemble;
-import io.quorate.acceptance.harness.Eventually;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.harness.Eventually;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.simulation.Tally;

@@ -1,6 +1,6 @@
 package io.quorate.acceptance.storm;
 
-import io.quorate.acceptance.harness.Ports;
+import io.quorate.harness.Ports;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.client.ClientCodec;
 import io.quorate.protocol.client.ClientCodec.RequestFrame;

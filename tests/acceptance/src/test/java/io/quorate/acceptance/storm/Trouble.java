@@ -2,9 +2,9 @@ package io.quorate.acceptance.storm;
 
 import io.quorate.acceptance.harness.Cables;
 import io.quorate.acceptance.harness.Ensemble;
-import io.quorate.acceptance.harness.Eventually;
 import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.Mode;
+import io.quorate.harness.Eventually;
+import io.quorate.harness.Mode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

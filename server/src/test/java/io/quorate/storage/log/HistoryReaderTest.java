@@ -1,0 +1,153 @@
+package io.quorate.storage.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import io.quorate.model.Zxid;
+import io.quorate.storage.StorageSettings;
+import io.quorate.storage.Txns;
+import io.quorate.storage.log.LogReader.Entry;
+import io.quorate.storage.memory.FaultyDisk;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// The files hold 1:1 to 1:3, 1:4 to 1:6 and, after another start, 1:7, 2:1 and 2:2 unless a test says otherwise.
+class HistoryReaderTest {
+    private static final Path DIRECTORY = Path.of("/log");
+    private static final Path FIRST = DIRECTORY.resolve("log.100000001");
+    private static final Path SECOND = DIRECTORY.resolve("log.100000004");
+    private static final Path THIRD = DIRECTORY.resolve("log.100000007");
+    private static final Zxid END = Zxid.of(2, 2);
+
+    private final FaultyDisk disk = new FaultyDisk();
+    private TxnLog log;
+
+    HistoryReaderTest() throws IOException {
+        disk.createDirectories(DIRECTORY);
+        log = begin(Zxid.ZERO);
+        write(Zxid.of(1, 1), Zxid.of(1, 2), Zxid.of(1, 3));
+        write(Zxid.of(1, 4), Zxid.of(1, 5), Zxid.of(1, 6));
+        log = begin(Zxid.of(1, 6));
+        write(Zxid.of(1, 7), Zxid.of(2, 1), END);
+    }
+
+    private TxnLog begin(Zxid last) {
+        TxnLog begun = new TxnLog(disk, DIRECTORY, new StorageSettings(4096, 0, true, 500, 1 << 20, true, true, false));
+        begun.continueAfter(last);
+        return begun;
+    }
+
+    /// In a file of their own.
+    private void write(Zxid... zxids) {
+        for (Zxid zxid : zxids) {
+            log.append(Txns.at(zxid));
+        }
+        log.roll();
+    }
+
+    private List<Zxid> read(Zxid from, Zxid upTo, Zxid before) throws IOException {
+        List<Zxid> zxids = new ArrayList<>();
+        try (HistoryReader history = log.history(from, upTo)) {
+            for (Entry entry = history.next(); entry != null; entry = history.next()) {
+                zxids.add(entry.zxid());
+                assertThat(history.before()).isEqualTo(before);
+            }
+        }
+        return zxids;
+    }
+
+    private void refuses(Zxid from, String why) {
+        assertThatIOException().isThrownBy(() -> read(from, END, from)).withMessageContaining(why);
+    }
+
+    /// As ZooKeeper would have written it.
+    private void forgetWhatCameBefore(Path file) {
+        byte[] content = disk.contentOf(file);
+        ByteBuffer.wrap(content).putLong(Long.BYTES, 0);
+        disk.put(file, content);
+    }
+
+    @Test
+    void leadsOverFilesAndEpochsToTheEndThatIsWanted() throws IOException {
+        assertThat(read(Zxid.of(1, 5), Zxid.of(2, 1), Zxid.of(1, 5)))
+                .containsExactly(Zxid.of(1, 6), Zxid.of(1, 7), Zxid.of(2, 1));
+        assertThat(read(Zxid.of(1, 6), END, Zxid.of(1, 6))).containsExactly(Zxid.of(1, 7), Zxid.of(2, 1), END);
+    }
+
+    @Test
+    void namesTheTxnBeforeAnOrphanAndBeforeTheStartOfAnEpoch() throws IOException {
+        assertThat(read(Zxid.of(1, 9), END, Zxid.of(1, 7))).containsExactly(Zxid.of(2, 1), END);
+        assertThat(read(Zxid.of(2, 0), END, Zxid.of(1, 7))).containsExactly(Zxid.of(2, 1), END);
+    }
+
+    @Test
+    void whereThePastWasPurgedTheRestLeadsOnFromItsEnd() throws IOException {
+        disk.delete(FIRST);
+        assertThat(read(Zxid.of(1, 3), Zxid.of(1, 5), Zxid.of(1, 3))).containsExactly(Zxid.of(1, 4), Zxid.of(1, 5));
+        refuses(Zxid.of(1, 2), "begin after 0x100000003");
+    }
+
+    @Test
+    void onlyTheProcessThatBeganAHistoryTakesItsFirstFileForThat() throws IOException {
+        refuses(Zxid.of(1, 2), "does not say what came before");
+        disk.wipe();
+        disk.createDirectories(DIRECTORY);
+        log = begin(Zxid.ZERO);
+        write(Zxid.of(1, 1), Zxid.of(1, 2), Zxid.of(1, 3));
+        assertThat(read(Zxid.of(1, 0), Zxid.of(1, 3), Zxid.ZERO)).hasSize(3);
+        assertThat(read(Zxid.of(1, 1), Zxid.of(1, 3), Zxid.of(1, 1))).hasSize(2);
+    }
+
+    /// ZOOKEEPER-2846: the log of a server that took over a snapshot reads as if its orphan had been committed.
+    @Test
+    void nothingInFilesOfZooKeepersCounts() {
+        forgetWhatCameBefore(SECOND);
+        refuses(Zxid.of(1, 3), "does not say what came before");
+        refuses(Zxid.of(1, 5), "does not say what came before");
+    }
+
+    @Test
+    void aMissingFileAndOneThatWasCutAreNoticed() throws IOException {
+        byte[] whole = disk.contentOf(SECOND);
+        disk.put(SECOND, java.util.Arrays.copyOf(whole, whole.length - 1));
+        refuses(
+                Zxid.of(1, 4),
+                "was begun when the log ended at 0x100000006, but the file before it ends at 0x100000005");
+        disk.delete(THIRD);
+        refuses(Zxid.of(1, 4), "the log files end after");
+    }
+
+    @Test
+    void aFlippedBitIsNoticedWhereverItIs() {
+        byte[] whole = disk.contentOf(SECOND);
+        for (int at = 8; at < whole.length; at++) {
+            byte[] flipped = whole.clone();
+            flipped[at] ^= 4;
+            disk.put(SECOND, flipped);
+            assertThatIOException().as("byte %d", at).isThrownBy(() -> read(Zxid.of(1, 4), END, Zxid.of(1, 4)));
+        }
+    }
+
+    @Test
+    void aFileThatIsPurgedWhileOthersAreReadEndsTheReading() throws IOException {
+        try (HistoryReader history = log.history(Zxid.of(1, 4), END)) {
+            assertThat(history.next()).isNotNull();
+            disk.delete(THIRD);
+            assertThat(history.next()).isNotNull();
+            assertThatIOException().isThrownBy(history::next);
+        }
+    }
+
+    @Test
+    void whatIsBeingWrittenBehindTheEndIsLeftAlone() throws IOException {
+        log = begin(END);
+        log.append(Txns.at(2, 3));
+        log.append(Txns.at(2, 4));
+        log.flush();
+        assertThat(read(Zxid.of(2, 1), Zxid.of(2, 3), Zxid.of(2, 1))).containsExactly(END, Zxid.of(2, 3));
+    }
+}

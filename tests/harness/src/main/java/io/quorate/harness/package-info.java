@@ -1,0 +1,5 @@
+/// Processes, ports and proxies for real ensembles, shared by the acceptance tests and the benchmark.
+@NullMarked
+package io.quorate.harness;
+
+import org.jspecify.annotations.NullMarked;

@@ -89,6 +89,12 @@ public final class Ensemble implements AutoCloseable {
                 .toList();
     }
 
+    /// Runs all servers as processes from their next start on; see {@link Member#asProcess}.
+    public Ensemble asProcesses() {
+        members.forEach(Member::asProcess);
+        return this;
+    }
+
     /// What lies between the servers; only if they were asked for with cables.
     public Cables cables() {
         return java.util.Objects.requireNonNull(cables, "servers without cables");

@@ -77,6 +77,11 @@ public enum Flavor {
         return this == QUORATE || this == APACHE;
     }
 
+    /// Only these two are on the test class path.
+    boolean canBeEmbedded() {
+        return this == QUORATE || this == APACHE;
+    }
+
     Command command(Path config) {
         // Between servers TLS takes Netty.
         String jars = JavaClient.jars(List.of(version, "servers")) + File.pathSeparator + jarsOfTests("netty-");

@@ -16,16 +16,22 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// One server of an ensemble: a process that comes and goes, and a directory with `zoo.cfg`, `data` and
-/// `server.log` that stays. It may come back as a server of the other flavor, on the same files.
+/// One server of an ensemble, with a directory for `zoo.cfg`, `data` and `server.log`. It can be restarted on the same
+/// files, also as another flavor.
+///
+/// The server is embedded in the test's JVM unless the test needs a process ({@link #asProcess}). All servers are
+/// processes with `-Dacceptance.processes=true`, with `-Dacceptance.java=HOME`, and in the long profile.
 public final class Member {
     private static final Duration STOP_PATIENCE = Duration.ofSeconds(30);
     private static final int LAST_LINES = 80;
+
+    private static final boolean ALL_FORKED = Boolean.getBoolean("acceptance.processes")
+            || Boolean.getBoolean("tests.long")
+            || System.getProperty("acceptance.java") != null;
 
     /// How often a leader looks for containers to tidy up. Apache's take it as a property of the system only.
     private static final String SWEEPS = "znode.container.checkIntervalMs";
@@ -41,8 +47,10 @@ public final class Member {
     private String configuration = "";
     private @Nullable String sweeps;
     private final Map<String, String> environment = new HashMap<>();
+    private final Map<String, String> properties = new HashMap<>();
     private Path dataDirectory;
-    private @Nullable Process process;
+    private @Nullable RunningServer server;
+    private boolean forked = ALL_FORKED;
     private boolean changedHands;
 
     /// @param host where the other servers find it
@@ -152,77 +160,107 @@ public final class Member {
         return directory.resolve("server.log");
     }
 
-    public void start() {
-        start(flavor);
-    }
-
-    public void start(Flavor flavor) {
-        changedHands |= flavor != this.flavor;
-        Command command = flavor.command(config());
-        if (sweeps != null && flavor != Flavor.QUORATE) {
-            Command _ = command.with("JDK_JAVA_OPTIONS", "-D" + SWEEPS + "=" + sweeps);
-        }
-        start(command);
-    }
-
-    /// Adds to the configuration what is to hold from the next start on.
+    /// Adds a line to `zoo.cfg` for the next start.
     public void configure(String line) throws IOException {
         configuration += line + "\n";
         keepDataIn(dataDirectory, dataDirectory);
     }
 
-    /// With one more variable in its environment.
-    public void startWith(String variable, String value) {
-        start(flavor.command(config()).with(variable, value));
+    /// Runs the server as a process from its next start on. Needed for signals, real crashes and the scripts.
+    public Member asProcess() {
+        forked = true;
+        return this;
     }
 
-    /// As if its disk had no room for files that are longer; its own log has to be shorter as well.
-    public void startWithFilesOfAtMost(int kib) {
-        start(flavor.command(config()).within("ulimit -f " + kib));
+    /// Sets a system property of the server from its next start on. A property that the JDK itself reads needs {@link
+    /// #asProcess}, too.
+    public void setProperty(String name, String value) {
+        properties.put(name, value);
     }
 
-    /// From the next start on it has this variable in its environment.
+    /// Sets an environment variable from the next start on, and so runs the server as a process.
     public void give(String variable, String value) {
         environment.put(variable, value);
+        forked = true;
     }
 
-    private void start(Command command) {
-        environment.forEach((variable, value) -> {
-            Command _ = command.with(variable, value);
-        });
+    public void start() {
+        start(flavor);
+    }
+
+    public void start(Flavor flavor) {
+        requireStopped();
+        changedHands |= flavor != this.flavor;
+        if (forked || !flavor.canBeEmbedded()) {
+            fork(flavor, flavor.command(config()));
+        } else {
+            server = new EmbeddedServer(flavor, config(), log(), propertiesFor(flavor));
+        }
+    }
+
+    /// Starts a process with one more environment variable.
+    public void startWith(String variable, String value) {
+        requireStopped();
+        fork(flavor, flavor.command(config()).with(variable, value));
+    }
+
+    /// Starts a process that cannot write longer files, as if its disk were full. The limit includes `server.log`.
+    public void startWithFilesOfAtMost(int kib) {
+        requireStopped();
+        fork(flavor, flavor.command(config()).within("ulimit -f " + kib));
+    }
+
+    private void requireStopped() {
         if (alive()) {
             throw new IllegalStateException(this + " is running");
         }
+    }
+
+    private Map<String, String> propertiesFor(Flavor flavor) {
+        var all = new HashMap<>(properties);
+        if (sweeps != null && flavor != Flavor.QUORATE) {
+            all.put(SWEEPS, sweeps);
+        }
+        return all;
+    }
+
+    private void fork(Flavor flavor, Command command) {
+        var variables = new HashMap<>(environment);
+        propertiesFor(flavor)
+                .forEach((name, value) ->
+                        variables.merge("JAVA_TOOL_OPTIONS", "-D" + name + "=" + value, (a, b) -> a + " " + b));
+        variables.forEach((variable, value) -> {
+            Command _ = command.with(variable, value);
+        });
         try {
-            process = command.in(directory).startInto(log());
+            server = new RunningServer.Forked(command.in(directory).startInto(log()));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot start " + this, e);
         }
     }
 
     public boolean alive() {
-        return process != null && process.isAlive();
+        return server != null && server.alive();
     }
 
-    /// Asks it to end (TERM) and waits until it has.
+    /// Shuts the server down (SIGTERM) and waits for its exit.
     public void stop() {
-        if (process != null) {
-            process.destroy();
-            awaitEnd(process);
+        if (server != null) {
+            server.terminate();
+            awaitEnd(server);
         }
     }
 
-    /// Ends it as a power cut would end it (KILL), except that what it wrote is still in the system's
-    /// cache.
+    /// Kills a process (SIGKILL) and waits for its exit. An embedded server is shut down instead, so a test of crash
+    /// recovery needs {@link #asProcess}.
     public void kill() {
-        if (process != null) {
-            process.destroyForcibly();
-            awaitEnd(process);
+        if (server != null) {
+            server.kill();
+            awaitEnd(server);
         }
     }
 
-    /// Takes away its processor: nothing of it goes on, but its connections stay open, and the system
-    /// still accepts what is sent to it.
+    /// Suspends the process (SIGSTOP). Its connections stay open, and the kernel still accepts data for it.
     public void freeze() {
         signal("-STOP");
     }
@@ -232,8 +270,8 @@ public final class Member {
     }
 
     private void signal(String signal) {
-        if (process == null || !process.isAlive()) {
-            throw new IllegalStateException(this + " is not running");
+        if (!(server instanceof RunningServer.Forked(Process process)) || !process.isAlive()) {
+            throw new IllegalStateException(this + " is not a running process; call asProcess() before its start");
         }
         String _ = Command.of("kill", signal, Long.toString(process.pid()))
                 .in(directory)
@@ -241,32 +279,32 @@ public final class Member {
                 .succeeded();
     }
 
-    /// Only the signal, for killing several at one moment; {@link #kill} must follow.
+    /// Kills without waiting, so that several servers die at the same time; {@link #kill} must follow.
     void shoot() {
-        if (process != null) {
-            process.destroyForcibly();
+        if (server != null) {
+            server.kill();
         }
     }
 
-    private void awaitEnd(Process ending) {
+    private void awaitEnd(RunningServer ending) {
         try {
-            if (!ending.waitFor(STOP_PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
-                ending.destroyForcibly();
-                throw new AssertionError(this + " still ran " + STOP_PATIENCE.toSeconds()
-                        + " s after its end was asked for\n" + lastLines());
+            if (!ending.awaitExit(STOP_PATIENCE)) {
+                ending.kill();
+                throw new AssertionError(
+                        this + " did not stop within " + STOP_PATIENCE.toSeconds() + " s\n" + lastLines());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new AssertionError("interrupted while waiting for the end of " + this, e);
+            throw new AssertionError("interrupted while waiting for " + this + " to stop", e);
         }
     }
 
-    /// How it ended; to be asked once it has.
+    /// Only valid after the server has exited.
     public int exitCode() {
-        if (process == null) {
+        if (server == null) {
             throw new IllegalStateException(this + " was never started");
         }
-        return process.exitValue();
+        return server.exitCode();
     }
 
     /// Everything it has said since its first start, so far.

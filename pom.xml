@@ -37,19 +37,23 @@
     <module>tests/benchmark</module>
   </modules>
 
-  <!-- Every version of everything is pinned here and nowhere else. -->
+  <!-- All versions are pinned here. -->
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
-    <!-- What builds and tests; and what a module's main code is compiled for, unless it runs on older ones, too. -->
+    <!-- The JDK that builds and tests, and the release of main code; shipped modules set an older one. -->
     <java.build>25</java.build>
     <java.release>25</java.release>
-    <!-- Error Prone needs the -J options below. `./check` gives them to Maven itself, and compiles there. -->
+    <!-- Error Prone needs the -J options below. The scripts give them to Maven, and compile in its JVM. -->
     <maven.compiler.fork>true</maven.compiler.fork>
+    <!-- The name of a jar on the module path. -->
+    <module.name>io.quorate.tests</module.name>
+    <!-- A module with API (docs/api.md) sets these: the profile `api` then builds its Javadoc and sources. -->
+    <api.none>true</api.none>
+    <api.sources>none</api.sources>
     <!-- Tags of tests that only a longer profile runs. -->
     <tests.excluded>long</tests.excluded>
-    <!-- For the JVMs of tests. They live for a minute: compiling again what they have compiled costs more than it
-         brings. -->
+    <!-- The JVMs of tests live for a minute, so the optimizing compiler costs more than it saves. -->
     <tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</tests.jvm>
 
     <jspecify.version>1.0.1</jspecify.version>
@@ -68,7 +72,7 @@
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.0</archunit.version>
     <zookeeper.version>3.10.0</zookeeper.version>
-    <!-- What the oracle's server and command line need at run time and do not bring along. -->
+    <!-- Run-time dependencies that ZooKeeper's pom does not declare. -->
     <metrics-core.version>4.1.12.1</metrics-core.version>
     <snappy.version>1.1.10.5</snappy.version>
     <commons-cli.version>1.9.0</commons-cli.version>
@@ -98,6 +102,8 @@
     <dependency-plugin.version>3.11.0</dependency-plugin.version>
     <invoker-plugin.version>3.10.1</invoker-plugin.version>
     <clean-plugin.version>3.5.0</clean-plugin.version>
+    <javadoc-plugin.version>3.12.0</javadoc-plugin.version>
+    <source-plugin.version>3.4.0</source-plugin.version>
     <antrun-plugin.version>3.1.0</antrun-plugin.version>
   </properties>
 
@@ -222,7 +228,7 @@
         <artifactId>lit-html</artifactId>
         <version>${lit-html.version}</version>
         <exclusions>
-          <!-- Types for a compiler that nobody here runs. -->
+          <!-- TypeScript declarations. -->
           <exclusion>
             <groupId>org.webjars.npm</groupId>
             <artifactId>types__trusted-types</artifactId>
@@ -300,7 +306,7 @@
     </dependencies>
   </dependencyManagement>
 
-  <!-- Null-marking is part of every module; tests of every module read the same way. -->
+  <!-- Every module uses these. -->
   <dependencies>
     <dependency>
       <groupId>org.jspecify</groupId>
@@ -340,6 +346,13 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
           <version>${jar-plugin.version}</version>
+          <configuration>
+            <archive>
+              <manifestEntries>
+                <Automatic-Module-Name>${module.name}</Automatic-Module-Name>
+              </manifestEntries>
+            </archive>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -398,7 +411,6 @@
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
             <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-            <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:AddNullMarkedToPackageInfo:ERROR -Xep:MissingSummary:OFF -Xep:AnnotateFormatMethod:OFF -Xep:ArrayRecordComponent:OFF -Xep:ImmutableEnumChecker:ERROR -Xep:StatementSwitchToExpressionSwitch:OFF</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
@@ -410,36 +422,113 @@
             <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
             <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
             <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
-            <!-- Each compiler lives for a minute: half of its work would be to make itself faster. -->
+            <!-- A compiler lives for a minute, so the optimizing JIT compiler costs more than it saves. -->
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>
           </compilerArgs>
-          <annotationProcessorPaths>
-            <path>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${errorprone.version}</version>
-            </path>
-            <path>
-              <groupId>com.uber.nullaway</groupId>
-              <artifactId>nullaway</artifactId>
-              <version>${nullaway.version}</version>
-            </path>
-          </annotationProcessorPaths>
         </configuration>
       </plugin>
     </plugins>
   </build>
 
   <profiles>
-    <!-- Everything, also what takes its time: thousands of schedules, storms of crashes, 100,000 txns to catch up. -->
+    <!-- Error Prone and NullAway take three quarters of the time of compiling. -Dquick leaves them out. -->
+    <profile>
+      <id>lint</id>
+      <activation>
+        <property>
+          <name>!quick</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:AddNullMarkedToPackageInfo:ERROR -Xep:MissingSummary:OFF -Xep:AnnotateFormatMethod:OFF -Xep:ArrayRecordComponent:OFF -Xep:ImmutableEnumChecker:ERROR -Xep:StatementSwitchToExpressionSwitch:OFF</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <id>quick</id>
+      <activation>
+        <property>
+          <name>quick</name>
+        </property>
+      </activation>
+      <properties>
+        <spotless.check.skip>true</spotless.check.skip>
+        <tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dtests.quick=true</tests.jvm>
+      </properties>
+    </profile>
+    <!-- Jars with the Javadoc and the sources of the API. -->
+    <profile>
+      <id>api</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-source-plugin</artifactId>
+            <version>${source-plugin.version}</version>
+            <configuration>
+              <skipSource>${api.none}</skipSource>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>jar-no-fork</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <version>${javadoc-plugin.version}</version>
+            <configuration>
+              <skip>${api.none}</skip>
+              <sourceFileIncludes>${api.sources}</sourceFileIncludes>
+              <!-- Markdown comments (///) need Java 23 or later. -->
+              <release>${java.build}</release>
+              <doclint>reference</doclint>
+              <quiet>true</quiet>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- `./check long`: thousands of schedules, many more storms, all releases of ZooKeeper. -->
     <profile>
       <id>long</id>
       <properties>
         <tests.excluded>none</tests.excluded>
         <tests.jvm>-Dtests.long=true</tests.jvm>
       </properties>
-      <!-- So that somebody notices when it no longer compiles. -->
+      <!-- Only to check that it compiles. -->
       <modules>
         <module>tests/benchmark/loops</module>
       </modules>

@@ -12,10 +12,13 @@
 
   <artifactId>quorate-client</artifactId>
   <name>Quorate :: client</name>
-  <description>A small client of our own protocol code, and the shell on top of it.</description>
+  <description>A small client for ZooKeeper and Quorate.</description>
 
   <properties>
     <java.release>21</java.release>
+    <module.name>io.quorate.client</module.name>
+    <api.none>false</api.none>
+    <api.sources>io/quorate/client/*.java</api.sources>
   </properties>
 
   <dependencies>

@@ -12,10 +12,13 @@
 
   <artifactId>quorate-core</artifactId>
   <name>Quorate :: core</name>
-  <description>The service as a function of events: no threads, no clock, no I/O, no dependencies.</description>
+  <description>The service as a state machine: no threads, no clock, no I/O, no dependencies.</description>
 
   <properties>
     <java.release>21</java.release>
+    <module.name>io.quorate.core</module.name>
+    <api.none>false</api.none>
+    <api.sources>io/quorate/auth/*.java,io/quorate/model/*.java,io/quorate/protocol/client/Re*.java</api.sources>
   </properties>
 
   <dependencies>

@@ -17,6 +17,8 @@
 
   <properties>
     <former.names>${project.build.directory}/former-names</former.names>
+    <!-- The phase that packs the archive; `none` where only the unpacked directory is needed. -->
+    <dist.archive>package</dist.archive>
   </properties>
 
   <dependencies>
@@ -73,7 +75,7 @@
           <!-- target/quorate-VERSION.tar.gz, with one directory of that name inside -->
           <execution>
             <id>archive</id>
-            <phase>package</phase>
+            <phase>${dist.archive}</phase>
             <goals>
               <goal>single</goal>
             </goals>

@@ -16,6 +16,9 @@
 
   <properties>
     <java.release>21</java.release>
+    <module.name>io.quorate.sasl</module.name>
+    <api.none>false</api.none>
+    <api.sources>io/quorate/sasl/*.java</api.sources>
   </properties>
 
   <dependencies>

@@ -12,10 +12,13 @@
 
   <artifactId>quorate-server</artifactId>
   <name>Quorate :: server</name>
-  <description>What touches the world: disk, sockets, clock, operators.</description>
+  <description>Disk, sockets, clock, configuration and monitoring.</description>
 
   <properties>
     <java.release>21</java.release>
+    <module.name>io.quorate.server</module.name>
+    <api.none>false</api.none>
+    <api.sources>io/quorate/runtime/Server.java,io/quorate/runtime/configuration/*Config*.java</api.sources>
   </properties>
 
   <dependencies>
@@ -121,7 +124,7 @@
           <exclude>io/quorate/runtime/build.properties</exclude>
         </excludes>
       </resource>
-      <!-- The version a server tells. -->
+      <!-- The server's version. -->
       <resource>
         <directory>src/main/resources</directory>
         <filtering>true</filtering>

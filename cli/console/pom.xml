@@ -17,6 +17,7 @@
 
   <properties>
     <java.release>21</java.release>
+    <module.name>io.quorate.console</module.name>
   </properties>
 
   <dependencies>

@@ -19,6 +19,7 @@
 
   <properties>
     <java.release>21</java.release>
+    <module.name>io.quorate.zookeeper.mains</module.name>
   </properties>
 
   <dependencies>

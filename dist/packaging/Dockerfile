@@ -1,7 +1,7 @@
 # docker build -t quorate -f Dockerfile .    beside an unpacked distribution with its own Java, in quorate/
 FROM debian:stable-slim
 COPY quorate /opt/quorate
-# What a server writes belongs to it, and to the group root: some platforms choose another user, who is in that.
+# Writable by the group root, too: some platforms run containers as an arbitrary user of that group.
 RUN useradd --uid 1000 --no-create-home --home-dir /data quorate \
  && install -d -o quorate -g root -m 770 /data /conf \
  && sed 's|^dataDir=.*|dataDir=/data|' /opt/quorate/conf/zoo_sample.cfg >/conf/zoo.cfg
@@ -9,7 +9,7 @@ RUN useradd --uid 1000 --no-create-home --home-dir /data quorate \
 ENV ZOOCFGDIR=/conf ZOO_LOG_DIR=/data/logs ZK_SERVER_HEAP=60% JMXDISABLE=true
 VOLUME /data /conf
 WORKDIR /data
-# A number, so that it can be seen not to be root's.
+# Numeric, so that runAsNonRoot can be verified.
 USER 1000
 EXPOSE 2181 2888 3888 8080 7000
 HEALTHCHECK --start-period=30s CMD ["/opt/quorate/bin/zkServer.sh", "status"]

@@ -17,6 +17,9 @@
 
   <properties>
     <java.release>11</java.release>
+    <module.name>io.quorate.test</module.name>
+    <api.none>false</api.none>
+    <api.sources>io/quorate/test/**/*.java</api.sources>
   </properties>
 
   <dependencies>

@@ -17,6 +17,7 @@
 
   <properties>
     <java.release>21</java.release>
+    <module.name>io.quorate.test.server</module.name>
     <shipped.classes>${project.build.directory}/shipped/META-INF/quorate-test-server</shipped.classes>
   </properties>
 

@@ -9,10 +9,10 @@ configMapGenerator:
     files:
       - zoo.cfg
     options:
-      # Always the same name: servers read a file again that has changed, and need not be replaced for it.
+      # Always the same name: servers reload a changed file, so the pods need not be replaced.
       disableNameSuffixHash: true
 images:
-  # Where you keep the image that the Dockerfile makes.
+  # Your registry, with the image of the Dockerfile.
   - name: quorate
     newName: quorate
     newTag: latest

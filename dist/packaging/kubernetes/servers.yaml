@@ -7,10 +7,10 @@ metadata:
 spec:
   serviceName: quorate-servers
   replicas: 3
-  # The number of the pod is that of the server, and those begin with 1.
+  # The pod's ordinal is the server id, so it starts at 1.
   ordinals:
     start: 1
-  # None can serve before the others are there. Updates take one after the other all the same.
+  # No server is ready without a quorum, so all start at once. Updates are still rolling.
   podManagementPolicy: Parallel
   minReadySeconds: 5
   selector:
@@ -23,7 +23,7 @@ spec:
     spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
-      # Clients are shown out within a second or two. Then a snapshot that is being written may be finished.
+      # Connections close within two seconds. The rest is for finishing a snapshot.
       terminationGracePeriodSeconds: 30
       securityContext:
         runAsNonRoot: true
@@ -35,7 +35,7 @@ spec:
           type: RuntimeDefault
       affinity:
         podAntiAffinity:
-          # Two servers on one machine would go together.
+          # Two servers on one machine would fail together.
           requiredDuringSchedulingIgnoredDuringExecution:
             - topologyKey: kubernetes.io/hostname
               labelSelector:
@@ -67,7 +67,7 @@ spec:
               containerPort: 8080
             - name: metrics
               containerPort: 7000
-          # The pages are there when the data have been read, which may take minutes.
+          # The admin server starts after the data are loaded, which may take minutes.
           startupProbe:
             httpGet:
               path: /live
@@ -88,7 +88,7 @@ spec:
             periodSeconds: 2
             timeoutSeconds: 5
           resources:
-            # The heap takes 60 % of the limit. No limit for the processor: a server that is held up loses its place.
+            # The heap takes 60 % of the limit. No CPU limit: a throttled server drops out of the quorum.
             requests:
               cpu: 500m
               memory: 1Gi
@@ -124,7 +124,7 @@ spec:
           requests:
             storage: 10Gi
 ---
-# One server at a time may be taken away on purpose: the others are a majority, and the next has to wait.
+# Only one server may be evicted at a time, so that a quorum remains.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:

@@ -13,7 +13,7 @@ spec:
       port: 2181
       targetPort: client
 ---
-# Gives each server a name of its own, also before it serves: that takes a majority which has found one another.
+# Gives each server a DNS name before it is ready: the servers need the names to form a quorum.
 apiVersion: v1
 kind: Service
 metadata:

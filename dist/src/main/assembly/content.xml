@@ -2,20 +2,20 @@
            xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
            xsi:schemaLocation="http://maven.apache.org/ASSEMBLY-COMPONENT/2.2.0 http://maven.apache.org/xsd/assembly-component-2.2.0.xsd">
   <files>
-    <!-- Twice: documents call it ./quorate, as in a checkout. -->
+    <!-- Also at the top: documents call it ./quorate, as in a checkout. -->
     <file>
-      <source>${project.basedir}/../quorate</source>
+      <source>src/main/bin/quorate</source>
       <outputDirectory></outputDirectory>
-      <fileMode>0755</fileMode>
-    </file>
-    <file>
-      <source>${project.basedir}/../quorate</source>
-      <outputDirectory>bin</outputDirectory>
       <fileMode>0755</fileMode>
     </file>
     <!-- Sourced by the others, never run. -->
     <file>
       <source>src/main/bin/java.sh</source>
+      <outputDirectory>bin</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>src/main/bin/server.sh</source>
       <outputDirectory>bin</outputDirectory>
       <fileMode>0644</fileMode>
     </file>
@@ -26,6 +26,7 @@
       <outputDirectory>bin</outputDirectory>
       <excludes>
         <exclude>java.sh</exclude>
+        <exclude>server.sh</exclude>
       </excludes>
       <fileMode>0755</fileMode>
       <directoryMode>0755</directoryMode>

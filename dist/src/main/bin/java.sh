@@ -1,25 +1,24 @@
 # shellcheck shell=bash
-# What all scripts know about Java: where one is, and the options it runs with. Sourced, never run by itself; works in
-# bash 3.2 (macOS) and later.
+# Finds a Java and chooses its options. Sourced by all scripts; works in bash 3.2 (macOS) and later.
 #
 #   find_java jre|jdk       prints the home of a Java to run with, or of a JDK to build with; fails if there is none
-#   explain_java jre|jdk    says in one sentence how to get one
-#   heap SIZE               prints the option for a heap of so many MB, or of a share of the memory, such as 60%
-#   jvm_options FLAGS...    sets the array JVM_OPTIONS: what every JVM of ours runs with, then the flags
-#   add_collector NAME      adds a garbage collector to JVM_OPTIONS unless the flags already chose one
-#   class_path LIB          prints the jars in a directory, as a class path
-#   add_cache LIB NAME      adds what the JVM has learned of these jars to JVM_OPTIONS, if that was kept; of servers
-#                           (quorate) or of the shell (shell)
-#   client_options          sets JVM_OPTIONS for short commands, with the flags that people bring for clients
-#   can_rehearse            whether this Java can keep what it has learned
-#   rehearse LIB            has the JVM learn it
-#   use_utf8                has JVMs that are started from here name files in UTF-8
+#   explain_java jre|jdk    prints how to get one
+#   heap SIZE               prints the option for a heap of SIZE MB, or of a share of the memory, such as 60%
+#   jvm_options FLAGS...    sets the array JVM_OPTIONS to the common options, followed by the flags
+#   client_options          sets JVM_OPTIONS for short commands, including CLIENT_JVMFLAGS and JVMFLAGS
+#   add_collector NAME      adds a garbage collector to JVM_OPTIONS unless the flags have chosen one
+#   add_cache LIB NAME      adds the AOT cache of servers (quorate) or of the shell (shell) to JVM_OPTIONS, if it exists
+#   add_terminal            adds to JVM_OPTIONS which standard streams are terminals
+#   class_path LIB          prints the jars in a directory as a class path
+#   can_rehearse            whether this Java supports AOT caches
+#   rehearse LIB            writes the AOT caches
+#   use_utf8                makes JVMs that are started from this shell use UTF-8 for file names
 
 # The oldest Java that runs Quorate, and the one that builds and tests it.
 QUORATE_JAVA_RELEASE=21
 QUORATE_JDK_RELEASE=25
 
-# The feature release of the Java in a home, read from its `release` file: asking the JVM itself takes 40 times as long.
+# The feature release of the Java in a home, read from its `release` file: running the JVM takes 40 times as long.
 java_release_of() {
   local version="" line
   if [ -r "$1/release" ]; then
@@ -39,14 +38,14 @@ java_release_of() {
   echo "${version:-0}"
 }
 
-# java_is_usable HOME jre|jdk LEAST_RELEASE
+# java_is_usable HOME jre|jdk MIN_RELEASE
 java_is_usable() {
   [ -x "$1/bin/java" ] || return 1
   [ "$2" != jdk ] || [ -x "$1/bin/javac" ] || return 1
   [ "$(java_release_of "$1")" -ge "$3" ]
 }
 
-# The home behind `java` on the PATH, through symbolic links and without `readlink -f`, which old macOS lacks.
+# The home of `java` on the PATH. Follows symbolic links without `readlink -f`, which old macOS lacks.
 java_home_on_path() {
   local file target
   file=$(command -v java 2>/dev/null) || return 1
@@ -64,29 +63,29 @@ java_home_on_path() {
 QUORATE_HOME=${QUORATE_HOME:-}
 
 find_java() {
-  local need=$1 least=$QUORATE_JAVA_RELEASE
-  [ "$need" = jre ] || least=$QUORATE_JDK_RELEASE
-  # What the user chose comes first, even if something newer lies around.
-  if [ -n "${JAVA_HOME:-}" ] && java_is_usable "$JAVA_HOME" "$need" "$least"; then
+  local need=$1 min=$QUORATE_JAVA_RELEASE
+  [ "$need" = jre ] || min=$QUORATE_JDK_RELEASE
+  # The user's choice comes first, even if a newer Java is installed.
+  if [ -n "${JAVA_HOME:-}" ] && java_is_usable "$JAVA_HOME" "$need" "$min"; then
     echo "$JAVA_HOME"
     return 0
   fi
-  if [ -n "$QUORATE_HOME" ] && java_is_usable "$QUORATE_HOME/runtime" "$need" "$least"; then
+  if [ -n "$QUORATE_HOME" ] && java_is_usable "$QUORATE_HOME/runtime" "$need" "$min"; then
     echo "$QUORATE_HOME/runtime"
     return 0
   fi
   # Servers start faster with the Java that is tested, so an older one is the second choice.
-  search_java "$need" "$QUORATE_JDK_RELEASE" || search_java "$need" "$least"
+  search_java "$need" "$QUORATE_JDK_RELEASE" || search_java "$need" "$min"
 }
 
 search_java() {
-  local need=$1 least=$2 home best="" best_release=0 release
+  local need=$1 min=$2 home best="" best_release=0 release
   home=$(java_home_on_path) || home=""
-  if [ -n "$home" ] && java_is_usable "$home" "$need" "$least"; then
+  if [ -n "$home" ] && java_is_usable "$home" "$need" "$min"; then
     echo "$home"
     return 0
   fi
-  # Otherwise the oldest that is new enough: the nearest to what is tested.
+  # Otherwise the oldest that is new enough: it is closest to the tested one.
   for home in \
     /usr/lib/jvm/* /usr/lib64/jvm/* /usr/java/* /opt/java/* /opt/jdk* /opt/jvm/* /usr/local/jdk* \
     /Library/Java/JavaVirtualMachines/*/Contents/Home \
@@ -99,7 +98,7 @@ search_java() {
     "${HOME:-/nowhere}"/.asdf/installs/java/* \
     "${HOME:-/nowhere}"/.local/share/mise/installs/java/* \
     "${HOME:-/nowhere}"/.gradle/jdks/*; do
-    java_is_usable "$home" "$need" "$least" || continue
+    java_is_usable "$home" "$need" "$min" || continue
     release=$(java_release_of "$home")
     if [ -z "$best" ] || [ "$release" -lt "$best_release" ]; then
       best=$home
@@ -139,7 +138,7 @@ explain_java() {
   echo "Quorate needs $what $release or newer and found none$seen: get one with $get, or from https://adoptium.net, and set JAVA_HOME if it is in an unusual place."
 }
 
-# In a container, the memory is what the container may use.
+# In a container, the percentage refers to the container's memory limit.
 heap() {
   case $1 in
     *%) echo "-XX:MaxRAMPercentage=${1%\%}" ;;
@@ -147,11 +146,11 @@ heap() {
   esac
 }
 
-# A JVM writes names of files in the letters of its locale. The plain one ("C", or none at all) has only ASCII: others
-# become question marks, or a folder with such a name cannot be opened. Other locales are somebody's choice.
+# A JVM encodes file names in the charset of its locale. In the C locale that is ASCII, and paths with other characters
+# cannot be opened. A locale with any other charset is left as it is.
 use_utf8() {
   local letter=$'\303\244' before=${LC_ALL:-} name
-  # Two characters, unless the locale is of UTF-8.
+  # Two bytes: one character only in a UTF-8 locale.
   [ "${#letter}" != 1 ] || return 0
   case $(locale charmap 2>/dev/null) in
     "" | ANSI_X3.4-1968 | US-ASCII | 646) ;;
@@ -170,55 +169,55 @@ use_utf8() {
 jvm_options() {
   use_utf8
   JVM_OPTIONS=(
-    # Netty uses this and Unsafe; without the permission a JVM prints warnings today and refuses tomorrow.
+    # Netty uses native access and Unsafe; without permission the JVM prints warnings.
     --enable-native-access=ALL-UNNAMED
-    # Netty would note down where every 128th buffer comes from and goes to, in search of leaks. Tests do that.
+    # By default Netty tracks every 128th buffer to detect leaks. That is left to the tests.
     -Dio.netty.leakDetection.level=disabled
     # Few threads, none of which recurses deeply.
     -Xss512k
   )
-  # Java 21 and 22 do not ask, and do not know the option.
+  # Java 21 and 22 neither need nor know the option.
   [ "$(java_release_of "$JAVA_HOME")" -lt 23 ] || JVM_OPTIONS+=(--sun-misc-unsafe-memory-access=allow)
   JVM_OPTIONS+=("$@")
 }
 
-# What the JVM's compiler needed for a moment stays with the C library, some 20 MB in a busy server, unless it is asked
-# for it. Java 21 may not know the option.
+# The C library keeps memory that the JIT compiler has freed, about 20 MB in a busy server, unless it is trimmed.
+# Java 21 may not know the option.
 trim_native() {
   [ "$(java_release_of "$JAVA_HOME")" -lt 22 ] || echo -XX:TrimNativeHeapInterval=10000
 }
 
 add_collector() {
-  # Two collectors on one command line are an error, and people bring their own flags.
+  # Two collectors on one command line are an error, and the user's flags may have one.
   case " ${JVM_OPTIONS[*]} " in
     *" -XX:+Use"*"GC "*) ;;
     *)
       local tuning=()
       if [ "$1" = G1GC ]; then
         tuning=(
-          # All of the heap from the start: what is not used yet takes no memory. A heap that grows does, as G1 puts new
-          # objects where it has just grown, and leaves behind where they were before. A server that becomes quiet
-          # returns memory by itself, for which it needs collections that stop nobody.
+          # Commit the whole heap at the start: untouched pages take no memory. A growing heap takes more, as G1
+          # allocates in the newly added regions and leaves the old ones resident. An idle server returns memory with
+          # System.gc(), which must therefore be concurrent.
           -XX:InitialRAMPercentage=100
           -XX:MaxHeapFreeRatio=100
           -XX:+ExplicitGCInvokesConcurrent
-          # With more, a busy server is as much larger and does no more; with 64, creates cost a tenth more.
+          # A larger young generation costs memory and gains no throughput; with 64 MB, creates cost 10 % more.
           -XX:MaxNewSize=96m
-          # With 200, which is usual, it lets so much gather that one in a thousand writes waits twice as long.
+          # With the default of 200, the 99.9th percentile of write latency doubles.
           -XX:MaxGCPauseMillis=20
-          # Its helper between collections wakes twenty times a second when nothing happens, and brings nothing.
+          # The refinement thread wakes 20 times a second in an idle server, and gains nothing.
           -XX:G1ConcRefinementThreads=0
         )
         # shellcheck disable=SC2207  # one option or none
         tuning+=($(trim_native))
       fi
-      # In front, where what people bring still counts.
+      # Prepended, so that the user's flags override them.
       JVM_OPTIONS=("-XX:+Use$1" ${tuning[@]+"${tuning[@]}"} "${JVM_OPTIONS[@]}")
       ;;
   esac
 }
 
-# Always in the same order: what the JVM keeps is good for that one only.
+# Always in the same order: an AOT cache is valid for one class path only.
 class_path() {
   local LC_ALL=C jar path=""
   for jar in "$1"/*.jar; do
@@ -228,45 +227,54 @@ class_path() {
   printf '%s\n' "${path#:}"
 }
 
-# Older ones know neither the cache nor its options.
+# Java 24 and older lack the options.
 can_rehearse() {
   [ "$(java_release_of "$JAVA_HOME")" -ge 25 ]
 }
 
-# A cache of another Java, or for other options, is ignored; nobody needs to hear of it.
+# A cache of another Java, or for other options, is ignored silently.
 add_cache() {
   [ -f "$1/$2.aot" ] || return 0
   can_rehearse || return 0
   JVM_OPTIONS+=("-XX:AOTCache=$1/$2.aot" -Xlog:aot=off -Xlog:cds=off)
-  leave_out_code
+  no_cached_code
 }
 
-# Java 25 before 25.0.5, and Java 26, run machine code from a cache without asking whether this processor knows its
-# instructions (JDK-8388703): on a virtual machine that has moved to an older host, a server would die of it. So none is
-# kept, and none is taken from a cache that has some. Later releases ask.
-leave_out_code() {
+# Java 25 before 25.0.5, and Java 26, run cached machine code without checking that the CPU supports its instructions
+# (JDK-8388703): a server would crash after its virtual machine has moved to an older host. So machine code is neither
+# stored in the cache nor loaded from it.
+no_cached_code() {
   case $(java_release_of "$JAVA_HOME") in
     25 | 26) JVM_OPTIONS+=(-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching -XX:-AOTStubCaching) ;;
   esac
 }
 
-# The shell has a cache of its own: all that a server needs would take longer to link than a short command to run.
+# A JVM cannot tell for each stream whether it is a terminal. A background job that reads from one is stopped.
+add_terminal() {
+  [ ! -t 1 ] || JVM_OPTIONS+=(-Dquorate.terminal=true)
+  [ ! -t 2 ] || [ "${TERM:-dumb}" = dumb ] || JVM_OPTIONS+=(-Dquorate.progress=true)
+  if [ -t 0 ] && [ -t 1 ]; then
+    case $(ps -o stat= -p $$ 2>/dev/null) in "" | *+*) JVM_OPTIONS+=(-Dquorate.keyboard=true) ;; esac
+  fi
+}
+
 client_options() {
   # shellcheck disable=SC2086  # flags are separated by blanks
   jvm_options "$(heap "${ZK_CLIENT_HEAP:-256}")" -XX:TieredStopAtLevel=1 ${CLIENT_JVMFLAGS:-} ${JVMFLAGS:-}
   add_collector SerialGC
 }
 
+# The shell has its own cache: linking the classes of a server would take longer than a short command runs.
 rehearse() {
   local directory result shell
   directory=$(mktemp -d "${TMPDIR:-/tmp}/quorate-rehearsal.XXXXXX") || return 1
   client_options
-  leave_out_code
+  no_cached_code
   shell=("$JAVA_HOME/bin/java" "${JVM_OPTIONS[@]}" "-XX:AOTCacheOutput=$directory/shell.aot" -cp "$(class_path "$1")"
     io.quorate.shell.ShellMain)
   jvm_options -Xmx256m
   add_collector G1GC
-  leave_out_code
+  no_cached_code
   "$JAVA_HOME/bin/java" "${JVM_OPTIONS[@]}" "-XX:AOTCacheOutput=$directory/quorate.aot" -cp "$(class_path "$1")" \
     io.quorate.runtime.QuorateMain rehearse "$directory/servers" -- "${shell[@]}" >"$directory/log" 2>&1 &&
     mv "$directory/quorate.aot" "$directory/shell.aot" "$1"

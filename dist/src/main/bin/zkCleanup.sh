@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Deletes what newer snapshots make superfluous: zkCleanup.sh [--config <conf-dir>] -n COUNT
+# Deletes old snapshots and logs: zkCleanup.sh [--config <conf-dir>] -n COUNT
 
 here=${BASH_SOURCE[0]}
 while [ -L "$here" ]; do

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# A command line to the znodes: zkCli.sh [-server host:port,...] [command]
+# ZooKeeper's command-line client: zkCli.sh [-server host:port,...] [command]
 
 here=${BASH_SOURCE[0]}
 while [ -L "$here" ]; do
@@ -15,9 +15,7 @@ ZOOBINDIR=$(cd -P "$(dirname "$here")" && pwd)
 
 ZOO_LOG_FILE=${ZOO_LOG_FILE:-zookeeper-${USER:-$(id -un)}-cli-${HOSTNAME:-$(uname -n)}.log}
 client_options
-# A JVM cannot tell whether its output or its errors go to a terminal.
-[ ! -t 1 ] || JVM_OPTIONS+=(-Dquorate.terminal=true)
-[ ! -t 2 ] || [ "${TERM:-dumb}" = dumb ] || JVM_OPTIONS+=(-Dquorate.progress=true)
+add_terminal
 add_cache "$ZOOKEEPER_PREFIX/lib" shell
 exec "$JAVA" "${JVM_OPTIONS[@]}" "-Dzookeeper.log.dir=$ZOO_LOG_DIR" "-Dzookeeper.log.file=$ZOO_LOG_FILE" \
   -cp "$CLASSPATH" io.quorate.shell.ShellMain "$@"

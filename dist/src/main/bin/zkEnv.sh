@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# shellcheck disable=SC2034  # what is set here is for those who source it
+# shellcheck disable=SC2034  # the scripts that source this use the variables
 #
-# What the zk*.sh scripts agree on, under the names that ZooKeeper's operators know. Sourced with ZOOBINDIR set; may
-# also be sourced by an operator's own scripts. See docs/installation.md for what each variable means.
+# The environment of the scripts, with ZooKeeper's variable names (docs/installation.md). Sourced with ZOOBINDIR set,
+# also by operators' own scripts.
 
 ZOOBINDIR=${ZOOBINDIR:-$(cd -P "$(dirname "${BASH_SOURCE[0]}")" && pwd)}
 ZOOKEEPER_PREFIX=$(cd -P "$ZOOBINDIR/.." && pwd)
@@ -24,8 +24,8 @@ if [ -z "${ZOOCFGDIR:-}" ]; then
   fi
 fi
 
-# Editors of Windows put a mark in front of a file and a carriage return at the end of each line, which bash takes for
-# parts of the commands. Such a file is sourced without them: this sets `clean` to its text, and fails if it is clean.
+# Windows editors add a byte-order mark and carriage returns, which bash reads as parts of commands. If the file has
+# them, this succeeds and sets `clean` to the text without them.
 needs_cleaning() {
   local mark=$'\357\273\277' cr=$'\r'
   { clean=$(<"$1"); } 2>/dev/null
@@ -53,10 +53,10 @@ if [ -f "$ZOOCFGDIR/java.env" ]; then
   if needs_cleaning "$ZOOCFGDIR/java.env"; then . /dev/stdin <<<"$clean"; else . "$ZOOCFGDIR/java.env"; fi
 fi
 
-ZOO_LOG_DIR=${ZOO_LOG_DIR:-$ZOOKEEPER_PREFIX/logs}
+ZOO_LOG_DIR=${ZOO_LOG_DIR:-${DEFAULT_LOG_DIR-$ZOOKEEPER_PREFIX/logs}}
 
 # written KEY [FILE]: the value of a key in Java's properties syntax, in UTF-8; the last one wins.
-# setting KEY [FILE]: as the server reads it, without quotes around it or a comment behind it.
+# setting KEY [FILE]: as the server reads it, without quotes around it or a trailing comment.
 written() { value_of "$1" "" "${2:-$ZOOCFG}"; }
 setting() { value_of "$1" bare "${2:-$ZOOCFG}"; }
 
@@ -69,7 +69,7 @@ value_of() {
         if (code < 2048) return sprintf("%c%c", 192 + int(code / 64), 128 + code % 64)
         return sprintf("%c%c%c", 224 + int(code / 4096), 128 + int(code / 64) % 64, 128 + code % 64)
       }
-      # What is not valid UTF-8 is ISO 8859-1.
+      # Text that is not valid UTF-8 is read as ISO 8859-1.
       function decoded(text,   rest, code, letter, at, result) {
         rest = text
         gsub(/[\302-\337][\200-\277]|[\340-\357][\200-\277][\200-\277]/, "", rest)
@@ -99,7 +99,7 @@ value_of() {
       END {
         text = decoded(text)
         if (bare) {
-          # Blanks and invisible characters that are copied along from web pages, and byte-order marks.
+          # Blanks and invisible characters copied from web pages, and byte-order marks.
           gsub(/\302\240|\342\200[\200-\212\257]|\342\201\237|\343\200\200/, " ", text)
           gsub(/\342\200[\213-\217]|\342\201\240/, "", text)
         }
@@ -143,14 +143,15 @@ is_utf16() {
   esac
 }
 
-refuse_utf16() { # refuse_utf16 CODE: how it ends if the server could not read the configuration
+refuse_utf16() { # refuse_utf16 EXIT_CODE
   if is_utf16 "$ZOOCFG"; then
     echo "$ZOOCFG is saved as UTF-16, which the server cannot read: save it as UTF-8." >&2
     exit "$1"
   fi
 }
 
-# directory_of KEY: the same for a directory. Former starts took a comment for a part of the name, and data stay there.
+# directory_of KEY: the same for a directory. ZooKeeper reads a trailing comment as part of the name; if the data are
+# in a directory of that name, it is used.
 directory_of() {
   local meant named
   meant=$(setting "$1")
@@ -160,7 +161,7 @@ directory_of() {
 }
 
 if ! { [ -n "${JAVA_HOME:-}" ] && [ -x "$JAVA_HOME/bin/java" ]; } && ! command -v java >/dev/null 2>&1; then
-  # Neither of the two places that are always named, but there are others.
+  # Neither JAVA_HOME nor the PATH has a Java: search the usual directories.
   if ! JAVA_HOME=$(find_java jre); then
     echo "Error: JAVA_HOME is not set and java could not be found in PATH." >&2
     explain_java jre >&2
@@ -174,7 +175,7 @@ else
 fi
 JAVA=$JAVA_HOME/bin/java
 
-# Named, so that Logback does not ponder the one in a jar.
+# Named explicitly, or Logback warns of a second logback.xml in a jar.
 LOGBACK=()
 logback=logback${ZOO_LOG_FORMAT:+-$ZOO_LOG_FORMAT}.xml
 for directory in "$ZOOCFGDIR" "$ZOOKEEPER_PREFIX/conf"; do

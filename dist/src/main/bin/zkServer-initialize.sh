@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Prepares the directories of a new server, for installations where an empty directory is not to be taken for a new one:
+# Prepares the directories of a new server, for installations that must not start on an empty directory:
 # zkServer-initialize.sh [--configfile=FILE] [--myid=N] [--force]
 
 here=${BASH_SOURCE[0]}
@@ -18,7 +18,7 @@ usage() {
   echo "usage: $0 [--configfile=FILE] [--myid=N] [--force]"
   echo "    --configfile=FILE  the configuration that names the directories (default: $ZOOCFG)"
   echo "    --myid=N           the id of this server, to be written to dataDir/myid"
-  echo "    --force            remove what is there"
+  echo "    --force            delete existing data"
 }
 
 myid=""
@@ -74,5 +74,5 @@ if [ -n "$myid" ]; then
 else
   echo "No myid provided, be sure to specify it in $data/myid if using non-standalone"
 fi
-# The server looks for it beside its log. ZooKeeper's script puts it into dataDir alone, and others move it from there.
+# The server looks for the marker in dataLogDir. ZooKeeper's script creates it in dataDir, where other scripts expect it.
 touch "$data/initialize" "$log/initialize"

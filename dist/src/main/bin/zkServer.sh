@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Starts, stops and asks one server: zkServer.sh [--config <conf-dir>] VERB [cfg file]
-# Texts, exit codes, files and variables are those that operators of ZooKeeper have scripted around for years.
+# Starts or stops one server, or shows its status: zkServer.sh [--config <conf-dir>] VERB [cfg file]
+# Output, exit codes, files and variables are ZooKeeper's: operators' scripts rely on them.
 
 here=${BASH_SOURCE[0]}
 while [ -L "$here" ]; do
@@ -13,10 +13,12 @@ done
 ZOOBINDIR=$(cd -P "$(dirname "$here")" && pwd)
 # shellcheck source=zkEnv.sh
 . "$ZOOBINDIR/zkEnv.sh"
+# shellcheck source=server.sh
+. "$ZOOBINDIR/server.sh"
 
 verb=${1:-}
 
-# A bare name lies in the configuration directory; anything with a directory is taken as it is.
+# A bare file name is looked up in the configuration directory.
 if [ -n "${2:-}" ]; then
   case $2 in
     */*) ZOOCFG=$2 ;;
@@ -24,30 +26,16 @@ if [ -n "${2:-}" ]; then
   esac
 fi
 
-JMX=()
-if [ -z "${JMXDISABLE:-}" ] || [ "$JMXDISABLE" = false ]; then
-  echo "ZooKeeper JMX enabled by default" >&2
-  # Tools on this machine attach to any JVM. One that has to prepare for more cannot use its cache.
-  if [ -n "${JMXPORT:-}" ]; then
-    JMX=("-Dcom.sun.management.jmxremote" "-Dcom.sun.management.jmxremote.local.only=${JMXLOCALONLY:-false}"
-      "-Dcom.sun.management.jmxremote.port=$JMXPORT"
-      "-Dcom.sun.management.jmxremote.authenticate=${JMXAUTH:-false}"
-      "-Dcom.sun.management.jmxremote.ssl=${JMXSSL:-false}")
-    [ -z "${JMXHOSTNAME:-}" ] || JMX+=("-Djava.rmi.server.hostname=$JMXHOSTNAME")
-  fi
-fi
+! jmx_is_enabled || echo "ZooKeeper JMX enabled by default" >&2
 echo "Using config: $ZOOCFG" >&2
 
 ZOO_DATADIR=$(directory_of dataDir)
 ZOO_DATALOGDIR=$(directory_of dataLogDir)
 ZOO_DATALOGDIR=${ZOO_DATALOGDIR:-$ZOO_DATADIR}
 ZOOPIDFILE=${ZOOPIDFILE:-$ZOO_DATADIR/zookeeper_server.pid}
-host=${HOSTNAME:-$(uname -n)}
-user=${USER:-$(id -un)}
-ZOO_LOG_FILE=${ZOO_LOG_FILE:-zookeeper-$user-server-$host.log}
-_ZOO_DAEMON_OUT=$ZOO_LOG_DIR/zookeeper-$user-server-$host.out
+_ZOO_DAEMON_OUT=$ZOO_LOG_DIR/zookeeper-${USER:-$(id -un)}-server-${HOSTNAME:-$(uname -n)}.out
 
-prepare_directories() { # prepare_directories CODE: how it ends if the configuration cannot be used
+prepare_directories() { # prepare_directories EXIT_CODE_FOR_AN_INVALID_CONFIGURATION
   local directory other
   if [ ! -r "$ZOOCFG" ]; then
     echo "There is no configuration $ZOOCFG to read: copy $ZOOKEEPER_PREFIX/conf/zoo_sample.cfg there and adapt it." >&2
@@ -67,48 +55,10 @@ prepare_directories() { # prepare_directories CODE: how it ends if the configura
       fi
     done
   fi
-  [ -z "${ZOO_MY_ID:-}" ] || write_id
+  [ -z "${ZOO_MY_ID:-}" ] || write_id "$ZOO_DATADIR"
 }
 
-# The number in a file such as myid; nothing if there is none.
-number_in() {
-  LC_ALL=C tr -d '\000' <"$1" | LC_ALL=C tr -cs 0-9 '\n' | grep -m 1 .
-} 2>/dev/null
-
-# For servers that are all started alike, as in containers, and are told by their surroundings who they are.
-write_id() {
-  local file=$ZOO_DATADIR/myid known
-  known=$(number_in "$file")
-  # Not a number, and not to be overwritten either.
-  [ -n "$known" ] || known=$({ tr -d ' \t\r\n' <"$file"; } 2>/dev/null)
-  if ! is_number "$ZOO_MY_ID"; then
-    echo "ZOO_MY_ID is $ZOO_MY_ID: expected the number of this server." >&2
-    exit 1
-  elif [ -z "$known" ]; then
-    mkdir -p "$ZOO_DATADIR" && echo "$ZOO_MY_ID" >"$file" || exit 1
-  elif [ "$known" != "$ZOO_MY_ID" ]; then
-    echo "ZOO_MY_ID is $ZOO_MY_ID, but $ZOO_DATADIR belongs to server $known: give this server its own directory." >&2
-    exit 1
-  fi
-}
-
-server_command() { # sets COMMAND
-  # shellcheck disable=SC2086  # flags are separated by blanks
-  jvm_options $SERVER_JVMFLAGS ${JVMFLAGS:-}
-  # A heap that holds all znodes wants bounded pauses: a long one looks like a dead server.
-  add_collector G1GC
-  add_cache "$ZOOKEEPER_PREFIX/lib" quorate
-  COMMAND=("$JAVA" "-Dzookeeper.log.dir=$ZOO_LOG_DIR" "-Dzookeeper.log.file=$ZOO_LOG_FILE"
-    -XX:+HeapDumpOnOutOfMemoryError "-XX:OnOutOfMemoryError=kill -9 %p"
-    # The first process of a container cannot be killed from inside.
-    -XX:+ExitOnOutOfMemoryError)
-  [ -z "${ZOO_DATADIR_AUTOCREATE_DISABLE:-}" ] || COMMAND+=(-Dzookeeper.datadir.autocreate=false)
-  # By ZooKeeper's name, which jps and pgrep -f look for.
-  COMMAND+=(${LOGBACK[@]+"${LOGBACK[@]}"} "${JVM_OPTIONS[@]}" -cp "$CLASSPATH" ${JMX[@]+"${JMX[@]}"}
-    org.apache.zookeeper.server.quorum.QuorumPeerMain "$ZOOCFG")
-}
-
-# Whether a process is the server of a pid file. Pids are used again, in containers after each start.
+# Whether the process of a pid file is a server. Pids are reused, in containers after each start.
 is_server() {
   local arguments
   kill -0 "$1" 2>/dev/null || return 1
@@ -128,14 +78,13 @@ start() {
     exit 1
   fi
   mkdir -p "$ZOO_LOG_DIR" "$(dirname "$ZOOPIDFILE")" 2>/dev/null
-  # Each start begins it anew.
+  # Each start empties the file.
   if ! { : >"$_ZOO_DAEMON_OUT"; } 2>/dev/null; then
     echo "Cannot write $_ZOO_DAEMON_OUT, where the log goes: set ZOO_LOG_DIR to a directory that this user can write." >&2
     exit 1
   fi
-  server_command
-  # Appended to, so that it may be rotated by copying and emptying it. The shell that is left behind must not hold the
-  # caller's terminal or pipes.
+  server_command "$ZOOCFG"
+  # Appending allows rotation with copytruncate. The server must not keep the caller's terminal or pipes open.
   nohup "${COMMAND[@]}" >>"$_ZOO_DAEMON_OUT" 2>&1 </dev/null &
   pid=$!
   if [ -z "$pid" ]; then
@@ -165,7 +114,7 @@ stop() {
   pid=$(cat "$ZOOPIDFILE")
   if is_server "$pid"; then
     kill "$pid" 2>/dev/null
-    # Whoever restarts or moves files next relies on it being gone.
+    # Wait for the exit: the caller may restart the server or move its files next.
     while kill -0 "$pid" 2>/dev/null && [ "$waited" -lt 30 ]; do
       sleep 1
       waited=$((waited + 1))
@@ -173,14 +122,13 @@ stop() {
   fi
   rm -f "$ZOOPIDFILE"
   if [ "$waited" -ge 30 ]; then
-    echo "process $pid has been told to end and still runs after $waited s" >&2
+    echo "process $pid was sent TERM and still runs after $waited s" >&2
     return 1
   fi
   echo "STOPPED"
 }
 
-# The address and port that follow the `;` of this server's line, as HOST PORT; see `client_address`. Those for TLS
-# clients follow the second one.
+# Prints HOST PORT of the client address in a server.N line: after the first `;`, or with `secure` after the second.
 of_member_line() { # of_member_line ID FILE [secure]
   local value
   value=$(setting "server.$1" "$2")
@@ -203,13 +151,7 @@ of_member_line() { # of_member_line ID FILE [secure]
   esac
 }
 
-is_number() {
-  case $1 in
-    "" | *[!0-9]*) return 1 ;;
-  esac
-}
-
-# Finds where clients connect to; sets ADDRESS, PORT and SSL.
+# Finds the client address; sets ADDRESS, PORT and SSL.
 client_address() {
   local myid found dynamic rewritten
   ADDRESS=$(setting clientPortAddress)
@@ -219,7 +161,7 @@ client_address() {
   if ! is_number "$PORT"; then
     PORT=""
     myid=$(number_in "$ZOO_DATADIR/myid")
-    # Where reconfigurations go if zoo.cfg cannot be written.
+    # Reconfigurations are written there if zoo.cfg is read-only.
     rewritten=$(setting reconfigDirectory)
     rewritten=${rewritten:+$rewritten/$(basename "$ZOOCFG")}
     [ -f "$rewritten" ] || rewritten=$ZOOCFG
@@ -252,14 +194,14 @@ client_address() {
     fi
     SSL=true
   fi
-  # What a server listens on is not always what one connects to.
+  # A wildcard address cannot be connected to.
   case $ADDRESS in
     0.0.0.0 | :: | '[::]' | 0:0:0:0:0:0:0:0) ADDRESS=localhost ;;
     \[*\]) ADDRESS=${ADDRESS#\[} ADDRESS=${ADDRESS%\]} ;;
   esac
 }
 
-# Sends srvr by means of bash alone: nc is missing on many machines.
+# Sends srvr with bash alone: nc is missing on many machines.
 srvr() {
   local line
   exec 3<>"/dev/tcp/$1/$2" || return 1
@@ -270,7 +212,7 @@ srvr() {
   exec 3>&-
 }
 
-# The same over TLS, with the keys and the trust that the flags of clients name. Those of the server count as well.
+# The same over TLS, with the key store and trust store of CLIENT_JVMFLAGS and SERVER_JVMFLAGS.
 secure_srvr() {
   local flag
   client_options
@@ -311,9 +253,9 @@ status() {
 case $verb in
   start) start ;;
   start-foreground)
-    # As the server itself: supervisors need not try again.
+    # Exit code 2, as the server has for an invalid configuration: supervisors need not restart it.
     prepare_directories 2
-    server_command
+    server_command "$ZOOCFG"
     if [ -n "${ZOO_NOEXEC:-}" ]; then
       "${COMMAND[@]}"
     else
@@ -321,7 +263,7 @@ case $verb in
     fi
     ;;
   print-cmd)
-    server_command
+    server_command "$ZOOCFG"
     # Quoted, so that it can be pasted back.
     printf '%q ' "${COMMAND[@]}"
     printf '>> %q 2>&1 < /dev/null\n' "$_ZOO_DAEMON_OUT"
@@ -332,7 +274,7 @@ case $verb in
     exec "$JAVA" -XX:TieredStopAtLevel=1 -cp "$CLASSPATH" io.quorate.runtime.QuorateMain version
     ;;
   restart)
-    # Before the running server is stopped.
+    # Checked before the running server is stopped.
     refuse_utf16 1
     stop || exit 1
     sleep 3

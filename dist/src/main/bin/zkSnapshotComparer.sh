@@ -1,3 +1,3 @@
 #!/usr/bin/env bash
-# Tells where two snapshots differ in size: zkSnapshotComparer.sh -l FILE -r FILE -b BYTES -n ZNODES [-d] [-i]
+# Shows where two snapshots differ in size: zkSnapshotComparer.sh -l FILE -r FILE -b BYTES -n ZNODES [-d] [-i]
 exec "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/quorate" compare "$@"

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Tells how much there is below the znodes of a snapshot.
+# Prints the sizes of the subtrees in a snapshot.
 if [ $# -ne 3 ]; then
   echo "usage: $0 SNAPSHOT_FILE STARTING_NODE MAX_DEPTH (0 for all levels)" >&2
   exit 2

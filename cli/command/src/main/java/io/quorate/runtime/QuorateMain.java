@@ -14,6 +14,7 @@ import io.quorate.toolkit.CompareCommand;
 import io.quorate.toolkit.LogCommand;
 import io.quorate.toolkit.SnapshotCommand;
 import io.quorate.top.TopCommand;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -28,8 +29,9 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         versionProvider = QuorateMain.VersionText.class,
         scope = ScopeType.INHERIT,
-        description = "A coordination service for distributed systems, compatible with Apache ZooKeeper.",
-        subcommands = {
+        description = "A coordination service for distributed systems, compatible with Apache ZooKeeper.")
+public final class QuorateMain implements Callable<Integer> {
+    private static final List<Class<?>> COMMANDS = List.of(
             UpCommand.class,
             StatusCommand.class,
             TopCommand.class,
@@ -44,18 +46,35 @@ import picocli.CommandLine.Spec;
             SnapshotCommand.class,
             CompareCommand.class,
             RehearseCommand.class,
-            QuorateMain.VersionCommand.class
-        })
-public final class QuorateMain implements Callable<Integer> {
+            VersionCommand.class);
+
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
     private QuorateMain() {}
 
     public static void main(String[] args) {
+        System.exit(run(args));
+    }
+
+    private static int run(String[] args) {
+        String name = args.length == 0 ? "" : args[0];
+        if (List.of("help", "--help", "-h").contains(name)) {
+            System.out.print(CommandList.of(COMMANDS));
+            return 0;
+        }
+        // Picocli inspects each command that it is given, which would slow down every start.
+        List<Class<?>> named = COMMANDS.stream()
+                .filter(command -> command.getAnnotation(Command.class).name().equals(name))
+                .toList();
+        if (named.isEmpty() && name.matches("[^-@].*")) {
+            System.err.print("quorate has no command '" + name + "'. Its commands:\n" + CommandList.of(COMMANDS));
+            return 2;
+        }
+        var commandLine = new CommandLine(new QuorateMain());
+        (named.isEmpty() ? COMMANDS : named).forEach(commandLine::addSubcommand);
         // After `lock`, an argument like @file belongs to the command that it runs.
-        boolean expands = args.length == 0 || !args[0].equals("lock");
-        System.exit(new CommandLine(new QuorateMain()).setExpandAtFiles(expands).execute(args));
+        return commandLine.setExpandAtFiles(!name.equals("lock")).execute(args);
     }
 
     @Override

@@ -8,12 +8,13 @@ import io.quorate.harness.Command.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// `./quorate` in a checkout, with a Maven that builds at once and a Java that repeats what it was asked.
+/// `./quorate` in a checkout, with stand-ins for Maven and for Java, which prints its arguments.
 final class CheckoutTest {
     private static final Path SOURCES = Path.of(System.getProperty("acceptance.sources", "src/test/java"))
             .resolve("../../../../..")
@@ -24,16 +25,19 @@ final class CheckoutTest {
 
     private Path checkout(String name) throws IOException {
         Path root = Files.createDirectories(stage.directory().resolve(name));
-        Path scripts = Files.createDirectories(root.resolve("dist/src/main/bin"));
-        Files.copy(SOURCES.resolve("quorate"), root.resolve("quorate"));
-        Files.copy(SOURCES.resolve("dist/src/main/bin/java.sh"), scripts.resolve("java.sh"));
+        Files.createDirectories(root.resolve("dist/src/main/bin"));
+        for (String file :
+                List.of("quorate", "dist/build.sh", "dist/src/main/bin/java.sh", "dist/src/main/bin/quorate")) {
+            Files.copy(SOURCES.resolve(file), root.resolve(file));
+        }
         Files.createFile(root.resolve("pom.xml"));
-        script(root.resolve("mvnw"), """
+        Files.createDirectories(stage.directory().resolve("java/bin"));
+        script(stage.directory().resolve("java/bin/mvn"), """
                 mkdir -p dist/target/quorate-0.1.0/lib
+                cp -Rp dist/src/main/bin dist/target/quorate-0.1.0
                 echo "$RANDOM" >dist/target/quorate-0.1.0/lib/server.jar
                 tar -czf dist/target/quorate-0.1.0.tar.gz -C dist/target quorate-0.1.0
                 """);
-        Files.createDirectories(stage.directory().resolve("java/bin"));
         Files.writeString(stage.directory().resolve("java/release"), "JAVA_VERSION=\"25.0.1\"\n");
         script(stage.directory().resolve("java/bin/javac"), "");
         script(stage.directory().resolve("java/bin/java"), """
@@ -53,6 +57,7 @@ final class CheckoutTest {
     private Outcome quorate(Path root, String verb) {
         return Command.of(root.resolve("quorate").toString(), verb)
                 .with("JAVA_HOME", stage.directory().resolve("java").toString())
+                .with("PATH", stage.directory().resolve("java/bin") + ":" + System.getenv("PATH"))
                 .in(stage.directory())
                 .run();
     }
@@ -61,21 +66,21 @@ final class CheckoutTest {
     @ValueSource(strings = {"quorate-main", "a-b c-'d' [e] $f*", "-7"})
     void buildsInAFolderOfAnyName(String name) throws IOException {
         Path root = checkout(name);
-        assertThat(quorate(root, "version").succeeded()).contains(root + "/target/launch/lib-1/server.jar\n");
-        assertThat(quorate(root, "version").succeeded()).contains("lib-1/server.jar\n");
+        assertThat(quorate(root, "version").succeeded()).contains(root + "/target/launch/build-1/lib/server.jar\n");
+        assertThat(quorate(root, "version").succeeded()).contains("build-1/lib/server.jar\n");
         assertThat(quorate(root, "dist").err())
                 .endsWith("The distribution is " + root + "/dist/target/quorate-0.1.0.tar.gz.\n");
-        assertThat(quorate(root, "version").succeeded()).contains("lib-2/server.jar\n");
+        assertThat(quorate(root, "version").succeeded()).contains("build-2/lib/server.jar\n");
     }
 
-    /// Whoever ends a build in its last moments must not find a build within a build.
+    /// Otherwise the next build would be copied into the leftover directory.
     @Test
     void whatAnInterruptedBuildHasLeftIsReplaced() throws IOException {
         Path root = checkout("interrupted");
         Files.createDirectories(root.resolve("target/launch/new"));
         Files.createDirectories(root.resolve("dist/target/quorate-0.0.9/lib"));
         String _ = quorate(root, "version").succeeded();
-        assertThat(root.resolve("target/launch/lib-1/lib")).doesNotExist();
-        assertThat(root.resolve("target/launch/lib-1/server.jar")).exists();
+        assertThat(root.resolve("target/launch/build-1/quorate-0.1.0")).doesNotExist();
+        assertThat(root.resolve("target/launch/build-1/lib/server.jar")).exists();
     }
 }

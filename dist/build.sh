@@ -1,0 +1,111 @@
+# shellcheck shell=bash
+# What the scripts of a checkout share: installing tools, running Maven, building a module. Sourced with `root` set.
+: "${root:?}"
+# shellcheck source=dist/src/main/bin/java.sh
+. "$root/dist/src/main/bin/java.sh"
+use_utf8
+
+say() { printf '%s\n' "$*" >&2; }
+die() {
+  say "$*"
+  exit 1
+}
+
+as_root() {
+  if [ "$(id -u)" = 0 ]; then "$@"; else sudo "$@"; fi
+}
+
+# agreed QUESTION: asks the user; in CI the answer is yes.
+agreed() {
+  local answer
+  case ${CI:-} in "" | false | 0) ;; *) return 0 ;; esac
+  if [ ! -t 0 ]; then
+    say "$1 There is no terminal to answer from; with CI=true the answer is yes."
+    return 1
+  fi
+  read -r -p "$1 [y/N] " answer || return 1
+  case $answer in y | Y | yes) ;; *) return 1 ;; esac
+}
+
+apt_install() {
+  [ -n "${apt_updated:-}" ] || as_root apt-get update -qq >/dev/null || return 1
+  apt_updated=yes
+  as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "$@" >/dev/null
+}
+
+can_install_java() {
+  command -v apt-get >/dev/null 2>&1 || command -v micromamba >/dev/null 2>&1
+}
+
+# install_java RELEASE jre|jdk. A Debian release has one or two Javas; conda-forge has the others.
+install_java() {
+  if command -v apt-get >/dev/null 2>&1 && apt_install "openjdk-$1-$2-headless" 2>/dev/null; then return 0; fi
+  command -v micromamba >/dev/null 2>&1 &&
+    as_root "$(command -v micromamba)" create -q -y -p "/opt/conda-openjdk-$1" -c conda-forge "openjdk=$1" >/dev/null &&
+    as_root mkdir -p /usr/lib/jvm &&
+    as_root ln -sfn "/opt/conda-openjdk-$1/lib/jvm" "/usr/lib/jvm/conda-openjdk-$1"
+}
+
+need_jdk() {
+  local found
+  if ! find_java jdk >/dev/null && can_install_java && agreed "Building needs a JDK $QUORATE_JDK_RELEASE. Install it?"; then
+    install_java "$QUORATE_JDK_RELEASE" jdk
+  fi
+  found=$(find_java jdk) || die "$(explain_java jdk)"
+  export JAVA_HOME=$found
+}
+
+# Runs the installed Maven, or else the wrapper, which downloads one.
+maven() {
+  local command=$root/mvnw options
+  ! command -v mvn >/dev/null 2>&1 || command=mvn
+  # Compiling inside Maven takes a fifth less CPU time than a process for each module, and needs that process's options.
+  options=$(sed -n 's#.*<arg>-J\(.*\)</arg>#\1#p' "$root/pom.xml" | tr '\n' ' ')
+  case ${MAVEN_OPTS:-} in *-XX:+Use*GC*) options=${options/-XX:+UseSerialGC/} ;; esac
+  (cd "$root" && MAVEN_OPTS="$options -Xms1g -Xmx2g -XX:ReservedCodeCacheSize=400m ${MAVEN_OPTS:-}" \
+    "$command" -B -ntp -Dstyle.color=never -Dmaven.compiler.fork=false "$@")
+}
+
+# maven_errors LOG
+maven_errors() {
+  grep -E '^\[ERROR\]|^Caused by|^java\.lang\.' "$1" | awk '!seen[$0]++' | head -n 60 >&2
+}
+
+# changed_since FILE PATH...: whether FILE is missing, or older than a main source below one of the paths.
+changed_since() {
+  local file=$1
+  shift
+  [ -f "$file" ] || return 0
+  [ -n "$(cd "$root" && find pom.xml "$@" \( -name target -o -path '*/src/test' \) -prune \
+    -o -type f -newer "$file" -print 2>/dev/null | head -n 1)" ]
+}
+
+# build_module MODULE DIRECTORY [OPTION OF MAVEN]...: packages a module and its dependencies, without tests and lint.
+# Leaves build.log and the timestamp `started` in DIRECTORY.
+build_module() {
+  local module=$1 directory=$2
+  shift 2
+  need_jdk
+  mkdir -p "$directory" || die "Cannot write $directory, where builds go."
+  : >"$directory/started"
+  say "Building $module. The first time, Maven downloads libraries ..."
+  maven -T 2 -pl "$module" -am -Dquick -Dmaven.test.skip=true "$@" package 2>&1 | tee "$directory/build.log" |
+    awk '/^\[INFO\] Building Quorate :: / { total = $NF; sub(/.*\//, "", total); printf "  [%d/%s %s\n", ++n + 1, total, $5; fflush() }' >&2
+  if [ "${PIPESTATUS[0]}" != 0 ]; then
+    maven_errors "$directory/build.log"
+    die "The build failed; Maven's output is in $directory/build.log."
+  fi
+}
+
+# update_tool MODULE "PATH..." [OPTION OF MAVEN]...: builds a module if a source in it or below the paths has changed.
+update_tool() {
+  local module=$1 target=$root/$1/target
+  need_jdk
+  # shellcheck disable=SC2086  # a list of paths
+  changed_since "$target/built" "$module" $2 || return 0
+  shift 2
+  # Jars of an older version must not stay beside the new ones.
+  rm -rf "$target"/{built,libraries,apache,generator}
+  build_module "$module" "$target" "$@"
+  mv "$target/started" "$target/built"
+}

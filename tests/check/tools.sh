@@ -1,0 +1,43 @@
+# shellcheck shell=bash
+# The programs that the whole check needs besides a JDK. Sourced after dist/build.sh.
+
+have() { command -v "$1" >/dev/null 2>&1; }
+
+# Prints the Debian packages of what is missing. The acceptance tests use clients in Python, C and JavaScript, a
+# Kerberos server and a browser.
+missing_packages() {
+  have shellcheck || echo shellcheck
+  have ps || echo procps
+  /usr/bin/python3 -c 'import kazoo' 2>/dev/null || echo python3 python3-kazoo
+  have gcc && [ -f /usr/include/zookeeper/zookeeper.h ] || echo gcc libc6-dev libzookeeper-mt-dev
+  [ -f /usr/include/openssl/ssl.h ] || echo libssl-dev
+  [ -f /usr/include/sasl/sasl.h ] && ls /usr/lib/*/sasl2/libdigestmd5.so >/dev/null 2>&1 || echo libsasl2-dev libsasl2-modules
+  [ -x /usr/sbin/krb5kdc ] && [ -x /usr/sbin/kadmin.local ] || echo krb5-kdc krb5-admin-server
+  [ -x /usr/bin/chromium ] || echo chromium
+  have node || echo nodejs
+  have npm || echo npm
+}
+
+# Tests run servers on the oldest supported Java, and the test kit on an older one. They are skipped without.
+missing_javas() {
+  local release
+  for release in 17 "$QUORATE_JAVA_RELEASE"; do
+    grep -qs "^JAVA_VERSION=\"$release" /usr/lib/jvm/*/release || echo "$release"
+  done
+}
+
+need_tools() {
+  local packages release
+  packages=$(missing_packages | xargs)
+  [ -n "$packages" ] || case ${CI:-} in "" | false | 0) return 0 ;; esac
+  if [ -n "$packages" ]; then
+    say "The tests need these Debian packages, which are missing: $packages"
+    have apt-get || die "There is no apt-get to install them with. ./check quick runs without them."
+    agreed "Install them, and older Javas for the tests that use them?" || die "Nothing was installed. ./check quick runs without them."
+    # shellcheck disable=SC2086  # a list
+    apt_install $packages || die "apt-get could not install them."
+  fi
+  for release in $(missing_javas); do
+    install_java "$release" jre || say "Java $release could not be installed: the tests on it are skipped."
+  done
+}

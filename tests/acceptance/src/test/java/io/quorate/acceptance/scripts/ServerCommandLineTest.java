@@ -1,0 +1,64 @@
+package io.quorate.acceptance.scripts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.acceptance.harness.Archive;
+import io.quorate.acceptance.harness.Stage;
+import io.quorate.harness.Command;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/// `quorate server` and `zkServer.sh` start a server in the same way. Java is a stand-in that prints its arguments.
+final class ServerCommandLineTest {
+    @RegisterExtension
+    final Stage stage = new Stage();
+
+    private Path file(String name) {
+        return stage.directory().resolve(name);
+    }
+
+    @BeforeEach
+    void configure() throws IOException {
+        Files.createDirectories(file("bin"));
+        Files.writeString(file("release"), "JAVA_VERSION=\"25.0.1\"\n");
+        Files.writeString(file("bin/java"), "#!/bin/sh\nprintf '%s\\n' \"$@\"\n");
+        assertThat(file("bin/java").toFile().setExecutable(true)).isTrue();
+        Files.writeString(file("zoo.cfg"), "dataDir=" + file("data") + "\n");
+        Files.writeString(file("java.env"), "SERVER_JVMFLAGS=\"-Dfrom=java.env $NOT_SET\"\n");
+        Files.writeString(file("logback.xml"), "<configuration/>\n");
+    }
+
+    private Command script(String name, String verb) {
+        return Command.of(Archive.unpackedOnce().resolve("bin").resolve(name).toString(), verb, "./zoo.cfg")
+                .with("JAVA_HOME", stage.directory().toString())
+                .with("ZOOCFGDIR", stage.directory().toString())
+                .in(stage.directory());
+    }
+
+    @Test
+    void bothScriptsReadTheSameFilesAndVariables() {
+        String direct = script("quorate", "server")
+                .with("ZOO_LOG_DIR", "/there")
+                .with("ZOO_MY_ID", "7")
+                .run()
+                .succeeded();
+
+        assertThat(file("data/myid")).hasContent("7");
+        assertThat(direct)
+                .contains("-Dfrom=java.env\n", "-Dlogback.configurationFile=" + file("logback.xml"))
+                .isEqualTo(script("zkServer.sh", "start-foreground")
+                        .with("ZOO_LOG_DIR", "/there")
+                        .run()
+                        .succeeded());
+    }
+
+    /// With a log directory, the audit log would move from standard output to a file.
+    @Test
+    void quorateServerHasNoLogDirectoryByDefault() {
+        assertThat(script("quorate", "server").run().succeeded()).doesNotContain("zookeeper.log.dir");
+    }
+}

@@ -51,27 +51,23 @@ final class AddressesTest {
     void oneOfSeveralAddressesIsEnough() throws Exception {
         Ensemble ensemble = stage.ensemble(List.of(QUORATE, APACHE, QUORATE), Map.of("multiAddress.enabled", "true"));
         for (Member member : ensemble.members()) {
+            // ZooKeeper does not read this key from its file.
+            member.setProperty("zookeeper.multiAddress.enabled", "true");
             place(member, ports -> "127.0.0.1:" + ports + "|127.0.0.2:" + ports);
             String own = "server." + member.id() + "=127.0.0.1:[0-9:]*[|]";
             String text = Files.readString(member.config());
             String _ = Files.writeString(member.config(), text.replaceFirst(own, "server." + member.id() + "="))
                     .toString();
         }
-        ensemble.members().forEach(AddressesTest::startWithSeveralAddresses);
-        ensemble.awaitServing();
+        ensemble.start();
         for (int i = 0; i < 2; i++) {
             write(ensemble, USUAL, "/with-leader-" + i);
             Member leader = ensemble.leader();
             leader.stop();
             ensemble.awaitServing();
-            startWithSeveralAddresses(leader);
+            leader.start();
             ensemble.awaitServing();
         }
-    }
-
-    /// Apache's server does not find the key in its file.
-    private static void startWithSeveralAddresses(Member member) {
-        member.startWith("JDK_JAVA_OPTIONS", "-Dzookeeper.multiAddress.enabled=true");
     }
 
     /// The JDK reads a file of names anew each time it is asked for one that it has forgotten.

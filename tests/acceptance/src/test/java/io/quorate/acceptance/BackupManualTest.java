@@ -48,6 +48,7 @@ final class BackupManualTest {
                 .collect(Collectors.joining());
         for (int id : IDS) {
             Files.move(Archive.unpackInto(stage.directory().resolve("unpacked")), home(id));
+            Archive.shareClassCaches(home(id));
             Path data = Files.createDirectory(home(id).resolve("data"));
             Files.writeString(data.resolve("myid"), id + "\n");
             Files.writeString(

@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.junit.jupiter.api.Test;
@@ -33,12 +32,7 @@ final class BackupTest {
     final Stage stage = new Stage();
 
     private Outcome quorate(Object... arguments) {
-        String command = Archive.unpackedOnce().resolve("bin/quorate").toString();
-        return Flavor.marked(Command.of(
-                        Stream.concat(Stream.of(command), Stream.of(arguments).map(Object::toString))
-                                .toList()))
-                .in(stage.directory())
-                .run();
+        return Archive.script("quorate", arguments).in(stage.directory()).run();
     }
 
     private Path archive() {

@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Ensemble;
-import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.Stage;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.harness.Command;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -24,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
@@ -36,6 +33,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 final class BackupUnderLoadTest {
     private static final Map<String, String> SETTINGS = Map.of("admin.enableServer", "true");
     private static final String HEAP_MIB = "1200";
+    private static final int FITS_DEFAULT_HEAP = 100_000;
 
     @RegisterExtension
     final Stage stage = new Stage();
@@ -51,17 +49,16 @@ final class BackupUnderLoadTest {
         comesBack(1_000_000);
     }
 
-    private Ensemble ensemble() {
+    private Ensemble ensemble(int znodes) {
         Ensemble ensemble = stage.ensemble(Collections.nCopies(3, QUORATE), SETTINGS);
-        ensemble.members().forEach(member -> member.give("ZK_SERVER_HEAP", HEAP_MIB));
+        if (znodes > FITS_DEFAULT_HEAP) {
+            ensemble.members().forEach(member -> member.give("ZK_SERVER_HEAP", HEAP_MIB));
+        }
         return ensemble;
     }
 
     private String quorate(List<Object> arguments) {
-        String command = Archive.unpackedOnce().resolve("bin/quorate").toString();
-        return Flavor.marked(Command.of(Stream.concat(Stream.of(command), arguments.stream())
-                        .map(Object::toString)
-                        .toList()))
+        return Archive.script("quorate", arguments.toArray())
                 .with("ZK_SERVER_HEAP", HEAP_MIB)
                 .in(stage.directory())
                 .run()
@@ -70,7 +67,7 @@ final class BackupUnderLoadTest {
 
     private void comesBack(int znodes) throws Exception {
         Path archive = stage.directory().resolve("backup");
-        Ensemble ensemble = ensemble().start();
+        Ensemble ensemble = ensemble(znodes).start();
         List<Object> backup =
                 List.of("backup", archive, "--config", ensemble.member(1).config());
         long written;
@@ -87,7 +84,7 @@ final class BackupUnderLoadTest {
         long digest = digest(ensemble.member(1));
         ensemble.stop();
 
-        Ensemble restored = ensemble();
+        Ensemble restored = ensemble(znodes);
         var arguments = new ArrayList<Object>(List.of("restore", archive));
         restored.members().forEach(member -> arguments.addAll(List.of("--to", member.dataDirectory())));
         assertThat(quorate(arguments)).contains("znodes as of");

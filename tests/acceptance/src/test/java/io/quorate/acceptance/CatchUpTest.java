@@ -123,7 +123,7 @@ final class CatchUpTest {
 
     @Test
     void whatWasNeverCommittedIsCutOff() throws Exception {
-        Ensemble ensemble = ensemble(Map.of());
+        Ensemble ensemble = stage.ensemble(Flavor.underTest()).asProcesses().start();
         Member old = ensemble.leader();
         List<Member> others = ensemble.followers();
         try (StockClient client = StockClient.connect(old)) {
@@ -143,6 +143,7 @@ final class CatchUpTest {
             // What has been sent to them is in their sockets, and goes with them.
             others.forEach(Member::kill);
         }
+        ensemble.members().forEach(Member::embed);
         others.forEach(Member::start);
         ensemble.awaitServing();
         try (StockClient client = StockClient.connect(ensemble)) {
@@ -170,8 +171,9 @@ final class CatchUpTest {
 
     @Test
     void aFrozenLeaderIsReplacedAndComesBackAsAFollower() throws Exception {
-        Ensemble ensemble = ensemble(Map.of("syncLimit", "6"));
-        Member old = ensemble.leader();
+        Ensemble ensemble = stage.ensemble(Collections.nCopies(3, Flavor.underTest()), Map.of("syncLimit", "6"));
+        Member old = ensemble.member(3).asProcess();
+        ensemble.startLedBy(3);
         List<Member> others = ensemble.followers();
         try (StockClient client = StockClient.connect(Ensemble.connectString(others), 20_000)) {
             create(client.zk(), "/before");

@@ -41,6 +41,7 @@ final class CrashTest {
         // Few txns per log, so that snapshots, rolled logs and short ones are part of it.
         Ensemble ensemble = stage.ensemble(
                         Collections.nCopies(3, Flavor.underTest()), Map.of("snapCount", "300", "preAllocSize", "64"))
+                .asProcesses()
                 .start();
         var workload = stage.closing(new Workload(ensemble, 3, Workload.RESTLESS));
         workload.awaitProgress();

@@ -165,7 +165,8 @@ final class DamageTest {
     /// Returns what it said before it ended.
     private static String startInVain() throws Exception {
         int before = victim.said().size();
-        victim.start();
+        victim.asProcess().start();
+        victim.embed();
         assertThat(victim.awaitServingOrEnd())
                 .as("it serves:\n" + victim.lastLines())
                 .isEmpty();

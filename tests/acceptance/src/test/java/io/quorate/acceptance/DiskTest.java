@@ -34,7 +34,7 @@ final class DiskTest {
                 Map.of("initLimit", "12", "syncLimit", "8", "snapCount", "5000", "preAllocSize", "64"));
         var volumes = new ArrayList<Volume>();
         for (Member member : ensemble.members()) {
-            Volume volume = volumeOf(member);
+            Volume volume = volumeOf(member.asProcess());
             member.keepDataIn(volume.root().resolve("data"), volume.root().resolve("data"));
             volumes.add(volume);
         }
@@ -86,7 +86,7 @@ final class DiskTest {
                         "64",
                         "admin.enableServer",
                         "true"));
-        Member poor = ensemble.member(1);
+        Member poor = ensemble.member(1).asProcess();
         Volume volume = volumeOf(poor);
         poor.keepDataIn(volume.root().resolve("data"), poor.directory().resolve("log"));
         ensemble.start();

@@ -10,7 +10,6 @@ import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.Stage;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.harness.Command;
 import io.quorate.harness.Command.Outcome;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,18 +31,16 @@ final class DoctorCommandTest {
     final Stage stage = new Stage();
 
     private Outcome doctor(Object... arguments) {
-        String command = Archive.unpackedOnce().resolve("bin/quorate").toString();
-        return Flavor.marked(Command.of(Stream.concat(
-                                Stream.of(command, "doctor"),
-                                Stream.of(arguments).map(Object::toString))
-                        .toList()))
-                .in(stage.directory())
-                .run();
+        Object[] all = Stream.concat(Stream.of("doctor"), Stream.of(arguments)).toArray();
+        return Archive.script("quorate", all).in(stage.directory()).run();
     }
 
-    private Ensemble three(Flavor flavor) throws Exception {
-        Ensemble ensemble =
-                stage.ensemble(Collections.nCopies(3, flavor), SETTINGS).start();
+    private Ensemble three(Flavor flavor) {
+        return stage.ensemble(Collections.nCopies(3, flavor), SETTINGS);
+    }
+
+    private static Ensemble filled(Ensemble ensemble) throws Exception {
+        ensemble.start();
         try (StockClient client = StockClient.connect(ensemble)) {
             Flood.create(client.zk(), "/flood", 1500);
         }
@@ -62,7 +59,7 @@ final class DoctorCommandTest {
             value = Flavor.class,
             names = {"APACHE", "QUORATE"})
     void aHealthyEnsembleHasNothingWrongAndIsNotRepairedWhileItRuns(Flavor flavor) throws Exception {
-        Ensemble ensemble = three(flavor);
+        Ensemble ensemble = filled(three(flavor));
         // On a busy machine requests may take long, and that is a warning.
         assertThat(doctor(everything(ensemble)).out())
                 .contains(flavor == APACHE ? "leader, 3.10.0" : "leader, 3.9.6")
@@ -82,7 +79,7 @@ final class DoctorCommandTest {
             value = Flavor.class,
             names = {"APACHE", "QUORATE"})
     void whatAPowerCutLeavesIsNothingWrong(Flavor flavor) throws Exception {
-        Ensemble ensemble = three(flavor);
+        Ensemble ensemble = filled(three(flavor).asProcesses());
         ensemble.killAll();
         for (Member member : ensemble.members()) {
             assertThat(doctor(member.config()).succeeded())
@@ -93,7 +90,8 @@ final class DoctorCommandTest {
 
     @Test
     void aServerThatStopsAtATornHeaderStartsAfterTheRepair() throws Exception {
-        Ensemble ensemble = stage.ensemble(List.of(APACHE), SETTINGS).start();
+        Ensemble ensemble =
+                stage.ensemble(List.of(APACHE), SETTINGS).asProcesses().start();
         Member alone = ensemble.member(1);
         try (StockClient client = StockClient.connect(ensemble)) {
             Flood.create(client.zk(), "/flood", 20);

@@ -101,7 +101,6 @@ final class HangingDiskTest {
     }
 
     @Test
-    @Tag("long")
     void aFollowerAndAnObserverWhoseDisksHangStopServing() throws Exception {
         Ensemble ensemble =
                 stage.ensemble(new Ensemble.Plan(Collections.nCopies(4, Flavor.underTest()), 4, Set.of(4)), SETTINGS);

@@ -65,8 +65,10 @@ final class LargeAnswersTest {
 
     @Test
     void whatWouldNotFitIntoTheHeapIsRefusedAndTheRestIsServedInTurn() throws Exception {
-        Member member =
-                stage.ensemble(List.of(Flavor.underTest()), Map.of()).start().member(1);
+        Member member = stage.ensemble(List.of(Flavor.underTest()), Map.of())
+                .asProcesses()
+                .start()
+                .member(1);
         try (RawSession session = new RawSession(member, SESSION_MILLIS);
                 ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
             Body large = out ->

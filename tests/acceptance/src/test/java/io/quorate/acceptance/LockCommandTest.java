@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Ensemble;
-import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Programs;
 import io.quorate.acceptance.harness.SharedEnsemble;
-import io.quorate.harness.Command;
 import io.quorate.harness.Eventually;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,8 +43,8 @@ final class LockCommandTest {
             String path = participants.root() + "/lock";
             InterProcessMutex mutex = new InterProcessMutex(participants.client(0), path);
             mutex.acquire();
-            Process process = Flavor.marked(Command.of(
-                            Archive.unpackedOnce().resolve("bin/quorate").toString(),
+            Process process = Archive.script(
+                            "quorate",
                             "lock",
                             "--server",
                             ensemble.connectString(),
@@ -54,7 +52,7 @@ final class LockCommandTest {
                             "--",
                             "sh",
                             "-c",
-                            "touch running; until [ -e end ]; do sleep 0.1; done; exit 3"))
+                            "touch running; until [ -e end ]; do sleep 0.1; done; exit 3")
                     .in(directory)
                     .startInto(directory.resolve("log"));
             Eventually.holds(

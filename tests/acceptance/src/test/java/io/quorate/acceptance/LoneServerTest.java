@@ -61,7 +61,7 @@ final class LoneServerTest {
 
     @Test
     void withoutALineItCannotBeAnEnsemble() throws Exception {
-        Member server = server("false");
+        Member server = server("false").asProcess();
         server.start();
         assertThat(server.awaitEnd()).isEqualTo(INVALID_CONFIGURATION);
     }

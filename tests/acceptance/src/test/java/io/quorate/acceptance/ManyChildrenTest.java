@@ -7,11 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Ensemble;
-import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.Stage;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.harness.Command;
 import io.quorate.harness.Eventually;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -86,8 +84,7 @@ final class ManyChildrenTest {
             assertThat(stat).isEqualTo(chrooted.exists("/members", false));
             assertThatThrownBy(() -> inParts(chrooted, "/missing")).isInstanceOf(KeeperException.NoNodeException.class);
         }
-        String script = Archive.unpackedOnce().resolve("bin/zkCli.sh").toString();
-        String listed = Flavor.marked(Command.of(script, "-server", server.address(), "ls", "/app/members"))
+        String listed = Archive.script("zkCli.sh", "-server", server.address(), "ls", "/app/members")
                 .run()
                 .succeeded();
         assertThat(listed.split(", ", -1)).hasSize(MANY);

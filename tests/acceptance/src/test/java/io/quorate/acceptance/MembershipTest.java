@@ -26,7 +26,6 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.admin.ZooKeeperAdmin;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -39,7 +38,6 @@ final class MembershipTest {
     final Stage stage = new Stage();
 
     @Test
-    @Tag("long")
     void growsFromOneToFiveAndShrinksToThree() throws Exception {
         growAndShrink(Collections.nCopies(5, QUORATE));
     }
@@ -50,7 +48,6 @@ final class MembershipTest {
     }
 
     @Test
-    @Tag("long")
     void joinsAnEnsembleThatApacheHasBegun() throws Exception {
         growAndShrink(List.of(APACHE, QUORATE, APACHE, QUORATE, APACHE));
     }
@@ -109,9 +106,7 @@ final class MembershipTest {
         everybodyHas(ensemble, "/joined");
     }
 
-    /// The simulation does it thousands of times.
     @Test
-    @Tag("long")
     void observersJoinAndArePromotedAndDemoted() throws Exception {
         promoteAndDemote(List.of(QUORATE, QUORATE, QUORATE, QUORATE));
     }

@@ -28,9 +28,7 @@ final class QuorateCommandTest {
     final Stage stage = new Stage();
 
     private static Command quorate(String... arguments) {
-        String command = Archive.unpackedOnce().resolve("bin/quorate").toString();
-        return Flavor.marked(Command.of(
-                Stream.concat(Stream.of(command), Stream.of(arguments)).toList()));
+        return Archive.script("quorate", (Object[]) arguments);
     }
 
     /// `up` counts its ports on from the first one.

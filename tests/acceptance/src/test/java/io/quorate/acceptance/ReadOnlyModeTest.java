@@ -9,9 +9,7 @@ import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.Stage;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.harness.Command;
 import io.quorate.harness.Eventually;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -77,7 +75,10 @@ final class ReadOnlyModeTest {
                     StockClient demanding = StockClient.demanding(left.address(), TIMEOUT_MILLIS)) {
                 awaitState(reader, States.CONNECTEDREADONLY);
                 readsAndNothingElse(reader.zk());
-                assertThat(zkCli(left, "-r", "get", "/kept")).isZero();
+                String _ = Archive.script("zkCli.sh", "-server", left.address(), "-r", "get", "/kept")
+                        .in(stage.directory())
+                        .run()
+                        .succeeded();
                 assertThat(demanding.zk().getState()).isEqualTo(States.CONNECTING);
                 assertThat(writer.zk().getState())
                         .as("its session may live or not")
@@ -105,13 +106,6 @@ final class ReadOnlyModeTest {
         assertThatThrownBy(() -> zk.setData("/kept", new byte[0], -1))
                 .isInstanceOf(KeeperException.NotReadOnlyException.class);
         assertThatThrownBy(() -> zk.delete("/kept", -1)).isInstanceOf(KeeperException.NotReadOnlyException.class);
-    }
-
-    private int zkCli(Member member, String... arguments) {
-        String script = Archive.unpackedOnce().resolve("bin/zkCli.sh").toString();
-        var words = new ArrayList<>(List.of(script, "-server", member.address()));
-        words.addAll(List.of(arguments));
-        return Flavor.marked(Command.of(words)).in(stage.directory()).run().exitCode();
     }
 
     @Test

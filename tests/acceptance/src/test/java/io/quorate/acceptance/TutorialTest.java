@@ -30,6 +30,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /// machine, told apart by ports, with nothing but the archive, an editor and the scripts; then the
 /// election among five.
 final class TutorialTest {
+    /// This server runs without the class cache, as after a download. The others use it, to save time.
+    private static final int AS_SHIPPED = 3;
+
     @RegisterExtension
     final Stage stage = new Stage();
 
@@ -52,10 +55,13 @@ final class TutorialTest {
                         + Ports.reserve(List.of(0)) + "\n")
                 .reduce("", String::concat);
         for (int id = 1; id <= 3; id++) {
-            String _ = Command.of("cp", "-r", unpacked.toString(), home(id).toString())
+            String _ = Command.of("cp", "-Rp", unpacked.toString(), home(id).toString())
                     .in(stage.directory())
                     .run()
                     .succeeded();
+            if (id != AS_SHIPPED) {
+                Archive.shareClassCaches(home(id));
+            }
             Path config = home(id).resolve("conf/zoo.cfg");
             Files.writeString(
                     config,
@@ -241,7 +247,8 @@ final class TutorialTest {
 
     @Test
     void ofFiveServersStartedInOrderTheThirdLeads() throws Exception {
-        Ensemble ensemble = stage.ensemble(Collections.nCopies(5, Flavor.QUORATE), Map.of());
+        Ensemble ensemble =
+                stage.ensemble(Collections.nCopies(5, Flavor.QUORATE), Map.of()).asProcesses();
         start(ensemble, 1);
         start(ensemble, 2);
         Eventually.stays(
@@ -277,8 +284,7 @@ final class TutorialTest {
     }
 
     private Outcome status(Member member) {
-        String script = Archive.unpackedOnce().resolve("bin/zkServer.sh").toString();
-        return Command.of(script, "status", member.config().toString())
+        return Archive.script("zkServer.sh", "status", member.config())
                 .in(stage.directory())
                 .run();
     }

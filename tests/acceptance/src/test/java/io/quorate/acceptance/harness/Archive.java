@@ -27,6 +27,24 @@ public final class Archive {
         return Shared.COPY.home();
     }
 
+    /// A script of the shared copy, such as `zkCli.sh`, with the JVM options of the tests.
+    public static Command script(String name, Object... arguments) {
+        Path script = unpackedOnce().resolve("bin").resolve(name);
+        return Flavor.marked(Command.of(Stream.concat(Stream.of(script), Stream.of(arguments))
+                .map(Object::toString)
+                .toList()));
+    }
+
+    /// Links the shared copy's class caches into another copy, whose JVMs then start in half the time. The jars must
+    /// have kept their modification times.
+    public static void shareClassCaches(Path home) throws IOException {
+        try (var caches = Files.newDirectoryStream(unpackedOnce().resolve("lib"), "*.aot")) {
+            for (Path cache : caches) {
+                Files.createLink(home.resolve("lib").resolve(cache.getFileName()), cache);
+            }
+        }
+    }
+
     private static Path archive() {
         Path archive = Path.of(System.getProperty("acceptance.archive", ""));
         if (!Files.isRegularFile(archive)) {

@@ -172,6 +172,11 @@ public final class Member {
         return this;
     }
 
+    /// Undoes {@link #asProcess}.
+    public void embed() {
+        forked = ALL_FORKED;
+    }
+
     /// Sets a system property of the server from its next start on. A property that the JDK itself reads needs {@link
     /// #asProcess}, too.
     public void setProperty(String name, String value) {
@@ -181,7 +186,6 @@ public final class Member {
     /// Sets an environment variable from the next start on, and so runs the server as a process.
     public void give(String variable, String value) {
         environment.put(variable, value);
-        forked = true;
     }
 
     public void start() {
@@ -191,7 +195,7 @@ public final class Member {
     public void start(Flavor flavor) {
         requireStopped();
         changedHands |= flavor != this.flavor;
-        if (forked || !flavor.canBeEmbedded()) {
+        if (forked || !environment.isEmpty() || !flavor.canBeEmbedded()) {
             fork(flavor, flavor.command(config()));
         } else {
             server = new EmbeddedServer(flavor, config(), log(), propertiesFor(flavor));

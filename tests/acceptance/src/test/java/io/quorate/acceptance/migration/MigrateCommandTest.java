@@ -7,10 +7,8 @@ import io.quorate.acceptance.Agreement;
 import io.quorate.acceptance.TreeImage;
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Ensemble;
-import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.Stage;
-import io.quorate.harness.Command;
 import io.quorate.harness.Command.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,7 +16,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -28,16 +25,13 @@ final class MigrateCommandTest {
     final Stage stage = new Stage();
 
     private Ensemble threeOfApache() {
-        return stage.ensemble(List.of(APACHE, APACHE, APACHE), Map.of("snapCount", "1000"))
-                .start();
+        return stage.ensemble(List.of(APACHE, APACHE, APACHE), Map.of("snapCount", "1000"));
     }
 
     private Outcome migrate(Object... arguments) {
-        String command = Archive.unpackedOnce().resolve("bin/quorate").toString();
-        return Flavor.marked(Command.of(Stream.concat(
-                                Stream.of(command, "migrate", "--settle", "1"),
-                                Stream.of(arguments).map(Object::toString))
-                        .toList()))
+        Object[] all = Stream.concat(Stream.of("migrate", "--settle", "1"), Stream.of(arguments))
+                .toArray();
+        return Archive.script("quorate", all)
                 .in(stage.directory())
                 .with("ZK_SERVER_HEAP", "192")
                 .with("JMXDISABLE", "true")
@@ -49,9 +43,8 @@ final class MigrateCommandTest {
     }
 
     @Test
-    @Tag("long")
     void allServersAreReplacedAndComeBackWhileAClientGoesOn() throws Exception {
-        Ensemble ensemble = threeOfApache();
+        Ensemble ensemble = threeOfApache().start();
         var orders = stage.closing(new Orders(ensemble, stage.directory()));
         Path plan = orders.plan(stage.directory().resolve("plan"));
         try (var writing = new Writing(ensemble)) {
@@ -78,7 +71,7 @@ final class MigrateCommandTest {
 
     @Test
     void itStopsAtTheFirstDoubtAndGoesBack() throws Exception {
-        Ensemble ensemble = threeOfApache();
+        Ensemble ensemble = threeOfApache().start();
         var orders = stage.closing(new Orders(ensemble, stage.directory()));
         Path plan = orders.plan(stage.directory().resolve("plan"));
         assertThat(migrate(plan, "--check").succeeded())
@@ -114,7 +107,7 @@ final class MigrateCommandTest {
 
     @Test
     void nothingIsTouchedIfAConfigurationIsNotSupported() throws Exception {
-        Ensemble ensemble = threeOfApache();
+        Ensemble ensemble = threeOfApache().start();
         var orders = stage.closing(new Orders(ensemble, stage.directory()));
         Path plan = orders.plan(stage.directory().resolve("plan"));
         Path config = ensemble.member(2).config();
@@ -130,7 +123,7 @@ final class MigrateCommandTest {
 
     @Test
     void nothingIsTouchedWhileAServerIsAway() throws Exception {
-        Ensemble ensemble = threeOfApache();
+        Ensemble ensemble = threeOfApache().start();
         var orders = stage.closing(new Orders(ensemble, stage.directory()));
         Path plan = orders.plan(stage.directory().resolve("plan"));
         ensemble.followers().getFirst().stop();
@@ -141,7 +134,7 @@ final class MigrateCommandTest {
 
     @Test
     void serversOfThisMachineAreFoundByTheirConfigurations() throws Exception {
-        Ensemble ensemble = threeOfApache();
+        Ensemble ensemble = threeOfApache().asProcesses().start();
         Object[] arguments = Stream.concat(
                         Stream.of("--local", "--yes"),
                         ensemble.members().stream()
@@ -153,10 +146,8 @@ final class MigrateCommandTest {
                 assertThat(isQuorate(member)).isTrue();
             }
         } finally {
-            String script = Archive.unpackedOnce().resolve("bin/zkServer.sh").toString();
             for (Member member : ensemble.members()) {
-                Outcome _ = Command.of(
-                                script, "stop", member.config().toAbsolutePath().toString())
+                Outcome _ = Archive.script("zkServer.sh", "stop", member.config())
                         .in(stage.directory())
                         .run();
             }

@@ -3,6 +3,7 @@ package io.quorate.acceptance.mixed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Stage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,12 +71,11 @@ final class CompatibilityTest {
 
     @Test
     void directoriesAreReadAsThePageSays() throws Exception {
-        // Those that differ most: the same release, and the oldest.
-        takeAll(List.of(
-                directory(Passage.ALL.getFirst()),
-                directory(Passage.ALL.get(1)),
-                directory(Passage.ALL.get(2)),
-                directory(Passage.ALL.getLast())));
+        // Of the older releases only the oldest: each needs five processes.
+        takeAll(Passage.ALL.stream()
+                .filter(passage -> passage.other() == Flavor.APACHE || passage.other() == Flavor.APACHE_3_4)
+                .map(this::directory)
+                .toList());
         assertThatThePageIsRight();
     }
 
@@ -134,13 +134,17 @@ final class CompatibilityTest {
         Ensemble ensemble =
                 stage.ensemble(List.of(column.leader(), column.leader(), column.followers()), Synchronisation.SETTINGS);
         return () -> {
-            Map<String, String> kinds = Synchronisation.kinds(ensemble.startLedBy(3));
+            Map<String, String> kinds =
+                    Synchronisation.kinds(ensemble.asProcesses().startLedBy(3));
             kinds.forEach((situation, kind) -> page.seen(situation, column, kind));
         };
     }
 
     private Step directory(Passage passage) {
         Ensemble alone = stage.ensemble(List.of(passage.other()), passage.settings());
+        if (passage.name().equals(Passage.AFTER_CRASH)) {
+            alone.asProcesses();
+        }
         return () -> {
             step(passage.name(), Column.FROM_APACHE, () -> passage.from(alone));
             step(passage.name(), Column.TO_APACHE, () -> passage.back(alone));

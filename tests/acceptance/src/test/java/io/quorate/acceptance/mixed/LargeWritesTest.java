@@ -70,7 +70,7 @@ final class LargeWritesTest {
     @Test
     void withTheOptionOnAllOfThemItIsTaken() throws Exception {
         Ensemble ensemble = stage.ensemble(List.of(APACHE, QUORATE, QUORATE), Map.of());
-        ensemble.members().forEach(member -> member.give("JDK_JAVA_OPTIONS", "-Djute.maxbuffer=4194304"));
+        ensemble.members().forEach(member -> member.setProperty("jute.maxbuffer", "4194304"));
         write(ensemble.startLedBy(2).member(3), "/large", LARGE);
         assertAllHave(ensemble, "/large");
     }

@@ -38,13 +38,11 @@ final class MixedEnsembleTest {
     }
 
     @Test
-    @Tag("long")
     void quorateFollowsApacheAmongApache() throws Exception {
         everythingWorks(2, List.of(APACHE, APACHE, QUORATE));
     }
 
     @Test
-    @Tag("long")
     void quorateLeadsApacheAmongQuorate() throws Exception {
         everythingWorks(2, List.of(APACHE, QUORATE, QUORATE));
     }

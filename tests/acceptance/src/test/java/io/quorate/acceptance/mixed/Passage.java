@@ -39,8 +39,10 @@ record Passage(String name, Flavor other, Map<String, String> settings, Damage d
 
     private static final Map<String, String> ONE_LOG = Map.of("preAllocSize", "64");
 
+    static final String AFTER_CRASH = "logs and snapshots after `kill -9`";
+
     static final List<Passage> ALL = List.of(
-            new Passage("logs and snapshots after `kill -9`", APACHE, MANY_FILES, Damage.NONE),
+            new Passage(AFTER_CRASH, APACHE, MANY_FILES, Damage.NONE),
             new Passage("a log with an incomplete last record", APACHE, ONE_LOG, Damage.TORN_TAIL),
             new Passage("a log without a snapshot, `snapshot.trust.empty`", APACHE, trusting(), Damage.NO_SNAPSHOT),
             new Passage("snapshots compressed by gzip", APACHE, compressed("gz"), Damage.NONE),

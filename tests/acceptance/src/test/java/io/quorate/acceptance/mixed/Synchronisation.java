@@ -51,7 +51,7 @@ final class Synchronisation {
     /// By situation, the kind of synchronisation that a learner was granted: `diff`, `trunc` or `snap`. Fails if it has
     /// not come to what the others hold.
     ///
-    /// @param ensemble led by its third server
+    /// @param ensemble processes, led by server 3
     static Map<String, String> kinds(Ensemble ensemble) throws Exception {
         return new Synchronisation(ensemble).all();
     }
@@ -98,6 +98,7 @@ final class Synchronisation {
             // What has been sent to them is in their sockets, and goes with them.
             others.forEach(Member::kill);
         }
+        ensemble.members().forEach(Member::embed);
         others.forEach(Member::start);
         // No client comes before it: once there are txns of the new epoch, leaders do not trust themselves to cut.
         ensemble.awaitServing();

@@ -22,6 +22,9 @@ final class CuratorUser implements AutoCloseable {
     private static final String COUNTER = ROOT + "/counter";
     private static final int SESSION_MILLIS = 10_000;
 
+    /// Limits the load, so that restarting servers get CPU time.
+    private static final int PAUSE_MILLIS = 10;
+
     private final Tap tap;
     private final CuratorFramework curator;
     private final CuratorCache cache;
@@ -57,6 +60,7 @@ final class CuratorUser implements AutoCloseable {
         var lock = new InterProcessMutex(curator, ROOT + "/lock");
         while (!enough) {
             try {
+                Thread.sleep(PAUSE_MILLIS);
                 if (lock.acquire(1, TimeUnit.SECONDS)) {
                     count(counter);
                     lock.release();

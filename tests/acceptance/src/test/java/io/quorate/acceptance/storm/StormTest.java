@@ -83,7 +83,7 @@ final class StormTest {
     }
 
     private void storm(int servers, int seed, List<Trouble> troubles) throws Exception {
-        Ensemble ensemble = stage.cabled(servers, SETTINGS).start();
+        Ensemble ensemble = stage.cabled(servers, SETTINGS).asProcesses().start();
         var chronicle = new Chronicle();
         Crowd crowd = stage.closing(new Crowd(ensemble, CLIENTS, new Chance(seed)));
         crowd.start();

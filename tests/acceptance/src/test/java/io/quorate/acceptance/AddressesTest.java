@@ -23,7 +23,7 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// Where servers are: at addresses of both kinds, at several, and behind names that lead elsewhere than before.
+/// Server addresses: IPv6, several addresses per server, and host names that resolve late or change.
 final class AddressesTest {
     private static final String USUAL = "127.0.0.1";
 
@@ -46,7 +46,7 @@ final class AddressesTest {
         write(ensemble, "[::1]", "/seven");
     }
 
-    /// The others know two addresses of each server, of which it has only the second.
+    /// The peers know two addresses of each server, but it listens only on the second.
     @Test
     void oneOfSeveralAddressesIsEnough() throws Exception {
         Ensemble ensemble = stage.ensemble(List.of(QUORATE, APACHE, QUORATE), Map.of("multiAddress.enabled", "true"));
@@ -70,7 +70,7 @@ final class AddressesTest {
         }
     }
 
-    /// The JDK reads a file of names anew each time it is asked for one that it has forgotten.
+    /// The JDK reads its hosts file again whenever a cached name has expired.
     @Test
     void namesAreKnownLaterAndLeadElsewhere() throws Exception {
         Ensemble ensemble = stage.ensemble(QUORATE);
@@ -87,7 +87,7 @@ final class AddressesTest {
         start(ensemble.member(3), names);
         ensemble.awaitServing();
 
-        // It does not even know its own name at first.
+        // At first, server 1 cannot resolve its own name.
         start(ensemble.member(1), names);
         Eventually.holds(
                 "server 1 misses its name",

@@ -7,11 +7,11 @@ import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
 import java.util.List;
 
-/// Whether all servers of an ensemble hold the same.
+/// Asserts that all servers of an ensemble have the same data.
 public final class Agreement {
     private Agreement() {}
 
-    /// Compares what each running server shows to a client. Nobody may write meanwhile.
+    /// Compares the trees that the running servers show to a client. There must be no concurrent writes.
     public static TreeImage amongRunning(Ensemble ensemble) throws Exception {
         List<Member> members = ensemble.running();
         TreeImage first = TreeImage.through(members.getFirst());
@@ -23,8 +23,8 @@ public final class Agreement {
         return first;
     }
 
-    /// Compares what the files of each server hold, read by Apache's classes, to what clients have
-    /// seen. The servers must have been stopped.
+    /// Loads each server's files with ZooKeeper's classes and compares the result with `image`. The servers must be
+    /// stopped.
     public static void ofFiles(Ensemble ensemble, TreeImage image) throws Exception {
         ofFiles(ensemble.members(), image);
     }

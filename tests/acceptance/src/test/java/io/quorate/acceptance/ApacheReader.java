@@ -26,23 +26,22 @@ import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 import org.apache.zookeeper.server.persistence.SnapStream;
 import org.apache.zookeeper.server.persistence.TxnLog.TxnIterator;
 
-/// Reads the files of a server that is not running with the classes of Apache's server.
+/// Reads the files of a stopped server with ZooKeeper's classes.
 public final class ApacheReader {
     private static final String SNAPSHOT = "snapshot.";
 
     private ApacheReader() {}
 
-    /// What a restart finds.
+    /// The state that a restart recovers.
     ///
-    /// @param sessions their timeouts by id
+    /// @param sessions timeouts by session id
     public record Restored(DataTree tree, Map<Long, Integer> sessions, long zxid) {
         TreeImage image() throws Exception {
             return TreeImage.of(tree);
         }
     }
 
-    /// Loads the newest snapshot and replays the log as a restart does; a digest that does not agree is
-    /// a failure.
+    /// Loads the newest snapshot and replays the log. Fails on a digest mismatch.
     public static Restored restore(Member member) throws Exception {
         File directory = member.dataDirectory().toFile();
         var tree = new DataTree();
@@ -62,8 +61,8 @@ public final class ApacheReader {
         }
     }
 
-    /// Reads all logs, record by record, checksums included; returns the zxids, which must ascend
-    /// without a hole; a snapshot that came from the leader may stand for what is missing.
+    /// Reads all txn logs, verifies their checksums and returns the zxids. Fails on a gap, unless a snapshot from
+    /// the leader covers it.
     static List<Long> zxidsInLogs(Member member) throws Exception {
         var zxids = new ArrayList<Long>();
         try (var log = new FileTxnLog(member.versionTwo().toFile());
@@ -72,7 +71,7 @@ public final class ApacheReader {
                 return zxids;
             }
             do {
-                // Before 3.6 the end of a session named nothing that ended with it.
+                // Before 3.6, a closeSession txn had no body.
                 assertThat(txns.getTxn() != null || txns.getHeader().getType() == OpCode.closeSession)
                         .as("there is a txn in %s", member)
                         .isTrue();
@@ -91,8 +90,8 @@ public final class ApacheReader {
         return zxids;
     }
 
-    /// Whether snapshots are of one moment. Apache's own are written while the tree changes, and when
-    /// they are the digest in them may be of another moment than the zxid beside it.
+    /// Whether the server's snapshots are consistent. ZooKeeper's are fuzzy, so their digest may belong to another
+    /// zxid than the one stored with it.
     private static boolean exact(Member member) {
         return member.flavor() == Flavor.QUORATE && !member.hasChangedHands();
     }
@@ -101,8 +100,8 @@ public final class ApacheReader {
         return zxid == before + 1 || (zxid >>> 32 > before >>> 32 && (zxid & 0xffffffffL) == 1);
     }
 
-    /// Reads every snapshot with all of its seals; returns how many there are. Apache's
-    /// server leaves behind what it was writing when it was stopped, and that does not count.
+    /// Reads every snapshot, verifies its checksums and returns the count. An incomplete snapshot, which ZooKeeper
+    /// leaves when it is stopped, is not counted.
     static int readSnapshots(Member member) throws Exception {
         int whole = 0;
         for (Map.Entry<Long, Path> snapshot : snapshots(member).entrySet()) {
@@ -126,8 +125,7 @@ public final class ApacheReader {
         }
     }
 
-    /// @param exact whether the snapshot was taken at one moment; Apache's own are written while the
-    /// tree changes
+    /// @param exact false for a fuzzy snapshot
     private static void readSnapshot(Path snapshot, long zxid, boolean exact) throws Exception {
         var tree = new DataTree();
         try (CheckedInputStream in = SnapStream.getInputStream(snapshot.toFile())) {

@@ -35,8 +35,8 @@ import org.apache.zookeeper.data.Id;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// What operators decide about authentication, seen by the stock client. Where ZooKeeper has the same
-/// settings the tests pass with its servers, too (`-Dacceptance.flavor=APACHE`).
+/// Authentication settings, as seen by ZooKeeper's client. Tests of settings that ZooKeeper shares also pass with
+/// `-Dacceptance.flavor=APACHE`.
 final class AuthTest {
     private static final String ENSEMBLE_PROVIDER = "org.apache.zookeeper.server.auth.EnsembleAuthenticationProvider";
 
@@ -155,7 +155,8 @@ final class AuthTest {
         }
         try (StockClient client = StockClient.connect(Ensemble.connectString(List.of(blue, red)), 10_000)) {
             client.zk().addAuthInfo("ensemble", "red".getBytes(UTF_8));
-            // A session of the one is none of the other's, so the client must have looked further to find it over.
+            // A session of one server is unknown to the other, so an expiry shows that the client has tried the
+            // other server.
             Eventually.holds(
                     "it has looked further or is where it wants to be",
                     () -> client.events().states().contains(KeeperState.Expired)
@@ -186,7 +187,7 @@ final class AuthTest {
         }
     }
 
-    /// Only ours has such schemes; its jar would lie beside the server's.
+    /// Only Quorate has this interface. An operator would put the scheme's jar next to the server's jars.
     @Test
     void anOperatorsOwnSchemeIsLoadedFromTheClassPath() throws Exception {
         Member server = configured(Map.of("authProvider.1", WatchwordScheme.class.getName()));
@@ -208,7 +209,7 @@ final class AuthTest {
         return stage.ensemble(List.of(Flavor.QUORATE), new HashMap<>(settings)).member(1);
     }
 
-    /// Whether Apache's jar is there as well, as it may be where its server was before, or not.
+    /// With and without ZooKeeper's jar, which may be left on the class path after a migration.
     @Test
     void aSchemeForApachesServerIsLeftOutAndTheLogSaysWhy() throws Exception {
         String apacheJar = Path.of(ZooKeeper.class
@@ -230,7 +231,7 @@ final class AuthTest {
         }
     }
 
-    /// Nobody is going to call it, so it has no more than a class needs.
+    /// The class is never called, so it has only a constructor.
     private void writeProviderForApache(String name) throws IOException {
         byte[] bytes = ClassFile.of()
                 .build(

@@ -24,8 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// Types the commands of `docs/backup.md` on three servers. Only the directories, and the zxid that the reader is told
-/// to look up, are replaced.
+/// Runs the commands of `docs/backup.md` on three servers. Only the directories and the example zxid are replaced.
 final class BackupManualTest {
     private static final List<Integer> IDS = List.of(1, 2, 3);
     private static final String EXAMPLE_ZXID = "0x10000002a";
@@ -77,9 +76,9 @@ final class BackupManualTest {
         return Flavor.marked(Command.of("bash", "-o", "pipefail", "-c", here)).in(home(id));
     }
 
-    /// Runs the commands in a part of the page where it says.
+    /// Runs the commands of one section, on all servers if the text says so.
     ///
-    /// @return what they print
+    /// @return their output
     private String type(String text) {
         var printed = new StringBuilder();
         for (int id : text.contains("On each server") ? IDS : List.of(1)) {

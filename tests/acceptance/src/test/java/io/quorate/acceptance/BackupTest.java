@@ -24,7 +24,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// `quorate backup` of ensembles at work, and servers that are made from it.
+/// `quorate backup` of running ensembles, and servers restored from the backup.
 final class BackupTest {
     private static final Map<String, String> SETTINGS = Map.of("snapCount", "500");
 
@@ -39,7 +39,7 @@ final class BackupTest {
         return stage.directory().resolve("backup");
     }
 
-    /// New servers on what `quorate restore` makes of the backup.
+    /// Starts new servers on the output of `quorate restore`.
     private Ensemble restored(int servers, Flavor flavor, String moment) throws Exception {
         Ensemble ensemble = stage.ensemble(Collections.nCopies(servers, flavor), SETTINGS);
         var arguments = new ArrayList<Object>(List.of("restore", archive(), "--at", moment));
@@ -70,7 +70,7 @@ final class BackupTest {
             // More than a ZooKeeper leader keeps in memory or sends from its log.
             Flood.create(client.zk(), "/after", 1200);
         }
-        // Only what is new comes.
+        // The second backup fetches only the new txns.
         assertThat(quorate(backup).succeeded()).doesNotContain("Received");
         TreeImage late = TreeImage.through(ensemble.member(1));
         ensemble.stop();

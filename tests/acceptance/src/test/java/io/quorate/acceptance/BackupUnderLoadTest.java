@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// `quorate backup` while clients write, and `quorate restore` of all of it: what comes back adds up to the same.
+/// `quorate backup` while clients write, then `quorate restore`: the restored tree has the same digest.
 final class BackupUnderLoadTest {
     private static final Map<String, String> SETTINGS = Map.of("admin.enableServer", "true");
     private static final String HEAP_MIB = "1200";
@@ -106,7 +106,7 @@ final class BackupUnderLoadTest {
         }
     }
 
-    /// What all znodes of a server add up to, as a snapshot says at its end:
+    /// The tree digest, read from the end of a snapshot:
     ///
     /// ```
     /// ... zxid (8), version (4), digest (8), seal (13), last zxid (8), seal (13)

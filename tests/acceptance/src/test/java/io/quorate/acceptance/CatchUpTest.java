@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// A server that was away, or behind, or ahead, ends up with what the others hold.
+/// A server that was down, behind or ahead ends up with the same data as its peers.
 final class CatchUpTest {
     @RegisterExtension
     final Stage stage = new Stage();
@@ -69,7 +69,8 @@ final class CatchUpTest {
         Agreement.ofFiles(ensemble, image);
     }
 
-    /// The others have been restarted, so nobody has in memory what it missed. Few znodes make up most of the state.
+    /// After their restart, the peers no longer have the missed txns in memory. A few large znodes make a snapshot
+    /// expensive.
     @ParameterizedTest
     @EnumSource(names = {"QUORATE", "APACHE"})
     void whatNobodyRemembersComesFromTheLogFilesAndNotWithTheWholeState(Flavor learner) throws Exception {
@@ -82,7 +83,7 @@ final class CatchUpTest {
             for (String path : List.of("/a", "/b", "/c")) {
                 String _ = client.zk().create(path, new byte[800_000], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             }
-            // Until the first log file, which has no other before it, is not the last any more.
+            // Enough txns to roll the first log file.
             Flood.create(client.zk(), "/before", 500);
             away.stop();
             Flood.create(client.zk(), "/missed", 1_000);
@@ -128,7 +129,7 @@ final class CatchUpTest {
         List<Member> others = ensemble.followers();
         try (StockClient client = StockClient.connect(old)) {
             create(client.zk(), "/committed");
-            // Nobody acknowledges any more, but the leader cannot know yet: it logs and waits.
+            // The leader logs the next proposal, but gets no ACK.
             others.forEach(Member::freeze);
             client.zk()
                     .create(
@@ -140,7 +141,7 @@ final class CatchUpTest {
                             null);
             Eventually.holds("the leader has logged it", () -> logContains(old, "/ghost"));
             old.kill();
-            // What has been sent to them is in their sockets, and goes with them.
+            // The proposal is still in the followers' socket buffers, and is lost with them.
             others.forEach(Member::kill);
         }
         ensemble.members().forEach(Member::embed);
@@ -184,7 +185,7 @@ final class CatchUpTest {
                             .filter(member -> member.mode().equals(java.util.Optional.of(Mode.LEADER)))
                             .findFirst());
             client.awaitConnected();
-            // Not a creation: its answer may get lost while servers change sides, and it fails the second time.
+            // setData can be retried after a lost reply; a create would fail the second time.
             Eventually.passes(
                     "the session goes on",
                     () -> client.zk().setData("/before", "after".getBytes(StandardCharsets.US_ASCII), -1));

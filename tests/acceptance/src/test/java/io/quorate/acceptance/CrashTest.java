@@ -13,13 +13,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// Servers are killed while clients write. Afterwards every server holds all that was acknowledged, and
-/// the same.
+/// Servers are killed while clients write. Afterwards all servers have the same data, including every acknowledged
+/// write.
 final class CrashTest {
     @RegisterExtension
     final Stage stage = new Stage();
 
-    /// Whom a round kills.
     private enum Victim {
         LEADER,
         FOLLOWER,
@@ -38,7 +37,7 @@ final class CrashTest {
     }
 
     private void storm(int rounds) throws Exception {
-        // Few txns per log, so that snapshots, rolled logs and short ones are part of it.
+        // A small snapCount, so that the crashes also meet snapshots and log rolls.
         Ensemble ensemble = stage.ensemble(
                         Collections.nCopies(3, Flavor.underTest()), Map.of("snapCount", "300", "preAllocSize", "64"))
                 .asProcesses()

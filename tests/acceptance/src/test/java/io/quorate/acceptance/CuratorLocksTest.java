@@ -28,7 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// Those of Curator's recipes that let somebody wait, with participants that are connected to different servers.
+/// Curator's blocking recipes, with participants that are connected to different servers.
 @ExtendWith(SharedEnsemble.class)
 final class CuratorLocksTest {
     private static final int PATIENCE_SECONDS = 60;
@@ -66,7 +66,7 @@ final class CuratorLocksTest {
         assertThat(locks.get(2).writeLock().acquire(PATIENCE_SECONDS, TimeUnit.SECONDS))
                 .isTrue();
         assertThat(locks.get(0).readLock().acquire(100, TimeUnit.MILLISECONDS)).isFalse();
-        // Who writes may read as well.
+        // The holder of the write lock may also take the read lock.
         assertThat(locks.get(2).readLock().acquire(PATIENCE_SECONDS, TimeUnit.SECONDS))
                 .isTrue();
         locks.get(2).readLock().release();

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// Those of Curator's recipes that share something: numbers, values, items, members, services.
+/// Curator's recipes for shared state: counters, values, queues, groups and service discovery.
 @ExtendWith(SharedEnsemble.class)
 final class CuratorValuesTest {
     private static final int PATIENCE_SECONDS = 60;
@@ -113,7 +113,7 @@ final class CuratorValuesTest {
         assertThat(number.subtract(2).postValue()).isEqualTo(4);
     }
 
-    /// For those who lose the race too often.
+    /// The fallback after too many failed optimistic attempts.
     private PromotedToLock byLock() {
         return PromotedToLock.builder()
                 .lockPath(root + "/cached-lock")
@@ -260,7 +260,7 @@ final class CuratorValuesTest {
         try (var watcher = new PersistentWatcher(participants.synced(1), root + "/watched", true)) {
             watcher.getListenable().addListener(event -> seen.add(event.getType() + " " + event.getPath()));
             watcher.start();
-            // It is set in the background, and this is answered after it.
+            // The value is set in the background, and this request is answered after that.
             participants.synced(1).checkExists().forPath(root);
             client(0).create().forPath(root + "/watched/a");
             client(0).setData().forPath(root + "/watched/a");

@@ -9,15 +9,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
 
-/// A way in which the files of a server can be damaged, and what must come of it.
+/// One way to corrupt a server's files, and the expected result.
 ///
-/// @param name what it looks like
-/// @param harm does it and returns the file that it was done to
+/// @param name the description in test reports
+/// @param harm corrupts a file and returns it
 record Damage(String name, Consequence consequence, Function<DataFiles, Path> harm) {
     private static final List<Damage> ALL = List.of(
-            // ---- the newest log file: everything behind the newest snapshot is in it
+            // ---- the newest log file, which has all txns after the newest snapshot
             new Damage("log with another magic", REFUSES, files -> DataFiles.flip(newestLog(files), 0)),
-            // Checked by nobody, as in Apache's server.
+            // Not checked, as in ZooKeeper.
             new Damage("log with another version", SERVES, files -> DataFiles.flip(newestLog(files), 7)),
             new Damage(
                     "log with another end of the log before", REFUSES, files -> DataFiles.flip(newestLog(files), 12)),
@@ -35,7 +35,7 @@ record Damage(String name, Consequence consequence, Function<DataFiles, Path> ha
             new Damage("record with another body", REFUSES, files -> flip(middle(files), Place::body, 5)),
             new Damage("record with another end", REFUSES, files -> flip(middle(files), Place::endOfRecord, 0)),
             new Damage("last record with another body", REFUSES, files -> flip(last(files), Place::body, 5)),
-            // As a crash can leave it: what is lost was not reported, or the peers have it.
+            // A crash can cause these. The lost txns were not acknowledged, or the peers have them.
             new Damage(
                     "last record without its end",
                     SERVES,
@@ -52,7 +52,7 @@ record Damage(String name, Consequence consequence, Function<DataFiles, Path> ha
             new Damage("log without content", SERVES, files -> DataFiles.shorten(newestLog(files), 0)),
             new Damage("log that is gone", SERVES, files -> DataFiles.remove(newestLog(files))),
 
-            // ---- older log files: of importance only if the newest snapshot cannot be read
+            // ---- older log files, which matter only if the newest snapshot is unreadable
             new Damage(
                     "old record with another body",
                     SERVES,
@@ -68,11 +68,11 @@ record Damage(String name, Consequence consequence, Function<DataFiles, Path> ha
             new Damage("old log gone and newest snapshot damaged", REFUSES, files -> {
                 Path _ = DataFiles.remove(lastButOne(files));
                 Path _ = DataFiles.flip(newestSnapshot(files), 2000);
-                // What it followed is missing.
+                // The error names the log that comes after the gap.
                 return newestLog(files);
             }),
 
-            // ---- the newest snapshot: the one before and the log take its place
+            // ---- the newest snapshot: the previous one and the log replace it
             new Damage("snapshot with another magic", SERVES, files -> DataFiles.flip(newestSnapshot(files), 0)),
             new Damage(
                     "snapshot with another number of sessions",
@@ -84,7 +84,7 @@ record Damage(String name, Consequence consequence, Function<DataFiles, Path> ha
             new Damage("snapshot without content", SERVES, files -> DataFiles.shorten(newestSnapshot(files), 0)),
             new Damage("snapshot that is gone", SERVES, files -> DataFiles.remove(newestSnapshot(files))),
 
-            // ---- the only snapshot: nothing can take its place
+            // ---- the only snapshot: there is no fallback
             new Damage("only snapshot with another magic", REFUSES, files -> DataFiles.flip(onlySnapshot(files), 3)),
             new Damage("only snapshot of another version", REFUSES, files -> DataFiles.flip(onlySnapshot(files), 7)),
             new Damage(
@@ -107,7 +107,7 @@ record Damage(String name, Consequence consequence, Function<DataFiles, Path> ha
                     REFUSES,
                     files -> DataFiles.say(files.acceptedEpoch(), "1\u0000")),
             new Damage("accepted epoch below the current", REFUSES, files -> DataFiles.say(files.acceptedEpoch(), "0")),
-            // A promise is a promise: the leader makes way for one with a higher epoch.
+            // The server rejects lower epochs, so the leader steps down and a higher epoch begins.
             new Damage("accepted epoch far above", SERVES, files -> DataFiles.say(files.acceptedEpoch(), "9")),
             new Damage("accepted epoch with another digit", REFUSES, files -> DataFiles.flip(files.acceptedEpoch(), 0)),
             new Damage(
@@ -124,7 +124,7 @@ record Damage(String name, Consequence consequence, Function<DataFiles, Path> ha
                     SERVES,
                     files -> DataFiles.say(files.versionTwo().resolve("currentEpoch.tmp"), "7")),
 
-            // ---- who it is
+            // ---- myid
             new Damage("my id that is gone", REFUSES, files -> DataFiles.remove(files.myId())),
             new Damage("my id without content", REFUSES, files -> DataFiles.say(files.myId(), "")),
             new Damage("my id that is no number", REFUSES, files -> DataFiles.say(files.myId(), "s\n")),
@@ -134,15 +134,15 @@ record Damage(String name, Consequence consequence, Function<DataFiles, Path> ha
         return ALL;
     }
 
-    /// What a server does that finds its files like that, while its peers are well.
+    /// The reaction of the damaged server while its peers are healthy.
     enum Consequence {
-        /// Names the file in one sentence and ends.
+        /// Exits with an error that names the file.
         REFUSES,
-        /// Ends up with what its peers hold.
+        /// Recovers the same data as its peers.
         SERVES
     }
 
-    /// Does it; returns the file that the server's complaint has to name.
+    /// Corrupts the files, and returns the file that the server's error must name.
     Path doTo(DataFiles files) {
         return harm.apply(files);
     }
@@ -151,7 +151,7 @@ record Damage(String name, Consequence consequence, Function<DataFiles, Path> ha
         return files.logs().getLast();
     }
 
-    /// What leads from the last snapshot but one to the last.
+    /// The log between the last two snapshots.
     private static Path lastButOne(DataFiles files) {
         List<Path> logs = files.logs();
         return logs.get(logs.size() - 2);
@@ -174,7 +174,7 @@ record Damage(String name, Consequence consequence, Function<DataFiles, Path> ha
         return files.snapshots().getLast();
     }
 
-    /// All that are older go, with the log that only they need.
+    /// Deletes all older snapshots and logs.
     private static Path onlySnapshot(DataFiles files) {
         List<Path> snapshots = files.snapshots();
         snapshots.subList(0, snapshots.size() - 1).forEach(DataFiles::remove);

@@ -32,12 +32,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// One of three servers finds its files damaged. It says which one and ends, or it makes good what is
-/// wrong with the help of its peers; in no case does it show anybody what is not so.
+/// One of three servers has corrupt files. It either exits with an error that names the file, or recovers from its
+/// peers. It never serves wrong data.
 ///
-/// Two servers run all the time and go on being written to. The third gets the same old files before
-/// each test, and one damage. It runs in this process where it is started for each damage, as dozens of JVMs would take
-/// a minute.
+/// Two servers keep running and taking writes. Before each test, the third gets the same old files back.
 final class DamageTest {
     @RegisterExtension
     static final Stage stage = new Stage();
@@ -56,14 +54,14 @@ final class DamageTest {
                         Collections.nCopies(3, Flavor.underTest()), Map.of("snapCount", "200", "preAllocSize", "64"))
                 .start();
         victim = ensemble.followers().getFirst();
-        // A session for the snapshots, which must not end meanwhile.
+        // The snapshots should contain a session, so this one must not expire.
         RawSession session = stage.closing(new RawSession(victim, 60_000));
         session.createEphemeral("/ephemeral");
         var files = new DataFiles(victim.dataDirectory());
         int floods = 0;
         do {
             if (!victim.alive()) {
-                // A snapshot was about to be taken when it was stopped.
+                // It was stopped just before a snapshot.
                 victim.start();
                 ensemble.awaitServing();
             }
@@ -81,7 +79,7 @@ final class DamageTest {
                 .isTrue();
     }
 
-    /// When snapshots are taken is left to chance. The newest log is so short that none is about to be.
+    /// Snapshots are taken at random txn counts. A short newest log means that none is imminent.
     private static boolean isRich(DataFiles files) {
         int newest = DataFiles.records(files.logs().getLast()).size();
         return files.snapshots().size() > 2 && files.logs().size() > 2 && newest >= FLOOD && newest <= 2 * FLOOD;
@@ -131,7 +129,7 @@ final class DamageTest {
         Path log = new DataFiles(victim.dataDirectory()).logs().getLast();
         Path _ = DataFiles.flip(log, DataFiles.records(log).getFirst().body());
         assertThat(startInVain()).contains("version-2 can be moved out of " + victim.dataDirectory());
-        // As the complaint advises.
+        // As the error message advises.
         Files.move(victim.versionTwo(), victim.directory().resolve("version-2.damaged." + written));
         victim.start();
         ensemble.awaitServing();
@@ -141,7 +139,7 @@ final class DamageTest {
         Agreement.ofFiles(List.of(victim), image);
     }
 
-    /// Where exactly does not matter: a bit anywhere in any file.
+    /// Flips a random bit in a random file.
     @Test
     @Tag("long")
     void noTurnedBitIsServed() throws Exception {
@@ -162,7 +160,7 @@ final class DamageTest {
         }
     }
 
-    /// Returns what it said before it ended.
+    /// Starts a process that must refuse to start, and returns its output.
     private static String startInVain() throws Exception {
         int before = victim.said().size();
         victim.asProcess().start();

@@ -24,15 +24,15 @@ import org.apache.zookeeper.ZooKeeper.States;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// What operators of large ensembles live through: a link between data centres that is cut, and a disk that is lost.
+/// Failures in large ensembles: a cut link between data centers, and a lost disk.
 final class DataCentresTest {
     private static final int TIMEOUT_MILLIS = 60_000;
 
     @RegisterExtension
     final Stage stage = new Stage();
 
-    /// Three voters here, two observers there. While the link is cut the voters go on, the observers let clients read,
-    /// and a session there whose time is not up lives on afterwards.
+    /// Three voters in one data center, two observers in another. While the link is cut, the voters continue and
+    /// the observers serve reads. An observer's session survives if it has not timed out.
     @Test
     void observersInAnotherDataCentreComeBackWhenTheLinkDoes() throws Exception {
         Ensemble ensemble = stage.cabled(
@@ -73,8 +73,8 @@ final class DataCentresTest {
         }
     }
 
-    /// Its server comes back with the same id and nothing else. It has no vote before it has got everything, so that
-    /// it cannot vote away what it has lost.
+    /// The server returns with its old id and no data. It must not vote before it is synchronized, or committed
+    /// txns could be lost.
     @Test
     void aServerWhoseDiskWasReplacedGetsEverythingBeforeItVotes() throws Exception {
         Ensemble ensemble = stage.ensemble(Collections.nCopies(3, QUORATE), Map.of("db.autocreate", "false"));
@@ -90,7 +90,7 @@ final class DataCentresTest {
             workload.awaitProgress();
             Member leader = ensemble.leader();
             leader.kill();
-            // The last one knows everything, the replaced one nothing: together they are a majority, and must not be.
+            // The remaining server has all txns and the replaced one has none. They must not form a quorum.
             replaced.start();
             Eventually.holds("it says that it waits", () -> saysThatItWaits(replaced));
             assertThat(ensemble.running()).allMatch(member -> member.mode().isEmpty());

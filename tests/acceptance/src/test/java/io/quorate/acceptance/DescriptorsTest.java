@@ -23,7 +23,7 @@ import org.apache.zookeeper.ZooDefs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// More clients than a process may have files and connections open.
+/// More clients than the server has file descriptors.
 final class DescriptorsTest {
     private static final int LIMIT = 256;
 
@@ -37,7 +37,7 @@ final class DescriptorsTest {
                 Map.of("maxClientCnxns", "0", "snapCount", "20", "preAllocSize", "64", "4lw.commands.whitelist", "*"));
         Member server = ensemble.member(1);
         Path limits = Files.writeString(stage.directory().resolve("limits"), "ulimit -n " + LIMIT + "\n");
-        // What a shell reads before the script that starts the server.
+        // Bash runs this file before the start script.
         server.startWith("BASH_ENV", limits.toString());
         ensemble.awaitServing();
         var client = stage.closing(StockClient.connect(server));

@@ -18,10 +18,10 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// Disks that run full while clients write. The server concerned says so and ends, the others go on if
-/// they are enough, and once there is room everything that was acknowledged is there.
+/// Disks fill up while clients write. The affected server logs the error and exits, and the others continue if they
+/// are a quorum. No acknowledged write is lost.
 final class DiskTest {
-    /// Far more than servers write by themselves while a test goes on: only a disk that is filled gets full.
+    /// Far more than a server writes during a test, so a disk is only full when the test fills it.
     private static final int VOLUME_KIB = 64 * 1024;
 
     @RegisterExtension
@@ -44,7 +44,7 @@ final class DiskTest {
 
         Member follower = ensemble.followers().getFirst();
         fillUntilItEnds(volumes, follower);
-        // Still without room it cannot begin either, and says so again.
+        // While the disk is full, a restart fails with the same error.
         int before = follower.said().size();
         follower.start();
         if (follower.awaitServingOrEnd().isPresent()) {
@@ -70,7 +70,7 @@ final class DiskTest {
         Agreement.ofFiles(ensemble, last);
     }
 
-    /// The log has room, and what else a server writes has not.
+    /// The txn log has free space; snapshots and epoch files have none.
     @Test
     void aPromiseThatCannotBeWrittenEndsTheServerAndASnapshotDoesNot() throws Exception {
         Ensemble ensemble = stage.ensemble(
@@ -90,7 +90,7 @@ final class DiskTest {
         Volume volume = volumeOf(poor);
         poor.keepDataIn(volume.root().resolve("data"), poor.directory().resolve("log"));
         ensemble.start();
-        // The leader is the one with the highest id of those who came first, so it is another.
+        // Server 1 has the lowest id, so it does not lead.
         List<Member> others = List.of(ensemble.member(2), ensemble.member(3));
         try (StockClient client = StockClient.connect(others)) {
             Flood.create(client.zk(), "/a", 50);
@@ -114,13 +114,13 @@ final class DiskTest {
             assertThat(poor.lastLines()).contains("cannot write the epoch", "No space left on device");
             volume.makeRoom();
             ensemble.start();
-            // Its server may have been the one that was killed; what is tried twice must be as good as once.
+            // The client's server may have been killed, so the write must be safe to retry.
             Eventually.passes("the client can write", () -> client.zk().setData("/a", new byte[] {1}, -1));
             assertThat(Agreement.amongRunning(ensemble).znodes()).hasSize(1 + 50 + 400);
         }
     }
 
-    /// Where nobody may mount anything: no file may grow beyond some size.
+    /// Uses a file size limit, which needs no permission to mount.
     @Test
     void aFileThatMayNotGrowEndsTheServerToo() throws Exception {
         Ensemble ensemble = stage.ensemble(Collections.nCopies(1, Flavor.underTest()), Map.of("preAllocSize", "16"));
@@ -153,8 +153,7 @@ final class DiskTest {
         assertComplains(member, before);
     }
 
-    /// The last of them has nobody left to write for. Whether it stays or is just about to end cannot be
-    /// seen from outside, so it is asked to end.
+    /// The last server has no quorum and so no writes. It may or may not be about to exit, so the test stops it.
     private static void fillUntilNobodyServes(List<Volume> volumes, Ensemble ensemble) throws Exception {
         var before = new ArrayList<Integer>();
         for (Member member : ensemble.members()) {

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /// `quorate doctor` on servers of both flavors, running and dead.
 final class DoctorCommandTest {
-    /// What tests use and operators should not.
+    /// Overrides the tests' unlimited `maxClientCnxns`, which the doctor would report.
     private static final Map<String, String> SETTINGS = Map.of("snapCount", "1000", "maxClientCnxns", "60");
 
     @RegisterExtension

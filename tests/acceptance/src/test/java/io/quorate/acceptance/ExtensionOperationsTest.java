@@ -28,8 +28,8 @@ import org.apache.zookeeper.proto.MultiHeader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// The operations of ClickHouse Keeper, byte by byte, through leaders and followers; and servers of Apache, which know
-/// nothing of them, in the same ensemble.
+/// ClickHouse Keeper's extra operations, byte by byte, through leaders and followers. Also in ensembles with
+/// ZooKeeper servers, which do not support them.
 final class ExtensionOperationsTest {
     private static final Map<String, String> ENABLED =
             Map.of("extensionOperations", "true", "snapCount", "100", "commitLogCount", "50");

@@ -9,7 +9,7 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.jspecify.annotations.Nullable;
 
-/// Many txns in little time: creations that do not wait for one another.
+/// Creates many znodes quickly, with asynchronous requests.
 public final class Flood {
     private static final int OUTSTANDING = 400;
 
@@ -20,8 +20,7 @@ public final class Flood {
 
     private Flood() {}
 
-    /// Creates `root` and below it as many znodes as make `txns` txns in all; blocks until all are
-    /// acknowledged.
+    /// Creates `root` and descendants, `txns` znodes in total, and blocks until all are acknowledged.
     public static void create(ZooKeeper zk, String root, int txns) throws Exception {
         var failure = new AtomicReference<@Nullable Code>();
         var slots = new Semaphore(OUTSTANDING);

@@ -25,8 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// A disk that neither fails nor completes a flush. Its server stops serving, reports why, and comes
-/// back with the disk.
+/// A disk whose fsync never returns. Its server stops serving, reports why, and recovers when the disk does.
 final class HangingDiskTest {
     private static final Map<String, String> SETTINGS = Map.of("syncLimit", "8", "admin.enableServer", "true");
 

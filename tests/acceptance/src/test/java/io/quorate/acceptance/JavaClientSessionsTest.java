@@ -20,7 +20,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// The life of a session: it begins, moves, goes on after a break, and ends, with its ephemerals.
+/// The life cycle of a session: it is created, moves, survives a lost connection, and ends with its ephemeral
+/// znodes.
 @ExtendWith(SharedEnsemble.class)
 final class JavaClientSessionsTest {
     private static final int SHORT_MILLIS = 2_000;
@@ -50,7 +51,7 @@ final class JavaClientSessionsTest {
         return path;
     }
 
-    /// Its server may be ahead of the observer's. What has not come there yet would seem to be gone.
+    /// The observer's server may lag, and a znode that has not arrived there would look deleted.
     private void awaitSeen(String path) {
         Eventually.holds(
                 path + " is seen at another server", () -> observer.zk().exists(path, false) != null);
@@ -60,7 +61,7 @@ final class JavaClientSessionsTest {
         Eventually.holds(path + " is gone", () -> observer.zk().exists(path, false) == null);
     }
 
-    /// The same id and password on another server, as an application does that has kept both.
+    /// Resumes the session on another server, with its id and password.
     private StockClient attach(ZooKeeper session, byte[] password, int server) {
         String address = ensemble.member(server).address();
         return StockClient.attach(address, SHORT_MILLIS, session.getSessionId(), password);
@@ -143,7 +144,7 @@ final class JavaClientSessionsTest {
             String path1 = createEphemeral(idle1.zk(), "1");
             String path2 = createEphemeral(idle2.zk(), "2");
             String path3 = createEphemeral(idle3.zk(), "3");
-            // A session with the same timeout for which nobody pings tells that the time is up.
+            // An idle session with the same timeout serves as the clock.
             try (var clock = new RawSession(ensemble.member(1), SHORT_MILLIS * 2)) {
                 clock.createEphemeral(root + "/clock");
                 awaitSeen(root + "/clock");

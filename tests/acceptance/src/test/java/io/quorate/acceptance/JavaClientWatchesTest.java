@@ -64,8 +64,7 @@ final class JavaClientWatchesTest {
         actor.zk().delete(root + path, -1);
     }
 
-    /// Exactly these, in this order, and nothing after them up to the end of what has been written so
-    /// far.
+    /// Expects exactly these events, in this order, for all writes so far.
     private void assertSeen(Events seen, String... expected) throws Exception {
         var last = new Events();
         String end = root + "-end";
@@ -135,8 +134,8 @@ final class JavaClientWatchesTest {
         assertThat(events.ofZnodes()).containsExactly("NodeDataChanged " + root + "/a");
     }
 
-    /// Answered by the client's thread for events. Who waits for an answer by itself may be woken before that
-    /// thread has come to the event.
+    /// The callback runs on the client's event thread. A synchronous call could return before that thread has
+    /// delivered the event.
     private int lengthInOrder(String path) {
         var length = new CompletableFuture<Integer>();
         zk.getData(root + path, false, (_, _, _, data, _) -> length.complete(data == null ? 0 : data.length), null);
@@ -215,7 +214,7 @@ final class JavaClientWatchesTest {
         set("/a");
         create("/a/child");
         assertSeen(new Events());
-        // The client tells of the removal itself, whenever it gets to it; the changes after it are not heard.
+        // The client itself reports the removal, at an unspecified time. Later changes cause no events.
         assertThat(events.ofZnodes())
                 .containsExactlyInAnyOrder("DataWatchRemoved " + root + "/a", "ChildWatchRemoved " + root + "/a");
     }

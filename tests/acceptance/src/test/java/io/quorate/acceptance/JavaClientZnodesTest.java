@@ -29,8 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// Apache's client of today, through two servers: what is written through one is read through the
-/// other.
+/// ZooKeeper's current client: writes through one server, reads through another.
 @ExtendWith(SharedEnsemble.class)
 final class JavaClientZnodesTest {
     private final StockClient writer;

@@ -23,8 +23,8 @@ import org.apache.zookeeper.proto.MultiHeader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// A small request can ask for many large values. A server with the small heap of these tests, 192 MB, survives it, and
-/// serves many clients that ask for a lot at once.
+/// A small request can ask for many large values. A server with a heap of 192 MB survives that, also from many
+/// clients at once.
 final class LargeAnswersTest {
     private static final int CREATE = 1;
     private static final int GET_DATA = 4;
@@ -46,7 +46,7 @@ final class LargeAnswersTest {
         };
     }
 
-    /// How many values of the expected length there are in the answer.
+    /// Returns the number of values in the reply that have the expected length.
     private static int values(Member member, int asked) throws Exception {
         try (RawSession session = new RawSession(member, SESSION_MILLIS)) {
             Answer answer = session.ask(MULTI_READ, reads(asked));

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// One znode is set to a large value again and again: the tree is small, and the last txns are not.
+/// One znode is overwritten with large values many times: the tree is small, but the recent txns are large.
 final class LargeValuesTest {
     @RegisterExtension
     final Stage stage = new Stage();

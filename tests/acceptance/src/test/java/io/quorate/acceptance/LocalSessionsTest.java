@@ -26,8 +26,7 @@ import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// Sessions that only their server knows, as clients meet them at a leader and at a follower, of ours among ours and in
-/// ensembles with Apache's.
+/// Local sessions at leaders and followers, in pure and in mixed ensembles.
 final class LocalSessionsTest {
     private static final int SHORT_MILLIS = 2_000;
     private static final Map<String, String> LOCAL = Map.of("localSessionsEnabled", "true");

@@ -18,7 +18,7 @@ import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// One server, where reconfigurations are enabled.
+/// A single server with `reconfigEnabled=true`.
 final class LoneServerTest {
     private static final int INVALID_CONFIGURATION = 2;
 
@@ -30,7 +30,7 @@ final class LoneServerTest {
         Member server = server("true");
         server.start();
         refusesToBeReconfigured(server);
-        // What it has written must not keep it from starting again.
+        // The files that it has written must not prevent a restart.
         server.stop();
         server.start();
         refusesToBeReconfigured(server);

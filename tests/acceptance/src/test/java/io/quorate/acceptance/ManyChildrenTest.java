@@ -25,7 +25,7 @@ import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// A parent with more children than an answer can name: ZooKeeper's own client, as it is, lists them in parts.
+/// A parent with more children than fit in one reply: ZooKeeper's unmodified client lists them page by page.
 final class ManyChildrenTest {
     private static final int MANY = 200_000;
     private static final int TOGETHER = 1_000;
@@ -47,7 +47,7 @@ final class ManyChildrenTest {
         }
     }
 
-    /// Until a part is empty, each begins behind the last name of the one before.
+    /// Each page starts after the last name of the previous page. An empty page is the end.
     private static List<String> inParts(ZooKeeper zk, String parent) throws Exception {
         List<String> all = new ArrayList<>();
         List<String> part = zk.getChildren(parent + PARTS, false);
@@ -90,7 +90,7 @@ final class ManyChildrenTest {
         assertThat(listed.split(", ", -1)).hasSize(MANY);
     }
 
-    /// Servers of Apache have nothing at such a path, and so they say: a client knows at its first question.
+    /// ZooKeeper replies NONODE for such a path, so a client learns from its first request that there is no paging.
     @Test
     void besideServersOfApacheThoseOfOursListInPartsOnTheirOwn() throws Exception {
         Ensemble ensemble =

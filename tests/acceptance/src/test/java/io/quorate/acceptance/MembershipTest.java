@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// Members come and go while the ensemble serves: servers of ours alone, and mixed with Apache's in every part.
+/// Servers join and leave a running ensemble, with Quorate only and mixed with ZooKeeper in every role.
 final class MembershipTest {
     private static final Map<String, String> RECONFIGURABLE =
             Map.of("reconfigEnabled", "true", "standaloneEnabled", "false", "skipACL", "yes");
@@ -66,7 +66,7 @@ final class MembershipTest {
             }
             write(ensemble.member(5), "/joined");
             everybodyHas(ensemble, "/joined");
-            // The first server goes, which has led all the time.
+            // Removes server 1, which has been the leader so far.
             reconfigure(ensemble.member(3), null, "1,2");
             Eventually.holds(
                     "one of the others leads",
@@ -88,9 +88,9 @@ final class MembershipTest {
         comesBackFromItsFiles(ensemble, true);
     }
 
-    /// Each on its own configuration files.
+    /// Restarts each server from the configuration files that it wrote.
     ///
-    /// @param swapped whether each is a server of the other kind now
+    /// @param swapped whether each server restarts as the other flavor
     private static void comesBackFromItsFiles(Ensemble ensemble, boolean swapped) throws Exception {
         ensemble.stop();
         for (int id = 3; id <= 5; id++) {
@@ -247,7 +247,7 @@ final class MembershipTest {
         return admin;
     }
 
-    /// The connection may end with the change, as that of a leader that hands over does; then the configuration tells.
+    /// A reconfiguration can close the connection, for example when the leader hands over, so it is retried.
     private static void reconfigure(Member at, @Nullable String joining, @Nullable String leaving) throws Exception {
         Eventually.passes("reconfigured: " + joining + ", " + leaving, () -> {
             ZooKeeperAdmin admin = admin(at);

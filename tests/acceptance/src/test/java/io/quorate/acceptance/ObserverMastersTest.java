@@ -25,7 +25,7 @@ import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// Observers that follow followers: ours, Apache's at ours, and ours at Apache's.
+/// Observers that connect to followers (observer masters), with Quorate and ZooKeeper in either role.
 final class ObserverMastersTest {
     @RegisterExtension
     final Stage stage = new Stage();
@@ -94,7 +94,7 @@ final class ObserverMastersTest {
         assertThat(observer.zk().exists(path, false)).isNotNull();
     }
 
-    /// The other observer hears of the reconfiguration through its master.
+    /// The remaining observer learns of the reconfiguration from its master.
     private static void leave(Member leaving, Member staying) throws Exception {
         leaving.stop();
         var admin = new ZooKeeperAdmin(staying.address(), StockClient.SESSION_TIMEOUT_MILLIS, _ -> {});

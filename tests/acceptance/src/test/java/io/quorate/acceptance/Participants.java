@@ -11,7 +11,7 @@ import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.ExponentialBackoffRetry;
 
-/// Clients of Curator, each connected to another server, and a subtree for them.
+/// Curator clients, each connected to a different server, and a subtree for them.
 final class Participants implements AutoCloseable {
     static final int NUMBER = 3;
 
@@ -36,18 +36,18 @@ final class Participants implements AutoCloseable {
         return clients.get(participant % clients.size());
     }
 
-    /// The client, once it sees what all have written so far.
+    /// Returns the client after a sync.
     CuratorFramework synced(int participant) throws Exception {
         client(participant).sync().forPath("/");
         return client(participant);
     }
 
-    /// What one of them does.
+    /// The work of one participant.
     interface Part {
         void play(int participant) throws Exception;
     }
 
-    /// Each in a thread of its own; blocks until all have ended.
+    /// Runs all participants concurrently and waits for them.
     static void together(Part part) throws Exception {
         try (var threads = Executors.newFixedThreadPool(NUMBER)) {
             var parts = new ArrayList<Future<?>>();

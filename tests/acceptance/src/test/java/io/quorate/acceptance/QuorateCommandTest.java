@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// The one command, `quorate`, without a terminal: as a service or another program runs it.
+/// The `quorate` command without a terminal, as a service or another program runs it.
 final class QuorateCommandTest {
     @RegisterExtension
     final Stage stage = new Stage();
@@ -31,7 +31,7 @@ final class QuorateCommandTest {
         return Archive.script("quorate", (Object[]) arguments);
     }
 
-    /// `up` counts its ports on from the first one.
+    /// `up` derives all its ports from the first one.
     private static int freePorts(int servers) {
         return Ports.reserve(IntStream.range(0, servers)
                 .boxed()
@@ -131,7 +131,7 @@ final class QuorateCommandTest {
         }
     }
 
-    /// With this flag a JVM ends at once if it cannot use what was kept.
+    /// With `AOTMode=on`, the JVM exits if it cannot use the cache.
     @Test
     void serversUseWhatTheJvmHasLearnedInTheRehearsal() throws Exception {
         Process server = quorate("server", Integer.toString(freePorts(1)), data())

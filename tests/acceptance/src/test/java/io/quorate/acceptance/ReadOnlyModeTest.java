@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A server without a leader that lets clients read, and those clients' way back to a server that has one.
+/// A server without a leader serves read-only clients, and those clients return to a read-write server.
 final class ReadOnlyModeTest {
     private static final int TIMEOUT_MILLIS = 20_000;
 

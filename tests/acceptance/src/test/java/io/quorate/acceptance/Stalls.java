@@ -2,19 +2,19 @@ package io.quorate.acceptance;
 
 import java.time.Duration;
 
-/// How long somebody who works without a pause got nothing done.
+/// Measures the longest time in which a busy client made no progress.
 public final class Stalls {
     private long lastNanos = System.nanoTime();
     private long longestNanos;
 
-    /// To be called whenever something got done.
+    /// Records a successful operation.
     public synchronized void worked() {
         long now = System.nanoTime();
         longestNanos = Math.max(longestNanos, now - lastNanos);
         lastNanos = now;
     }
 
-    /// The longest time without success since this was last asked for; one that goes on counts as well.
+    /// Returns the longest stall since the previous call, including one that still lasts.
     public synchronized Duration takeLongest() {
         long longest = Math.max(longestNanos, System.nanoTime() - lastNanos);
         longestNanos = 0;

@@ -16,12 +16,11 @@ import org.apache.zookeeper.data.Stat;
 import org.apache.zookeeper.server.DataTree;
 import org.jspecify.annotations.Nullable;
 
-/// All znodes with all that a client can know of them, for comparing what servers hold. What servers
-/// keep for themselves, below `/zookeeper`, is left out.
+/// The data and stat of all znodes, for comparing servers. Omits `/zookeeper`.
 public record TreeImage(SortedMap<String, Znode> znodes) {
     private static final String SYSTEM = "/zookeeper";
 
-    /// @param data `null` stays apart from empty
+    /// @param data the text "null" for null, which differs from empty data
     public record Znode(String data, Stat stat) {
         static Znode of(byte @Nullable [] data, Stat stat) {
             return new Znode(
@@ -34,7 +33,7 @@ public record TreeImage(SortedMap<String, Znode> znodes) {
         }
     }
 
-    /// Through one server, brought up to date before. Nobody may write meanwhile.
+    /// Reads the tree from one server after a sync. There must be no concurrent writes.
     public static TreeImage through(Member member) throws Exception {
         try (StockClient client = StockClient.connect(member)) {
             return of(client.zk());
@@ -67,7 +66,7 @@ public record TreeImage(SortedMap<String, Znode> znodes) {
         return new TreeImage(znodes);
     }
 
-    /// Questions on their way: asking one by one would take a round trip each.
+    /// The requests in flight for one znode. Synchronous reads would take a round trip each.
     private record Asked(String path, CompletableFuture<Znode> znode, CompletableFuture<List<String>> children) {
         static Asked of(ZooKeeper zk, String path) {
             var asked = new Asked(path, new CompletableFuture<>(), new CompletableFuture<>());
@@ -95,7 +94,7 @@ public record TreeImage(SortedMap<String, Znode> znodes) {
         return future.get(1, TimeUnit.MINUTES);
     }
 
-    /// Out of a tree that Apache's classes have loaded.
+    /// Converts a tree that ZooKeeper's classes have loaded.
     public static TreeImage of(DataTree tree) throws NoNodeException {
         var znodes = new TreeMap<String, Znode>();
         collect(tree, "/", znodes);
@@ -114,7 +113,7 @@ public record TreeImage(SortedMap<String, Znode> znodes) {
         }
     }
 
-    /// What there is, as there has to be something.
+    /// Fails if the znode does not exist.
     public Znode at(String path) {
         Znode znode = znodes.get(path);
         if (znode == null) {
@@ -123,12 +122,12 @@ public record TreeImage(SortedMap<String, Znode> znodes) {
         return znode;
     }
 
-    /// The names below `path`, of any depth.
+    /// All descendants of `path`.
     public SortedMap<String, Znode> below(String path) {
         return znodes.subMap(path + "/", path + "0");
     }
 
-    /// What differs, for the message of a failure; empty if nothing does.
+    /// One line for each znode that differs.
     public List<String> differences(TreeImage other) {
         var paths = new java.util.TreeSet<>(znodes.keySet());
         paths.addAll(other.znodes.keySet());

@@ -26,9 +26,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// The walk-through that many have learned ZooKeeper by, done as it says: an ensemble of three on one
-/// machine, told apart by ports, with nothing but the archive, an editor and the scripts; then the
-/// election among five.
+/// Follows the popular ZooKeeper tutorial step by step: three servers on one machine, set up with only the archive,
+/// an editor and the scripts. Then the election among five.
 final class TutorialTest {
     /// This server runs without the class cache, as after a download. The others use it, to save time.
     private static final int AS_SHIPPED = 3;
@@ -89,7 +88,7 @@ final class TutorialTest {
         return script(1, "zkCli.sh", words).run();
     }
 
-    /// What `status` shows once the server serves.
+    /// Waits until the server serves, and returns the mode line of `status`.
     private String awaitMode(int id) {
         return Eventually.yields(
                 "status of server " + id + " shows a mode",
@@ -110,7 +109,7 @@ final class TutorialTest {
                         + ". Client address: localhost. Client SSL: false.\n"
                         + "Error contacting service. It is probably not running.\n");
 
-        // Server 2 leads whichever way, if it is the second to be up: its id is larger than that of the first.
+        // Server 2 starts second and has the higher id, so it wins the election.
         startOne(1);
         Eventually.holds("server 1 answers", () -> srvr(1).contains("not currently serving"));
         startOne(2);
@@ -273,7 +272,7 @@ final class TutorialTest {
                         "Mode: follower", "Mode: follower", "Mode: leader", "Mode: follower", "Mode: follower");
     }
 
-    /// Blocks until it answers, and says that it has not found enough others.
+    /// Starts a server and waits until it reports that it has no quorum.
     private static void start(Ensemble ensemble, int id) {
         ensemble.member(id).start();
         Eventually.holds(

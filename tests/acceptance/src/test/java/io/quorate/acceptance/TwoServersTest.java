@@ -23,7 +23,7 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// Two servers and an oracle that tells each whether it may go on alone.
+/// Two servers, and an oracle file that tells each whether it may continue alone.
 final class TwoServersTest {
     @RegisterExtension
     final Stage stage = new Stage();

@@ -7,7 +7,7 @@ import io.quorate.auth.Scheme;
 import io.quorate.model.Identity;
 import java.util.List;
 
-/// A scheme as an operator could write it: whoever knows the watchword is who he says.
+/// An example of a custom scheme: a client that knows the watchword may claim any name.
 public final class WatchwordScheme implements Scheme {
     private static final String WATCHWORD = " says open";
 

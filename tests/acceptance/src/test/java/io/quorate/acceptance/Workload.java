@@ -25,20 +25,20 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
-/// Clients that write all the time and remember what was acknowledged, while servers come and go.
+/// Clients that write continuously while servers stop and start, and that record which writes were acknowledged.
 public final class Workload implements AutoCloseable {
     private static final String ROOT = "/workload";
 
-    /// As long as servers allow: sessions are to outlive every outage.
+    /// The maximum, so that sessions survive every outage.
     private static final int SESSION_MILLIS = 60_000;
 
-    /// Leaves the processors to servers that start and elect.
+    /// Pauses between writes, which leaves CPU time for servers that start and elect.
     private static final Habits STEADY = new Habits(SESSION_MILLIS, Duration.ofMillis(2));
 
-    /// Always has a write under way, for the moment at which a server is killed.
+    /// Always has a write in flight, so that a kill interrupts one.
     static final Habits RESTLESS = new Habits(SESSION_MILLIS, Duration.ZERO);
 
-    /// How many operations of each client must succeed before it is said to be at work.
+    /// The number of successful operations per client that counts as progress.
     private static final int PROGRESS = 20;
 
     private final List<Writer> writers;
@@ -47,8 +47,6 @@ public final class Workload implements AutoCloseable {
         this(ensemble, count, STEADY);
     }
 
-    /// How clients of a workload go about it.
-    ///
     /// @param pause between one write and the next
     public record Habits(int sessionMillis, Duration pause) {}
 
@@ -56,13 +54,13 @@ public final class Workload implements AutoCloseable {
         this(ensemble, ensemble.members(), count, habits);
     }
 
-    /// @param servers of the ensemble that these clients know
+    /// @param servers the members that the clients connect to
     public Workload(Ensemble ensemble, List<Member> servers, int count, Habits habits) throws Exception {
         this(ensemble.connectString(), Ensemble.connectString(servers), count, habits);
     }
 
-    /// @param anywhere where the ensemble is to be found at first
-    /// @param connectString for these clients, which may name places where servers will be later
+    /// @param anywhere the addresses at which the ensemble is reachable now
+    /// @param connectString the addresses for the writers, which may include future addresses of servers
     public Workload(String anywhere, String connectString, int count, Habits habits) throws Exception {
         try (StockClient client = StockClient.connect(anywhere, StockClient.SESSION_TIMEOUT_MILLIS)) {
             String _ = client.zk().create(ROOT, new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
@@ -83,7 +81,7 @@ public final class Workload implements AutoCloseable {
         }
     }
 
-    /// No more writes; sessions stay.
+    /// Stops the writes and keeps the sessions.
     public void pause() throws InterruptedException {
         for (Writer writer : writers) {
             writer.enough = true;
@@ -98,8 +96,8 @@ public final class Workload implements AutoCloseable {
         writers.forEach(Writer::failIfSurprised);
     }
 
-    /// Whether everything acknowledged is there, and nothing that nobody has asked for. To be called
-    /// after {@link #pause}.
+    /// Asserts that the tree has every acknowledged write, and nothing that no client wrote. Call {@link #pause}
+    /// first.
     public void verify(TreeImage image) {
         writers.forEach(writer -> writer.verify(image));
     }
@@ -108,7 +106,7 @@ public final class Workload implements AutoCloseable {
         return writers.stream().mapToInt(writer -> writer.acknowledged.get()).sum();
     }
 
-    /// The longest time for which one of the clients got nothing done, since it was last asked for.
+    /// The longest time without progress of any client since the previous call.
     public Duration takeLongestStall() {
         return writers.stream()
                 .map(writer -> writer.stalls.takeLongest())
@@ -120,14 +118,13 @@ public final class Workload implements AutoCloseable {
         writers.forEach(writer -> writer.client.close());
     }
 
-    /// Whatever is still going on comes to its end.
     @Override
     public void close() {
         writers.forEach(writer -> writer.enough = true);
         endSessions();
     }
 
-    /// What there is of the workload's ephemerals.
+    /// The paths of the workload's ephemeral znodes.
     static List<String> ephemerals(TreeImage image) {
         return image.below(ROOT).entrySet().stream()
                 .filter(entry -> entry.getValue().stat().getEphemeralOwner() != 0)
@@ -135,8 +132,8 @@ public final class Workload implements AutoCloseable {
                 .toList();
     }
 
-    /// One client. What it writes nobody else writes, so it can tell from what it finds whether a write
-    /// whose answer was lost has happened.
+    /// One client. It is the only writer of its subtree, so it can find out whether a write with a lost reply was
+    /// applied.
     private static final class Writer {
         private final String path;
         private final Habits habits;
@@ -150,7 +147,7 @@ public final class Workload implements AutoCloseable {
         /// Names of sequential znodes, with the number that was written into each.
         private final SortedMap<String, Integer> created = new TreeMap<>();
 
-        /// Numbers of creations whose answers were lost.
+        /// The numbers of creates whose replies were lost.
         private final Set<Integer> unknown = new HashSet<>();
 
         private int version;
@@ -190,11 +187,11 @@ public final class Workload implements AutoCloseable {
         private void failIfSurprised() {
             Throwable unexpected = surprise;
             if (unexpected != null) {
-                throw new AssertionError(path + " met with a surprise", unexpected);
+                throw new AssertionError(path + " failed", unexpected);
             }
         }
 
-        /// Repeats a write that does no harm when done twice, for as long as its answer gets lost.
+        /// Retries an idempotent write after each connection loss.
         private void until(Write write) throws Exception {
             while (true) {
                 try {
@@ -214,7 +211,7 @@ public final class Workload implements AutoCloseable {
             try {
                 String _ = zk().create(wanted, new byte[0], Ids.OPEN_ACL_UNSAFE, mode);
             } catch (KeeperException.NodeExistsException e) {
-                // By the attempt before this one.
+                // Created by the previous attempt.
                 Stat stat = zk().exists(wanted, false);
                 long owner = mode.isEphemeral() ? zk().getSessionId() : 0;
                 assertThat(stat.getEphemeralOwner()).as("owner of %s", wanted).isEqualTo(owner);
@@ -248,7 +245,7 @@ public final class Workload implements AutoCloseable {
                 try {
                     Stat _ = zk().setData(path + "/counter", next, version);
                 } catch (KeeperException.BadVersionException e) {
-                    // The attempt before this one has done it.
+                    // The previous attempt succeeded.
                     assertThat(zk().getData(path + "/counter", false, null)).isEqualTo(next);
                 }
             });
@@ -267,7 +264,7 @@ public final class Workload implements AutoCloseable {
                     try {
                         zk().delete(path + "/ephemeral-" + previous, -1);
                     } catch (KeeperException.NoNodeException e) {
-                        // Deleted by the attempt before this one.
+                        // Deleted by the previous attempt.
                     }
                 });
             }

@@ -1,14 +1,12 @@
-/// What users of ZooKeeper do, done with their own tools against Quorate: the tutorial by hand,
-/// Apache's Java clients of today and of long ago, Curator, kazoo; servers killed and restarted;
-/// Apache's servers beside ours, and on our files; disks that run full, and files that are damaged.
+/// Tests Quorate the way ZooKeeper's users work: the tutorial, old and new Java clients, Curator and kazoo; killed
+/// and restarted servers; mixed ensembles; full disks and corrupt files.
 ///
-/// It relies on the package `harness` for servers, and on nothing of Quorate but the packed archive. What
-/// must be judged by rules of our own is in the package `storm`.
+/// The package `harness` provides the servers. The package `storm` checks client histories against the simulation's
+/// reference implementation.
 ///
-/// It promises that what passes here works for somebody who has never heard of Quorate's inside.
+/// The tests observe only what a user can see: client protocols, files, logs and exit codes.
 ///
-/// What newcomers get wrong: testing details. What a unit test can show belongs there; here a second of
-/// waiting costs every build a second.
+/// These tests are slow. Anything that a unit test can show belongs in a unit test.
 @NullMarked
 package io.quorate.acceptance;
 

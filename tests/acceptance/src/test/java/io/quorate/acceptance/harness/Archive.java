@@ -8,12 +8,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The archive that operators download: what is tested is what is in there.
+/// The distribution archive under test.
 public final class Archive {
-    /// Where this module builds.
+    /// The build directory of this module.
     static final Path TARGET = Path.of(System.getProperty("acceptance.directory", "target"));
 
-    /// Everything that the tests of this process write is below it. Others may run beside it.
+    /// The working directory of this test JVM. Other forks have their own.
     static final Path WORKSHOP = TARGET.resolve("tests-" + System.getProperty("tests.process", "1"));
 
     private Archive() {}
@@ -22,7 +22,7 @@ public final class Archive {
         static final UnpackedOnce COPY = new UnpackedOnce(archive());
     }
 
-    /// One copy for all servers that do not need one of their own.
+    /// The unpacked copy that all tests share. Do not modify it.
     public static Path unpackedOnce() {
         return Shared.COPY.home();
     }
@@ -54,7 +54,7 @@ public final class Archive {
         return archive;
     }
 
-    /// Unpacks it below `directory` and returns the one directory that was in it.
+    /// Unpacks a fresh copy into `directory` and returns its home directory.
     public static Path unpackInto(Path directory) {
         Path archive = archive();
         try {

@@ -17,14 +17,14 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/// A program that says something line by line, and now and then waits for an answer.
+/// A child process that the test talks to line by line, over standard input and output.
 public final class Conversation implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private final Path complaints;
     private final Process process;
     private final BufferedWriter answers;
-    /// The last one is empty.
+    /// An empty element marks the end of the output.
     private final BlockingQueue<Optional<String>> said = new LinkedBlockingQueue<>();
 
     private Conversation(Command command, Path complaints) throws IOException {
@@ -34,7 +34,7 @@ public final class Conversation implements AutoCloseable {
         Thread.ofVirtual().name("listener").start(this::listen);
     }
 
-    /// @param directory where what the program complains about is kept
+    /// @param directory the working directory, which also keeps the standard error
     public static Conversation with(Command command, Path directory) {
         try {
             return new Conversation(command.in(directory), Files.createTempFile(directory, "program-", ".err"));
@@ -49,25 +49,25 @@ public final class Conversation implements AutoCloseable {
                 said.add(Optional.of(line));
             }
         } catch (IOException e) {
-            said.add(Optional.of("(cannot be heard any more: " + e + ")"));
+            said.add(Optional.of("(cannot read the output: " + e + ")"));
         }
         said.add(Optional.empty());
     }
 
-    /// Blocks until it says the next thing; empty if it has ended, and well.
+    /// Blocks until the next line. Returns empty if the program has exited with code 0.
     public Optional<String> next() {
         try {
             Optional<String> line = said.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS);
             if (line == null) {
-                throw new AssertionError("silent for " + PATIENCE.toSeconds() + " s" + complaints());
+                throw new AssertionError("no output for " + PATIENCE.toSeconds() + " s" + complaints());
             }
             if (line.isEmpty() && (!process.waitFor(10, TimeUnit.SECONDS) || process.exitValue() != 0)) {
-                throw new AssertionError("it did not end well" + complaints());
+                throw new AssertionError("the program did not exit with code 0" + complaints());
             }
             return line;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new AssertionError("interrupted while listening", e);
+            throw new AssertionError("interrupted while waiting for output", e);
         }
     }
 
@@ -84,11 +84,10 @@ public final class Conversation implements AutoCloseable {
             answers.write(line + "\n");
             answers.flush();
         } catch (IOException e) {
-            throw new UncheckedIOException("it does not listen any more" + complaints(), e);
+            throw new UncheckedIOException("cannot write to the program" + complaints(), e);
         }
     }
 
-    /// To signal it.
     public long pid() {
         return process.pid();
     }

@@ -11,8 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The files in which a server keeps its state, as somebody sees them who knows the format and wants to
-/// do harm. The server must not be running.
+/// Reads and corrupts a server's data files. Corrupt them only while the server is stopped.
 ///
 /// @param directory the `dataDir`
 public record DataFiles(Path directory) {
@@ -77,12 +76,12 @@ public record DataFiles(Path directory) {
         }
     }
 
-    /// What compresses a file may be named behind it.
+    /// The name may end with a compression suffix.
     private static String zxid(String name) {
         return name.split("\\.", -1)[1];
     }
 
-    /// What a log file holds, without a look at checksums.
+    /// The positions of the records in a log file. Checksums are not verified.
     public static List<Place> records(Path log) {
         ByteBuffer bytes = ByteBuffer.wrap(content(log));
         var places = new ArrayList<Place>();
@@ -95,7 +94,7 @@ public record DataFiles(Path directory) {
         return places;
     }
 
-    /// The txns of a log file, as they were proposed; a record that is being written is not among them.
+    /// The serialized txns of a log file, without an incomplete last record.
     public static List<byte[]> entries(Path log) {
         byte[] bytes = content(log);
         return records(log).stream()
@@ -112,7 +111,7 @@ public record DataFiles(Path directory) {
         }
     }
 
-    /// Turns a bit round; returns the file.
+    /// Flips one bit and returns the file.
     public static Path flip(Path file, int offset) {
         byte[] bytes = content(file);
         bytes[offset] ^= 0x10;
@@ -125,7 +124,7 @@ public record DataFiles(Path directory) {
         return write(file, bytes);
     }
 
-    /// Nothing but zeros from there on.
+    /// Fills the file with zeros from `offset` to its end.
     public static Path zero(Path file, int offset) {
         byte[] bytes = content(file);
         java.util.Arrays.fill(bytes, offset, bytes.length, (byte) 0);
@@ -144,7 +143,7 @@ public record DataFiles(Path directory) {
         return write(file, longer);
     }
 
-    /// Puts the text in place of all there was.
+    /// Replaces the content of the file.
     public static Path say(Path file, String text) {
         return write(file, text.getBytes(java.nio.charset.StandardCharsets.US_ASCII));
     }
@@ -171,7 +170,7 @@ public record DataFiles(Path directory) {
         }
     }
 
-    /// Makes the same files below another directory, in place of what is there.
+    /// Copies the data directory to `other`, replacing its content.
     public void copyTo(Path other) {
         Stage.remove(other);
         try (Stream<Path> tree = Files.walk(directory)) {

@@ -15,10 +15,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Servers that know one another, on loopback.
+/// The servers of one ensemble, on loopback.
 public final class Ensemble implements AutoCloseable {
-    /// Ticks are short, so that sessions can be short; limits are generous, as a busy machine lets
-    /// anyone wait.
+    /// Short ticks allow short sessions. The limits are generous, so that a busy machine causes no timeouts.
     private static final Map<String, String> SETTINGS = Map.of(
             "tickTime", "500",
             "initLimit", "60",
@@ -35,16 +34,17 @@ public final class Ensemble implements AutoCloseable {
     private final @Nullable Cables cables;
     private final Duration syncLimit;
 
-    /// @param cabled whether whatever servers and clients say to servers goes through {@link #cables}
+    /// @param cabled whether all traffic passes through the proxies of {@link #cables}
     Ensemble(Path directory, List<Flavor> flavors, Map<String, String> settings, boolean cabled) {
         this(directory, new Plan(flavors, flavors.size(), Set.of()), settings, cabled);
     }
 
-    /// Who is to be in an ensemble.
+    /// The members of an ensemble.
     ///
     /// @param flavors of servers 1, 2, ...
-    /// @param founders so many of these know one another; each of the others knows them and itself
-    /// @param observers ids
+    /// @param founders the size of the initial configuration; a later server's `zoo.cfg` lists the founders and
+    /// itself
+    /// @param observers the ids of the observers
     public record Plan(List<Flavor> flavors, int founders, Set<Integer> observers) {
         public Plan {
             flavors = List.copyOf(flavors);
@@ -54,7 +54,7 @@ public final class Ensemble implements AutoCloseable {
 
     Ensemble(Path directory, Plan plan, Map<String, String> settings, boolean cabled) {
         this.plan = plan;
-        // A port that is the same for all servers asks for a host for each.
+        // All servers use the same `observerMasterPort`, so each needs its own address.
         boolean apart = settings.containsKey("observerMasterPort");
         var all = new ArrayList<Member>();
         for (Flavor flavor : plan.flavors()) {
@@ -95,12 +95,12 @@ public final class Ensemble implements AutoCloseable {
         return this;
     }
 
-    /// What lies between the servers; only if they were asked for with cables.
+    /// The proxies between the servers. Only for an ensemble from {@link Stage#cabled}.
     public Cables cables() {
         return java.util.Objects.requireNonNull(cables, "servers without cables");
     }
 
-    /// How long servers that are in step with a leader wait for one another's signs of life.
+    /// `syncLimit` as a duration.
     public Duration syncLimit() {
         return syncLimit;
     }
@@ -113,7 +113,7 @@ public final class Ensemble implements AutoCloseable {
         return members.get(id - 1);
     }
 
-    /// All of them, for a client that does not care.
+    /// The client addresses of all members.
     public String connectString() {
         return connectString(members);
     }
@@ -122,11 +122,11 @@ public final class Ensemble implements AutoCloseable {
         return members.stream().map(Member::address).collect(Collectors.joining(","));
     }
 
-    /// Starts those that are not running and blocks until one leads and all others follow.
+    /// Starts all stopped servers and blocks until one leads and the others follow.
     public Ensemble start() {
         members.stream().filter(member -> !member.alive()).forEach(Member::start);
         awaitServing();
-        // A process that has said its last words is there for a moment more, and is not started again.
+        // A server that was about to exit still counted as running, and was not restarted.
         for (Member member : members) {
             if (!member.alive()) {
                 throw new AssertionError(member + " ended while others were started\n" + member.lastLines());
@@ -135,8 +135,8 @@ public final class Ensemble implements AutoCloseable {
         return this;
     }
 
-    /// The same, from empty disks and with this one leading: it is elected as the largest of a first majority, and
-    /// the others find it leading.
+    /// Starts the ensemble from empty disks with server `id` as leader. That server has the highest id in the first
+    /// quorum, and the others join later.
     public Ensemble startLedBy(int id) {
         int majority = (members.size() - plan.observers().size()) / 2 + 1;
         members.stream().limit(majority - 1).forEach(Member::start);
@@ -170,7 +170,7 @@ public final class Ensemble implements AutoCloseable {
         return members.stream().filter(Member::alive).toList();
     }
 
-    /// Blocks until one leads.
+    /// Blocks until there is a leader.
     public Member leader() {
         return Eventually.yields(
                 "a server leads",
@@ -184,14 +184,13 @@ public final class Ensemble implements AutoCloseable {
         return running().stream().filter(member -> member != leader).toList();
     }
 
-    /// The power fails everywhere at once.
+    /// Kills all servers at the same time.
     public void killAll() {
         members.forEach(Member::shoot);
         members.forEach(Member::kill);
     }
 
-    /// Asks all to end and waits for them one by one, the leader last: the others need not elect
-    /// another one meanwhile.
+    /// Stops the servers one by one. The leader is last, to avoid an election.
     public void stop() {
         List<Member> byRole = running().stream()
                 .sorted(java.util.Comparator.comparing(
@@ -200,7 +199,6 @@ public final class Ensemble implements AutoCloseable {
         byRole.forEach(Member::stop);
     }
 
-    /// Leaves no process behind, whatever the test has done.
     @Override
     public void close() {
         killAll();

@@ -11,9 +11,9 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Whose server it is.
+/// The implementation and version of a server.
 public enum Flavor {
-    /// Ours, from the archive, started the way operators start it.
+    /// As a process, it is started from the archive by `zkServer.sh`.
     QUORATE("Quorate") {
         @Override
         Command command(Path config) {
@@ -25,7 +25,7 @@ public enum Flavor {
         }
     },
 
-    /// The one that others are used to, from the jars of the tests' class path.
+    /// The newest ZooKeeper, from the test class path.
     APACHE("3.10.0") {
         @Override
         Command command(Path config) {
@@ -34,7 +34,7 @@ public enum Flavor {
         }
     },
 
-    /// Older ones, each from its own jars. They know neither properties nor keys that came later.
+    /// Older releases of ZooKeeper, each from its own jars. They always run as processes.
     APACHE_3_9("3.9.7"),
     APACHE_3_8("3.8.6"),
     APACHE_3_7("3.7.2"),
@@ -45,7 +45,7 @@ public enum Flavor {
     private static final String HEAP_MIB = "192";
     private static final String MAIN = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
 
-    /// Several of these share a small machine: few threads, quick starts and little memory come first.
+    /// Many test JVMs share a small machine, so these options favor a fast start, few threads and little memory.
     static final List<String> JVM_FLAGS = List.of(
             Leash.MARK,
             "-XX:+UseSerialGC",
@@ -54,8 +54,8 @@ public enum Flavor {
             "-Xss512k",
             // Fewer page faults.
             "-XX:+UseTransparentHugePages",
-            // What was hot in the rehearsal is compiled at once, which takes longer than these servers live. Java 21
-            // does not know it.
+            // Compiling the hot methods of the AOT cache takes longer than these servers run. Java 21 does not know
+            // the option.
             "-XX:+IgnoreUnrecognizedVMOptions",
             "-XX:+UnlockDiagnosticVMOptions",
             "-XX:-AOTReplayTraining");
@@ -66,13 +66,12 @@ public enum Flavor {
         this.version = version;
     }
 
-    /// As people call it.
+    /// The name in reports.
     public String title() {
         return this == QUORATE ? version : "Apache " + version;
     }
 
-    /// Whether tests can ask it for the digests of its tree. Older ones need an HTTP server that is not in the jars
-    /// here.
+    /// Whether tests can read the server's tree digests. The jars of older releases lack the HTTP server for that.
     public boolean tellsDigests() {
         return this == QUORATE || this == APACHE;
     }
@@ -83,12 +82,12 @@ public enum Flavor {
     }
 
     Command command(Path config) {
-        // Between servers TLS takes Netty.
+        // Quorum TLS needs Netty.
         String jars = JavaClient.jars(List.of(version, "servers")) + File.pathSeparator + jarsOfTests("netty-");
         return ofApache(config, List.of(), jars);
     }
 
-    /// Without folders, which a JVM cannot keep the classes of.
+    /// Jars only: class data sharing does not support directories.
     private static String jarsOfTests(String prefix) {
         return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
                 .filter(entry -> entry.endsWith(".jar")
@@ -100,7 +99,7 @@ public enum Flavor {
         var words = new ArrayList<String>();
         words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         words.addAll(JVM_FLAGS);
-        // The first to end keeps the classes that it has loaded, which saves the others a third of their start.
+        // The first server to exit writes a class archive, which makes later starts a third faster.
         words.add("-XX:+AutoCreateSharedArchive");
         words.add("-XX:SharedArchiveFile="
                 + Archive.TARGET.resolve("apache-" + version + ".jsa").toAbsolutePath());
@@ -118,14 +117,13 @@ public enum Flavor {
         return Command.of(words);
     }
 
-    /// Has the scripts of the archive start JVMs that are small, and that end with the JVM of the
-    /// tests.
+    /// Makes the archive's scripts start small JVMs that are killed when the test's JVM exits.
     public static Command marked(Command command) {
         String flags = String.join(" ", JVM_FLAGS);
         return command.with("SERVER_JVMFLAGS", flags).with("CLIENT_JVMFLAGS", flags);
     }
 
-    /// Ours, unless tests are run with `-Dacceptance.flavor=APACHE`, to see what they expect confirmed.
+    /// Quorate by default. `-Dacceptance.flavor=APACHE` checks the tests' expectations against ZooKeeper.
     public static Flavor underTest() {
         return valueOf(System.getProperty("acceptance.flavor", QUORATE.name()));
     }

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// Makes the flushes of one server wait, through a library that is preloaded into its process.
+/// Blocks or delays the fsyncs of one server, with a library that is preloaded into its process.
 public final class HangingDisk implements AutoCloseable {
     private static final Path SOURCE = Path.of("src/test/resources/hanging_disk.c");
 

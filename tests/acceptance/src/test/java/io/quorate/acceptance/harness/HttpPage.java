@@ -6,7 +6,7 @@ import java.net.URI;
 import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
 
-/// What a server on this machine shows to browsers.
+/// An HTTP GET on loopback.
 final class HttpPage {
     private static final int TIMEOUT_MILLIS = 5_000;
 

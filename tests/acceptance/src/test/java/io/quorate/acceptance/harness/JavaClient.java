@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.jspecify.annotations.NullMarked;
 
-/// Apache's Java client of one version: the program of package {@code io.quorate.acceptance.program} is
-/// compiled and run with its jars and nothing newer on the class path.
+/// One release of ZooKeeper's Java client. The program in package {@code io.quorate.acceptance.program} is compiled
+/// and run with only that release's jars.
 ///
 /// @param version its jars are in `target/java-clients`, where the build puts them
 public record JavaClient(String version) {
@@ -23,9 +23,9 @@ public record JavaClient(String version) {
     private static final Path CLASSES = Archive.TARGET.resolve("test-classes").toAbsolutePath();
     private static final Path SOURCES = Path.of(System.getProperty("acceptance.sources", "src/test/java"));
 
-    /// The program, about to be run.
+    /// Compiles the program and returns the command that runs it.
     ///
-    /// @param steps names of classes that this client has all the methods for
+    /// @param steps the step classes that this release supports
     public Command program(String connectString, List<String> steps) {
         Path compiled = JARS.resolve(version).resolve("program");
         String jars = jars();
@@ -45,7 +45,7 @@ public record JavaClient(String version) {
                 "-cp",
                 String.join(":", classPath),
                 Program.class.getName(),
-                // An address would not reach the resolver that the oldest client depends on.
+                // A numeric address would bypass the resolver that the 3.4 client needs.
                 resolvesTheTextOfAddresses ? connectString.replace("127.0.0.1", "localhost") : connectString));
         words.addAll(steps);
         return Command.of(words);
@@ -70,7 +70,7 @@ public record JavaClient(String version) {
         }
     }
 
-    /// What else the named classes need is found beside them; steps for newer clients are not touched.
+    /// Compiles only the named steps and their dependencies, as steps for newer clients would not compile.
     private static void compile(List<String> steps, String jars, Path into) {
         String nullness = NullMarked.class
                 .getProtectionDomain()

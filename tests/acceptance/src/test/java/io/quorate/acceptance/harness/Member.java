@@ -33,7 +33,7 @@ public final class Member {
             || Boolean.getBoolean("tests.long")
             || System.getProperty("acceptance.java") != null;
 
-    /// How often a leader looks for containers to tidy up. Apache's take it as a property of the system only.
+    /// The interval of the leader's check for empty containers. ZooKeeper reads it only as a system property.
     private static final String SWEEPS = "znode.container.checkIntervalMs";
 
     private final int id;
@@ -53,7 +53,7 @@ public final class Member {
     private boolean forked = ALL_FORKED;
     private boolean changedHands;
 
-    /// @param host where the other servers find it
+    /// @param host the address at which its peers reach it
     Member(int id, Path directory, Flavor flavor, String host) {
         this.id = id;
         this.host = host;
@@ -62,9 +62,9 @@ public final class Member {
         this.dataDirectory = directory.resolve("data");
     }
 
-    /// Writes what an operator would write, before the first start.
+    /// Writes `zoo.cfg` and `myid` before the first start.
     ///
-    /// @param servers the lines about all servers; none for a server that is alone
+    /// @param servers the `server.N` lines; empty for a standalone server
     void configure(List<String> servers, Map<String, String> settings) throws IOException {
         Files.createDirectories(directory);
         sweeps = settings.get(SWEEPS);
@@ -80,8 +80,7 @@ public final class Member {
         keepDataIn(directory.resolve("data"), directory.resolve("data"));
     }
 
-    /// Has everything that must survive in other places than usual from the next start on; there must
-    /// be nothing yet.
+    /// Sets `dataDir` and `dataLogDir` for the next start. Existing files are not moved.
     ///
     /// @param data for snapshots and epochs
     /// @param log for the txn log
@@ -93,17 +92,17 @@ public final class Member {
         Files.writeString(config(), configuration + "dataDir=" + data + "\n" + logLine);
     }
 
-    /// What others need to know of it.
+    /// Its `server.N` line.
     String line() {
         return line(quorumPort, electionPort);
     }
 
-    /// The same for one who has to reach it at other ports.
+    /// Its `server.N` line with the ports of proxies.
     String line(int atQuorumPort, int atElectionPort) {
         return "server." + id + "=" + host + ":" + atQuorumPort + ":" + atElectionPort;
     }
 
-    /// What a reconfiguration says of it.
+    /// Its `server.N` line for `reconfig`.
     ///
     /// @param role `participant` or `observer`
     public String specification(String role) {
@@ -118,7 +117,7 @@ public final class Member {
         return flavor;
     }
 
-    /// Whether a server of another flavor has written to its files, too.
+    /// Whether the server has ever been started as another flavor.
     public boolean hasChangedHands() {
         return changedHands;
     }
@@ -151,7 +150,7 @@ public final class Member {
         return dataDirectory;
     }
 
-    /// Where logs, snapshots and epochs are.
+    /// The directory of txn logs, snapshots and epoch files.
     public Path versionTwo() {
         return dataDirectory().resolve("version-2");
     }
@@ -311,7 +310,7 @@ public final class Member {
         return server.exitCode();
     }
 
-    /// Everything it has said since its first start, so far.
+    /// The lines of `server.log`, from all starts so far.
     public List<String> said() throws IOException {
         return Files.exists(log())
                 ? Files.readString(log(), StandardCharsets.ISO_8859_1).lines().toList()
@@ -322,19 +321,19 @@ public final class Member {
         return FourLetterWord.ask(clientPort, word);
     }
 
-    /// Where its HTTP admin server listens, if the settings ask for one.
+    /// The port of the HTTP admin server, if that is enabled.
     public int adminPort() {
         return adminPort;
     }
 
-    /// What its HTTP admin server shows, if the settings ask for one.
+    /// Fetches a page from the HTTP admin server.
     public String page(String path) throws IOException {
         return HttpPage.read(adminPort, path);
     }
 
-    /// Blocks until its HTTP admin server answers, which may be a moment after clients are served.
+    /// Blocks until the HTTP admin server responds, which can be shortly after clients are served.
     public void awaitPages() {
-        Eventually.holds(this + " shows its pages", () -> {
+        Eventually.holds(this + " answers HTTP requests", () -> {
             try {
                 return !page("/commands/ruok").isEmpty();
             } catch (ConnectException _) {
@@ -343,7 +342,7 @@ public final class Member {
         });
     }
 
-    /// What its tree added up to after certain zxids: ours tells it by a word, Apache's by its admin server.
+    /// Recent tree digests by zxid. Quorate reports them by a four-letter word, ZooKeeper by its admin server.
     public Map<Long, Long> digests() throws IOException {
         String told = flavor == Flavor.QUORATE ? ask("hash") : page("/commands/hash");
         Pattern one = flavor == Flavor.QUORATE
@@ -356,7 +355,7 @@ public final class Member {
                         match -> Long.parseLong(match.group(1), radix), match -> Long.parseLong(match.group(2))));
     }
 
-    /// Empty if it is not there or does not serve.
+    /// Empty if the server is down or not serving.
     public Optional<Mode> mode() {
         if (!alive()) {
             return Optional.empty();
@@ -368,16 +367,16 @@ public final class Member {
         }
     }
 
-    /// Blocks until it serves clients.
+    /// Blocks until the server serves clients.
     public Mode awaitServing() {
         Optional<Mode> mode = awaitServingOrEnd();
         if (mode.isEmpty()) {
-            throw new AssertionError(this + " ended by itself with exit code " + exitCode() + "\n" + lastLines());
+            throw new AssertionError(this + " exited with code " + exitCode() + "\n" + lastLines());
         }
         return mode.get();
     }
 
-    /// Blocks until it serves clients, or has ended by itself; then the answer is empty.
+    /// Blocks until the server serves clients or exits. Returns empty if it has exited.
     public Optional<Mode> awaitServingOrEnd() {
         return Eventually.yields(this + " serves", () -> {
             Optional<Mode> mode = mode();
@@ -385,13 +384,13 @@ public final class Member {
         });
     }
 
-    /// Blocks until it has ended by itself; returns the exit code.
+    /// Blocks until the server exits by itself, and returns the exit code.
     public int awaitEnd() {
-        Eventually.holds(this + " ends by itself", () -> !alive());
+        Eventually.holds(this + " exits", () -> !alive());
         return exitCode();
     }
 
-    /// For messages of failures.
+    /// The end of `server.log`, for failure messages.
     public String lastLines() {
         try {
             List<String> lines = said();

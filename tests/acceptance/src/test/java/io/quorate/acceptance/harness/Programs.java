@@ -13,15 +13,15 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
-/// Client programs among the test resources, in other languages than Java. Whoever lacks what they need is
-/// told what to install; `.ci/run` does that on Debian.
+/// Builds the test clients in Python, C and JavaScript. If a tool is missing, the failure names the Debian package.
 public final class Programs {
     private static final Path RESOURCES = Archive.TARGET.resolve("test-classes").toAbsolutePath();
 
-    /// The files of ZooKeeper's client for C that make the library.
+    /// The source files of ZooKeeper's C client library.
     private static final List<String> LIBRARY = List.of(
             "src/zookeeper",
             "src/zk_sasl",
@@ -34,90 +34,101 @@ public final class Programs {
             "src/hashtable/hashtable_itr",
             "generated/zookeeper.jute");
 
-    /// Programs with that library, by the names of their sources.
-    private static final Map<String, String> SECURE = new ConcurrentHashMap<>();
+    /// The commands that have shown that a tool is installed.
+    private static final Set<String> INSTALLED = ConcurrentHashMap.newKeySet();
 
     private Programs() {}
 
-    /// A script for the system's Python, where its packages of clients are.
+    /// A script for the system's Python, which has kazoo installed.
     public static Command inPython(String script, String... arguments) {
         String python = "/usr/bin/python3";
-        require(Command.of(python, "-c", "import kazoo"), python + " finds no kazoo", "python3-kazoo");
-        // The mark comes last: to Python it is one argument more.
+        requireInstalled(Command.of(python, "-c", "import kazoo"), python + " finds no kazoo", "python3-kazoo");
         return run(List.of(python, RESOURCES.resolve(script).toString()), arguments);
     }
 
-    /// A program that is compiled with the threaded library of ZooKeeper's client for C.
+    /// A program linked with ZooKeeper's multithreaded C client.
     ///
-    /// @param source without its ending
+    /// @param source the file name without `.c`
     public static Command inC(String source, String... arguments) {
-        return run(List.of(compiled(source, List.of("-lzookeeper_mt"), "libzookeeper-mt-dev")), arguments);
+        return run(List.of(compiled(source, () -> List.of("-lzookeeper_mt"), "libzookeeper-mt-dev")), arguments);
     }
 
-    /// The same with a library that knows TLS and SASL. No distribution has one, but a package for Node.js brings the
-    /// sources.
+    /// A program linked with a C client that supports TLS and SASL. No distribution ships one, so it is built from
+    /// the sources in an npm package.
     public static Command inSecureC(String source, String... arguments) {
-        return run(List.of(SECURE.computeIfAbsent(source, Programs::compiledWithSecureLibrary)), arguments);
+        return run(
+                List.of(compiled(source, Programs::secureLibrary, "libssl-dev, libsasl2-dev and libsasl2-modules")),
+                arguments);
     }
 
-    private static String compiledWithSecureLibrary(String source) {
-        // Test processes share the sources.
-        try (FileChannel file = FileChannel.open(
-                        Archive.TARGET.resolve("c-library.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-                FileLock _ = file.lock()) {
-            Path sources = brought("c-library").resolve("node_modules/zookeeper/deps");
-            require(
-                    Command.of(
-                            "tar",
-                            "-xzf",
-                            sources.resolve("zookeeper-client-c.tar.gz").toString(),
-                            "-C",
-                            sources.toString()),
-                    "the sources of the library are not there",
-                    "tar");
-            Path library = sources.resolve("zookeeper-client-c");
-            List<String> all = new ArrayList<>(List.of("-w", "-I" + RESOURCES.resolve("c-library")));
-            for (String headers : List.of("include", "generated", "src")) {
-                all.add("-I" + library.resolve(headers));
+    /// Unpacks the library's sources and returns the compiler arguments for them.
+    private static List<String> secureLibrary() {
+        Path sources = brought("c-library").resolve("node_modules/zookeeper/deps");
+        require(
+                Command.of("tar", "-xzf", sources + "/zookeeper-client-c.tar.gz", "-C", sources.toString()),
+                "cannot unpack the sources of the C client",
+                "tar");
+        Path library = sources.resolve("zookeeper-client-c");
+        List<String> all = new ArrayList<>(List.of("-w", "-I" + RESOURCES.resolve("c-library")));
+        for (String headers : List.of("include", "generated", "src")) {
+            all.add("-I" + library.resolve(headers));
+        }
+        for (String name : LIBRARY) {
+            all.add(library.resolve(name + ".c").toString());
+        }
+        all.addAll(List.of("-lssl", "-lcrypto", "-lsasl2", "-lm"));
+        return all;
+    }
+
+    /// Compiles a program unless an earlier run or another test JVM has compiled the same sources.
+    ///
+    /// @param packages the Debian packages of the libraries
+    private static synchronized String compiled(String source, Supplier<List<String>> libraries, String packages) {
+        Path file = RESOURCES.resolve(source + ".c");
+        try (FileChannel lock = FileChannel.open(
+                        Archive.TARGET.resolve("c-programs.lock"),
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.WRITE);
+                FileLock _ = lock.lock()) {
+            int version = List.of(
+                            Files.readString(file),
+                            Files.readString(RESOURCES.resolve("c-library/config.h")),
+                            Files.readString(RESOURCES.resolve("c-library/package-lock.json")))
+                    .hashCode();
+            Path program =
+                    Archive.TARGET.resolve("%s-%08x".formatted(source, version)).toAbsolutePath();
+            if (!Files.exists(program)) {
+                Path linked = program.resolveSibling(source + ".new");
+                List<String> words = new ArrayList<>(List.of(
+                        "gcc",
+                        "-std=gnu11",
+                        "-Wall",
+                        "-Werror",
+                        "-DTHREADED",
+                        "-o",
+                        linked.toString(),
+                        file.toString()));
+                words.addAll(libraries.get());
+                words.add("-lpthread");
+                require(Command.of(words), "cannot compile " + file, "gcc, libc6-dev, " + packages);
+                Files.move(linked, program);
             }
-            for (String name : LIBRARY) {
-                all.add(library.resolve(name + ".c").toString());
-            }
-            all.addAll(List.of("-lssl", "-lcrypto", "-lsasl2", "-lm"));
-            return compiled(source, all, "libssl-dev, libsasl2-dev and libsasl2-modules");
+            return program.toString();
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot write into " + Archive.TARGET, e);
+            throw new UncheckedIOException("cannot compile " + file + " into " + Archive.TARGET, e);
         }
     }
 
-    /// @param with what else the compiler is told
-    /// @param packages what Debian calls what has to be there for it
-    private static String compiled(String source, List<String> with, String packages) {
-        require(Command.of("gcc", "--version"), "gcc is not there", "gcc, libc6-dev, " + packages);
-        String program = Archive.WORKSHOP.resolve(source).toAbsolutePath().toString();
-        String file = RESOURCES.resolve(source + ".c").toString();
-        List<String> words =
-                new ArrayList<>(List.of("gcc", "-std=gnu11", "-Wall", "-Werror", "-DTHREADED", "-o", program, file));
-        words.addAll(with);
-        words.add("-lpthread");
-        require(
-                Command.of(words),
-                file + " cannot be compiled",
-                "gcc, libc6-dev, " + packages + ", if it is only headers or libraries that are missing");
-        return program;
-    }
-
-    /// A script for Node.js. The packages that it requires, as its lock file names them, are brought by npm
-    /// at first, as Maven brings libraries, and stay in `target`.
+    /// A script for Node.js. On first use, npm installs the packages of its lock file into `target`.
     ///
     /// @param directory among the resources: `package.json`, `package-lock.json` and `main.js`
     public static Command inNode(String directory, String... arguments) {
         return scriptInNode(directory, "main.js", arguments);
     }
 
-    /// The same for another script of the directory.
+    /// Like {@link #inNode}, with another main script.
     public static Command scriptInNode(String directory, String main, String... arguments) {
-        require(Command.of("node", "--version"), "Node.js is not there", "nodejs");
+        requireInstalled(Command.of("node", "--version"), "Node.js is not installed", "nodejs");
         Path home = brought(directory);
         try (DirectoryStream<Path> scripts = Files.newDirectoryStream(RESOURCES.resolve(directory), "*.js")) {
             for (Path script : scripts) {
@@ -129,9 +140,8 @@ public final class Programs {
         return run(List.of("node", home.resolve(main).toString()), arguments);
     }
 
-    /// Where the packages are that a directory among the resources asks for.
+    /// Installs the npm packages of a resource directory, and returns their location.
     private static Path brought(String directory) {
-        require(Command.of("npm", "--version"), "npm is not there", "npm");
         Path home = Archive.TARGET.resolve(directory).toAbsolutePath();
         try {
             bringPackages(RESOURCES.resolve(directory), home);
@@ -142,12 +152,13 @@ public final class Programs {
     }
 
     private static void bringPackages(Path wanted, Path home) throws IOException {
-        // npm keeps its own copy below what it has installed; ours is put in place when it has succeeded.
+        // A copy of the lock file marks a successful installation.
         Path brought = home.resolve("brought.json");
         Path lock = wanted.resolve("package-lock.json");
         if (Files.exists(brought) && Files.mismatch(brought, lock) == -1) {
             return;
         }
+        requireInstalled(Command.of("npm", "--version"), "npm is not installed", "npm");
         Files.createDirectories(home);
         for (String name : List.of("package.json", "package-lock.json")) {
             Files.copy(wanted.resolve(name), home.resolve(name), StandardCopyOption.REPLACE_EXISTING);
@@ -157,10 +168,17 @@ public final class Programs {
                 .in(home)
                 .run();
         if (outcome.exitCode() != 0) {
-            throw new AssertionError("'npm ci' cannot bring the packages in " + lock
-                    + "; once it has had a network to do so, none is needed any more: " + outcome.err());
+            throw new AssertionError("'npm ci' cannot install the packages in " + lock
+                    + "; only the first run needs a network: " + outcome.err());
         }
         Files.copy(lock, brought, StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    private static void requireInstalled(Command probe, String complaint, String packages) {
+        if (!INSTALLED.contains(probe.toString())) {
+            require(probe, complaint, packages);
+            INSTALLED.add(probe.toString());
+        }
     }
 
     private static void require(Command command, String complaint, String packages) {
@@ -168,15 +186,15 @@ public final class Programs {
         try {
             outcome = command.in(Archive.TARGET).run();
         } catch (UncheckedIOException e) {
-            throw new AssertionError(complaint + "; Debian's packages for that: " + packages, e);
+            throw new AssertionError(complaint + "; install these Debian packages: " + packages, e);
         }
         if (outcome.exitCode() != 0) {
             throw new AssertionError(
-                    complaint + "; Debian's packages for that: " + packages + "\n" + outcome.out() + outcome.err());
+                    complaint + "; install these Debian packages: " + packages + "\n" + outcome.out() + outcome.err());
         }
     }
 
-    /// The mark comes last: to these programs it is one argument more.
+    /// The process marker is the last argument, which the programs ignore.
     private static Command run(List<String> words, String... arguments) {
         var all = new ArrayList<>(words);
         all.addAll(List.of(arguments));

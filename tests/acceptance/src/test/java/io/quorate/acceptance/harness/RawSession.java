@@ -17,8 +17,8 @@ import org.apache.zookeeper.proto.CreateRequest;
 import org.apache.zookeeper.proto.ReplyHeader;
 import org.apache.zookeeper.proto.RequestHeader;
 
-/// A session without a client library: nobody pings for it or reconnects it, so a test decides when it
-/// falls silent.
+/// A session without a client library. It neither pings nor reconnects by itself, so the test controls when it is
+/// idle.
 public final class RawSession implements AutoCloseable {
     private static final int PING_XID = -2;
 
@@ -56,16 +56,16 @@ public final class RawSession implements AutoCloseable {
         expectReply(PING_XID);
     }
 
-    /// What comes behind the header of a request.
+    /// Writes the body of a request.
     @FunctionalInterface
     public interface Body {
         void write(BinaryOutputArchive out) throws IOException;
     }
 
-    /// @param body what comes behind the header; nothing if there is an error
+    /// @param body the body of the reply; empty after an error
     public record Answer(int error, BinaryInputArchive body) {}
 
-    /// Asks in words that no client library has.
+    /// Sends a request that client libraries may not support, and waits for the reply.
     public Answer ask(int type, Body body) throws IOException {
         var frame = new ByteArrayOutputStream();
         BinaryOutputArchive archive = BinaryOutputArchive.getArchive(frame);
@@ -81,12 +81,12 @@ public final class RawSession implements AutoCloseable {
         return new Answer(reply.getErr(), in);
     }
 
-    /// Whether the server has ended the connection, or is about to.
+    /// Blocks until the server closes the connection (true) or sends data (false).
     public boolean isOver() throws IOException {
         return in.read() == -1;
     }
 
-    /// The connection breaks; the session lives on until it expires.
+    /// Closes only the connection. The session stays until it expires.
     @Override
     public void close() throws IOException {
         socket.close();

@@ -6,11 +6,11 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
-/// Gives tests that stop no server the same three running servers, as a parameter of type {@link
-/// Ensemble}. Such tests keep to a subtree of their own. The servers' logs are kept until the next run.
+/// Provides one running ensemble of three servers as a parameter of type {@link Ensemble}. Tests must not stop its
+/// servers, and must use a subtree of their own. The logs are kept until the next run.
 ///
-/// They run until the session of JUnit's launcher ends: Maven executes each class by itself, so what belongs to
-/// an execution would be started for each class.
+/// The ensemble lives as long as JUnit's launcher session. Maven executes each class separately, so a narrower
+/// scope would restart it for each class.
 public final class SharedEnsemble implements ParameterResolver {
     private static final ExtensionContext.Namespace NAMESPACE = ExtensionContext.Namespace.create(SharedEnsemble.class);
 

@@ -17,9 +17,8 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/// Where the servers of a test live: a directory below `target/tests-N/stage` and whatever has to be closed.
-/// Registered as a static field it is cleared after the last test of the class, otherwise after each
-/// test. After a failure processes end as always, but the directory stays to be read.
+/// Owns a test's working directory, ensembles and other resources. As a static field it cleans up after the last
+/// test of the class, otherwise after each test. After a failure it stops the servers but keeps the directory.
 public final class Stage implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
     private Path directory = Path.of("");
@@ -74,7 +73,7 @@ public final class Stage implements BeforeAllCallback, BeforeEachCallback, After
         }
     }
 
-    /// A directory of this test's own.
+    /// The test's working directory.
     public Path directory() {
         return directory;
     }
@@ -86,28 +85,28 @@ public final class Stage implements BeforeAllCallback, BeforeEachCallback, After
 
     /// Servers 1, 2 ... of these flavors, not started yet.
     ///
-    /// @param settings lines of `zoo.cfg` that differ from what tests usually want
+    /// @param settings keys of `zoo.cfg` that override the tests' defaults
     public Ensemble ensemble(List<Flavor> flavors, Map<String, String> settings) {
         return closing(new Ensemble(directory.resolve("ensemble-" + ++ensembles), flavors, settings, false));
     }
 
-    /// The same, with observers and with servers that join later.
+    /// An ensemble with observers or with servers that join later, not started yet.
     public Ensemble ensemble(Ensemble.Plan plan, Map<String, String> settings) {
         return closing(new Ensemble(directory.resolve("ensemble-" + ++ensembles), plan, settings, false));
     }
 
-    /// Servers of ours with {@link Ensemble#cables} between them, not started yet.
+    /// Servers with {@link Ensemble#cables} between them, not started yet.
     public Ensemble cabled(int servers, Map<String, String> settings) {
         List<Flavor> flavors = Collections.nCopies(servers, Flavor.underTest());
         return closing(new Ensemble(directory.resolve("ensemble-" + ++ensembles), flavors, settings, true));
     }
 
-    /// The same, with observers among them.
+    /// The planned servers with {@link Ensemble#cables} between them, not started yet.
     public Ensemble cabled(Ensemble.Plan plan, Map<String, String> settings) {
         return closing(new Ensemble(directory.resolve("ensemble-" + ++ensembles), plan, settings, true));
     }
 
-    /// Has something closed before the directory goes; the last comes first.
+    /// Closes the resource after the test. Resources are closed in reverse order.
     public <T extends AutoCloseable> T closing(T resource) {
         open.push(resource);
         return resource;
@@ -122,7 +121,7 @@ public final class Stage implements BeforeAllCallback, BeforeEachCallback, After
         }
     }
 
-    /// Removes a directory and all that is in it, if it exists.
+    /// Deletes a directory recursively, if it exists.
     public static void remove(Path directory) {
         if (!Files.exists(directory)) {
             return;

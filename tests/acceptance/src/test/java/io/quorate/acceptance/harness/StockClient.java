@@ -10,14 +10,14 @@ import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooKeeper;
 
-/// A session of Apache's Java client that a test may rely on being connected.
+/// A session of ZooKeeper's own Java client.
 public final class StockClient implements AutoCloseable {
     public static final int SESSION_TIMEOUT_MILLIS = 30_000;
 
     private final ZooKeeper zooKeeper;
     private final Events events = new Events();
 
-    /// Everything that came to the session's default watcher.
+    /// A watcher that records all events.
     public static final class Events implements Watcher {
         private final List<WatchedEvent> seen = new CopyOnWriteArrayList<>();
 
@@ -26,7 +26,7 @@ public final class StockClient implements AutoCloseable {
             seen.add(event);
         }
 
-        /// Events about znodes, as `NodeCreated /a`, in the order in which they came.
+        /// Znode events in order of arrival, formatted like `NodeCreated /a`.
         public List<String> ofZnodes() {
             return seen.stream()
                     .filter(event -> event.getType() != Event.EventType.None)
@@ -42,7 +42,7 @@ public final class StockClient implements AutoCloseable {
         }
     }
 
-    /// How the constructors of Apache's class differ.
+    /// Calls one of the constructors of {@link ZooKeeper}.
     private interface Opening {
         ZooKeeper open(Watcher watcher) throws IOException;
     }
@@ -63,8 +63,8 @@ public final class StockClient implements AutoCloseable {
         return connect(List.of(member));
     }
 
-    /// To any of these. Where servers end, calls through one of them fail with a lost connection, so a test
-    /// that is not about that names those that stay.
+    /// Connects to any of the members. Requests fail with a connection loss when their server stops, so pass only
+    /// servers that keep running, unless the test is about that.
     public static StockClient connect(List<Member> members) {
         return connect(Ensemble.connectString(members), SESSION_TIMEOUT_MILLIS);
     }
@@ -76,17 +76,17 @@ public final class StockClient implements AutoCloseable {
         return client;
     }
 
-    /// A client that may not find a server for a while.
+    /// A client that needs a read-write server. Does not wait for the connection.
     public static StockClient demanding(String connectString, int sessionTimeoutMillis) {
         return new StockClient(watcher -> new ZooKeeper(connectString, sessionTimeoutMillis, watcher));
     }
 
-    /// A client that is content to read for a while; does not wait until it is connected.
+    /// A client that also accepts a read-only server. Does not wait for the connection.
     public static StockClient contentToRead(String connectString, int sessionTimeoutMillis) {
         return new StockClient(watcher -> new ZooKeeper(connectString, sessionTimeoutMillis, watcher, true));
     }
 
-    /// Tries to go on with a session that another client has begun; does not wait for how that ends.
+    /// Tries to resume another client's session. Does not wait for the result.
     public static StockClient attach(String connectString, int sessionTimeoutMillis, long sessionId, byte[] password) {
         return new StockClient(
                 watcher -> new ZooKeeper(connectString, sessionTimeoutMillis, watcher, sessionId, password));

@@ -11,15 +11,15 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The copy of an archive that all test processes start their servers from. Rehearsing takes as much processor time as
-/// a dozen tests, so the first process does it for all, and for the next runs with the same archive.
+/// The unpacked archive that all test JVMs share. Training its class cache (`quorate rehearse`) costs as much CPU
+/// time as a dozen tests, so only the first JVM does it, also for later runs with the same archive.
 ///
-/// Each copy has a lock file: its users share the lock until they end, and whoever makes or removes the copy has it
-/// alone. So another run may begin with a newer archive meanwhile.
+/// Each copy has a lock file. Users hold a shared lock until they exit; creating or deleting a copy takes the
+/// exclusive lock. So a run with a newer archive can start at any time.
 final class UnpackedOnce {
     private static final Path COPIES = Archive.TARGET.resolve("unpacked");
 
-    /// Keeps its lock until this process ends, since nobody closes it.
+    /// Never closed, so the lock is held until this JVM exits.
     private final FileChannel lock;
 
     private final Path home;
@@ -62,7 +62,7 @@ final class UnpackedOnce {
         return FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
     }
 
-    /// Copies of older archives.
+    /// Deletes unused copies of older archives.
     private static void removeUnused(Path current) throws IOException {
         List<Path> copies;
         try (Stream<Path> files = Files.list(COPIES)) {
@@ -84,7 +84,7 @@ final class UnpackedOnce {
     private static Path rehearse(Path home) {
         String _ = Command.of(home.resolve("bin/quorate").toString(), "rehearse")
                 .onJavaOfTests()
-                // Tests end before optimised code would pay, and so does this.
+                // The training is too short for the optimizing compiler to pay off.
                 .with("JDK_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1")
                 .run()
                 .succeeded();

@@ -10,9 +10,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
-/// A small disk that can be full. It is a file system in memory, mounted where only a process of its own
-/// sees it and others reach it through that process: so it needs nobody to unmount it, whatever
-/// happens. It takes the rights to mount.
+/// A small disk that a test can fill: a tmpfs in the mount namespace of a helper process, reached through `/proc`.
+/// It disappears with that process, so it never needs unmounting. Requires permission to mount.
 public final class Volume implements AutoCloseable {
     private static final String SCRIPT =
             "mount -t tmpfs -o size=\"$2\"k,mode=0755 volume \"$1\" && touch \"$1\"/ready && exec -a \"$0\" sleep 1d";
@@ -27,8 +26,7 @@ public final class Volume implements AutoCloseable {
         this.root = root;
     }
 
-    /// A disk that is reached through `directory` from within a process of its own; null where that is
-    /// not allowed.
+    /// Mounts the volume at `directory` in a new namespace. Returns null if mounting is not permitted.
     public static @Nullable Volume mount(Path directory, int sizeKib) {
         try {
             Path seen = Files.createDirectories(directory).toAbsolutePath();
@@ -42,10 +40,10 @@ public final class Volume implements AutoCloseable {
                             seen.toString(),
                             Integer.toString(sizeKib))
                     .startInto(seen.resolveSibling(seen.getFileName() + ".log"));
-            // The root of that process, as others see it.
+            // The mount point as seen from outside the namespace.
             Path root = Path.of("/proc/" + keeper.pid() + "/root" + seen);
             Eventually.holds(
-                    "the disk is there, or cannot be", () -> Files.exists(root.resolve("ready")) || !keeper.isAlive());
+                    "the mount succeeds or fails", () -> Files.exists(root.resolve("ready")) || !keeper.isAlive());
             return keeper.isAlive() ? new Volume(keeper, root) : null;
         } catch (IOException e) {
             return null;
@@ -56,7 +54,7 @@ public final class Volume implements AutoCloseable {
         return root;
     }
 
-    /// Takes all the room there is left.
+    /// Uses up all free space.
     public void fill() {
         try (var out = Files.newOutputStream(filler(), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
             byte[] chunk = new byte[CHUNK_BYTES];
@@ -64,11 +62,11 @@ public final class Volume implements AutoCloseable {
                 out.write(chunk);
             }
         } catch (IOException e) {
-            // That was the last of it.
+            // The volume is full.
         }
     }
 
-    /// Gives back what {@link #fill} has taken.
+    /// Frees the space that {@link #fill} used.
     public void makeRoom() {
         try {
             Files.deleteIfExists(filler());

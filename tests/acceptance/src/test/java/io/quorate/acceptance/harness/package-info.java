@@ -1,25 +1,21 @@
-/// Real servers for tests: processes of Quorate and of Apache ZooKeeper, their ports, directories,
-/// logs, and ends.
+/// Runs Quorate and ZooKeeper servers for tests, with real ports, directories and logs.
 ///
-/// A test asks a {@link io.quorate.acceptance.harness.Stage} for an {@link
-/// io.quorate.acceptance.harness.Ensemble} and talks to it with whatever client it is about. Servers
-/// run as operators run them: Quorate from the packed archive through `zkServer.sh`, Apache's by its
-/// own main class, both from a `zoo.cfg`.
+/// A test gets an {@link io.quorate.acceptance.harness.Ensemble} from a {@link io.quorate.acceptance.harness.Stage}
+/// and connects any client to it. Each server starts from a `zoo.cfg`. By default it is embedded in the test's JVM,
+/// which costs a tenth of the CPU time. A test of crashes, signals, scripts or JVM options calls {@link
+/// io.quorate.acceptance.harness.Member#asProcess}: Quorate then runs from the archive through `zkServer.sh`, and
+/// ZooKeeper from its main class.
 ///
-/// What can go wrong with a server can be done to it: it is killed or frozen, its files are damaged ({@link
-/// io.quorate.acceptance.harness.DataFiles}), its disk is small ({@link
-/// io.quorate.acceptance.harness.Volume}), and what lies between it and others is cut, torn or slow ({@link
+/// A test can kill or freeze a server, corrupt its files ({@link io.quorate.acceptance.harness.DataFiles}), fill
+/// its disk ({@link io.quorate.acceptance.harness.Volume}), and cut or slow its connections ({@link
 /// io.quorate.acceptance.harness.Cables}).
 ///
-/// It relies on `tar` and `bash`, on the archive that the module `dist` has packed, and on loopback
-/// only.
+/// The package needs `tar`, `bash` and the archive of the module `dist`. It uses only loopback.
 ///
-/// It promises that no process outlives the JVM that runs the tests, not even if that is killed, and
-/// that what servers wrote stays on disk when a test failed.
+/// No process outlives the test's JVM, even if that is killed. After a failed test, the servers' files are kept.
 ///
-/// What newcomers get wrong: waiting. There are no sleeps; {@link
-/// io.quorate.harness.Eventually} looks until something holds, and its patience is for slow
-/// machines, not a time that anything is expected to take.
+/// Tests do not sleep: {@link io.quorate.harness.Eventually} polls until a condition holds. Its timeout only guards
+/// against hangs.
 @NullMarked
 package io.quorate.acceptance.harness;
 

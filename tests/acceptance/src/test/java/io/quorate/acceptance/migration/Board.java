@@ -18,8 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// How a migration goes, for somebody who watches: drawn anew whenever something has changed, if there is a terminal
-/// to draw on (`-Dmigration.board=/dev/tty`).
+/// Shows the progress of a migration on a terminal, if one is named with `-Dmigration.board=/dev/tty`.
 final class Board {
     private static final String TERMINAL = System.getProperty("migration.board", "");
     private static final String START = "\u001b[H\u001b[2J";
@@ -45,7 +44,7 @@ final class Board {
         stalls.put(phase, longest);
     }
 
-    /// @param now what is going on
+    /// @param now the current step
     void show(String now) {
         if (TERMINAL.isEmpty()) {
             return;
@@ -70,7 +69,7 @@ final class Board {
         return "  server %d   %s%s".formatted(member.id(), name, state);
     }
 
-    /// Of the longest times without success, one row for each kind of client.
+    /// The longest stalls, with one row per application.
     List<String> table() {
         if (stalls.isEmpty()) {
             return List.of();

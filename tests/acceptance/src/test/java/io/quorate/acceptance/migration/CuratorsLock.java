@@ -16,7 +16,7 @@ import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.framework.state.ConnectionState;
 import org.apache.curator.retry.RetryForever;
 
-/// Applications that share Curator's mutex. Who has it writes down that it is its turn.
+/// Clients that compete for Curator's mutex. The holder writes its session id to a znode.
 final class CuratorsLock implements Occupation {
     private static final int CLIENTS = 3;
     private static final String LOCK = "/curators-lock";
@@ -103,7 +103,7 @@ final class CuratorsLock implements Occupation {
             assertThat(session(clients.get(i))).isEqualTo(sessions.get(i));
         }
         assertThat(image.below(LOCK)).isEmpty();
-        // Nobody came in between: every turn is one change, or more if an answer was lost.
+        // Each turn is one write, or several if a reply was lost.
         assertThat(image.at(TURNS).stat().getVersion()).isGreaterThanOrEqualTo(done());
     }
 

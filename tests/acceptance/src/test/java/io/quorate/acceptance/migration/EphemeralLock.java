@@ -18,8 +18,8 @@ import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.data.Stat;
 
-/// A lock as many write it themselves: who has created the ephemeral has it, and the others watch it. All depends on
-/// each watch to fire.
+/// A simple hand-written lock: the creator of an ephemeral znode holds it, and the others watch the znode. A single
+/// lost watch event would block it.
 final class EphemeralLock implements Occupation {
     private static final int CLIENTS = 2;
     private static final String LOCK = "/own-lock";
@@ -48,7 +48,7 @@ final class EphemeralLock implements Occupation {
         release(client);
     }
 
-    /// Whether this client has it now; a creation whose answer was lost may have succeeded.
+    /// Returns whether this client now holds the lock. A create with a lost reply may have succeeded.
     private static boolean acquire(StockClient client) throws Exception {
         while (true) {
             try {
@@ -65,7 +65,7 @@ final class EphemeralLock implements Occupation {
         }
     }
 
-    /// As of now: what this client sent over connections that are lost has happened before, or never will.
+    /// Reads after a sync, when requests from lost connections have either been applied or never will be.
     private static boolean isMine(StockClient client) throws Exception {
         var mine = new boolean[1];
         Shift.repeatedly(client, () -> {
@@ -80,7 +80,7 @@ final class EphemeralLock implements Occupation {
         var released = new CountDownLatch(1);
         Shift.repeatedly(client, () -> {
             Stat stat = client.zk().exists(LOCK, event -> {
-                // After a reconnect it may be another's already: that counts as a change.
+                // After a reconnect, another client may already hold the lock. That is an event, too.
                 if (event.getType() != EventType.None) {
                     released.countDown();
                 }
@@ -94,7 +94,7 @@ final class EphemeralLock implements Occupation {
                 .isTrue();
     }
 
-    /// Deletes nobody else's after an answer was lost.
+    /// After a lost reply, checks the owner so as not to delete another client's lock.
     private static void release(StockClient client) throws Exception {
         while (true) {
             try {

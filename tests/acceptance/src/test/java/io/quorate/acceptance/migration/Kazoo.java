@@ -7,14 +7,14 @@ import io.quorate.acceptance.harness.Programs;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/// Applications in Python: one writes, some share a lock, one watches, all in one process that tells how it goes.
+/// Kazoo clients in one Python process: a writer, lock holders and a watcher. The process reports their progress.
 final class Kazoo implements AutoCloseable {
     private final Conversation program;
     private final Part writing = new Part("kazoo: writes", 1);
     private final Part locking = new Part("kazoo: a lock", 4);
     private boolean ended;
 
-    /// @param complaints directory for what surprises the program
+    /// @param complaints the directory for the program's standard error
     Kazoo(Ensemble ensemble, Path complaints) {
         program = Conversation.with(
                 Programs.inPython(
@@ -43,7 +43,7 @@ final class Kazoo implements AutoCloseable {
         locking.hear(words);
     }
 
-    /// Closes its sessions first: if they expired later, servers would be compared in the middle of that.
+    /// Closes the sessions first. Otherwise they could expire while the test compares the servers.
     @Override
     public void close() {
         if (!ended) {
@@ -54,7 +54,7 @@ final class Kazoo implements AutoCloseable {
         program.close();
     }
 
-    /// One of the things that the program does.
+    /// One of the program's activities.
     private final class Part implements Occupation {
         private final String name;
         private final int place;
@@ -66,7 +66,7 @@ final class Kazoo implements AutoCloseable {
             this.place = place;
         }
 
-        /// @param words of a report: pairs of numbers, each behind the name of what they are about
+        /// @param words a report: each activity's name, followed by its count and its longest stall
         void hear(String[] words) {
             done = Integer.parseInt(words[place]);
             longestMillis = Math.max(longestMillis, Long.parseLong(words[place + 1]));
@@ -104,7 +104,7 @@ final class Kazoo implements AutoCloseable {
             }
         }
 
-        /// The program has done it by itself.
+        /// The program verifies its own results.
         @Override
         public void verify(TreeImage image) {}
 

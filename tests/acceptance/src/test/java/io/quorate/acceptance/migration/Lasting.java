@@ -10,8 +10,8 @@ import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.Watcher.Event.EventType;
 import org.jspecify.annotations.Nullable;
 
-/// A watch that stays, on a parent of numbered children. While its client is connected it hears of each of them, in
-/// their order. What happened between two connections it may miss: ZooKeeper does not promise to tell.
+/// A persistent watch on a parent of sequential children. While connected, the client must get an event for each
+/// child, in order. It may miss events between two connections, as with ZooKeeper.
 final class Lasting implements Watcher {
     private final String path;
     private int lastNumber = -1;
@@ -35,7 +35,7 @@ final class Lasting implements Watcher {
     private void hear(String name) {
         int number = Integer.parseInt(name.substring(name.length() - 10));
         if (number > lastNumber + 1 && !mayHaveMissedSome) {
-            surprise = "heard of %s behind %d".formatted(name, lastNumber);
+            surprise = "got an event for %s after child %d".formatted(name, lastNumber);
         }
         if (number > lastNumber) {
             lastNumber = number;
@@ -47,9 +47,9 @@ final class Lasting implements Watcher {
         assertThat(surprise).isNull();
     }
 
-    /// To be called once the client is connected, and a child was created after that.
+    /// Requires that the last child was created while the client was connected.
     void verify(int children) {
-        Eventually.holds("the last child is heard of", () -> {
+        Eventually.holds("the event for the last child arrives", () -> {
             synchronized (this) {
                 return lastNumber == children - 1;
             }

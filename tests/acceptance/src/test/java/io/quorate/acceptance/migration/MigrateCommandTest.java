@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// `quorate migrate`, as an operator runs it on three of Apache's servers that are in use.
+/// `quorate migrate` on three running ZooKeeper servers.
 final class MigrateCommandTest {
     @RegisterExtension
     final Stage stage = new Stage();
@@ -82,7 +82,7 @@ final class MigrateCommandTest {
                 .contains("  stop:  bash ");
         assertThat(isQuorate(ensemble.member(1))).isFalse();
 
-        // The second that is replaced does not start.
+        // The second server fails to start.
         int second = ensemble.followers().get(1).id();
         Files.writeString(plan, "server." + second + ".quorate.start=true\n", java.nio.file.StandardOpenOption.APPEND);
 

@@ -3,23 +3,23 @@ package io.quorate.acceptance.migration;
 import io.quorate.acceptance.TreeImage;
 import java.time.Duration;
 
-/// What one or several clients do with an ensemble for as long as they are let.
+/// One or more clients that use the ensemble until they are paused.
 interface Occupation extends AutoCloseable {
     String name();
 
-    /// How often something of it has succeeded so far.
+    /// The number of successful operations so far.
     int done();
 
-    /// Since it was last asked for.
+    /// The longest stall since the previous call.
     Duration takeLongestStall();
 
-    /// Whatever happened that must not.
+    /// Throws if a client has failed or has seen a violation.
     void failIfSurprised();
 
-    /// Nothing is done any more; sessions stay.
+    /// Stops the work and keeps the sessions.
     void pause() throws Exception;
 
-    /// Whether what there is at the end is what it has been told; after {@link #pause}.
+    /// Asserts that the final tree matches the replies that the clients got. Call {@link #pause} first.
     void verify(TreeImage image) throws Exception;
 
     /// Ends all sessions.

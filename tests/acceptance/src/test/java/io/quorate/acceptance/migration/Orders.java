@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/// The commands that an operator would write into a plan: they order this test's servers to stop
-/// and to start, and end when that is done.
+/// The stop and start commands of a migration plan. Each sends a request to the test, which stops or starts the
+/// server, and waits for the reply.
 final class Orders implements AutoCloseable {
     private static final String SCRIPT = """
             #!/bin/bash
@@ -42,12 +42,12 @@ final class Orders implements AutoCloseable {
         Thread.ofVirtual().start(this::serve);
     }
 
-    /// The command of one deed, for all servers.
+    /// The command for one action, with a placeholder for the server id.
     String command(String deed, Flavor flavor) {
         return "bash " + script + " " + deed + " " + flavor + " {id}";
     }
 
-    /// A plan with these commands, and with the configurations as they are.
+    /// Writes a plan with these commands and the servers' configuration files.
     Path plan(Path file) throws IOException {
         StringBuilder plan = new StringBuilder(ensemble.members().stream()
                 .map(member -> "server." + member.id() + "=" + member.address() + "\nserver." + member.id() + ".config="

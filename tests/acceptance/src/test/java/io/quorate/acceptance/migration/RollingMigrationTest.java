@@ -24,9 +24,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Three of Apache's servers become three of ours and Apache's again, one by one on the same files, while clients of
-/// several makers go on with their work. First the same servers are merely restarted, for comparison: what clients
-/// have to wait then and later stands side by side in `target/rolling-migration.txt`.
+/// Three ZooKeeper servers are replaced by Quorate and back, one by one on the same files, under the load of
+/// several client libraries. A plain rolling restart comes first, for comparison. `target/rolling-migration.txt`
+/// lists the clients' longest waits; for realistic figures, run with `-Dacceptance.processes=true`.
 final class RollingMigrationTest {
     private static final Path REPORT =
             Path.of(System.getProperty("acceptance.directory", "target")).resolve("rolling-migration.txt");
@@ -66,7 +66,7 @@ final class RollingMigrationTest {
     }
 
     private void migrate(Order order, int times) throws Exception {
-        // Logs are short, so that snapshots are part of it.
+        // A small snapCount, so that snapshots are taken during the migration.
         Ensemble ensemble = stage.ensemble(List.of(APACHE, APACHE, APACHE), Map.of("snapCount", "2000"))
                 .start();
         var board = new Board(ensemble);
@@ -89,7 +89,7 @@ final class RollingMigrationTest {
         Agreement.ofFiles(ensemble, last);
     }
 
-    /// A phase of the whole.
+    /// One pass over all servers.
     private record Going(Ensemble ensemble, Traffic traffic, Board board, String phase) {
         void show(String now) {
             board.show(phase + ": " + now);

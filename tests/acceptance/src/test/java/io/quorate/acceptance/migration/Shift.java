@@ -8,9 +8,9 @@ import java.util.concurrent.locks.LockSupport;
 import org.apache.zookeeper.KeeperException;
 import org.jspecify.annotations.Nullable;
 
-/// The same work again and again in a thread of its own, until it is enough or something surprising happens.
+/// Repeats a task on its own thread until it is stopped or fails.
 final class Shift implements AutoCloseable {
-    /// Clients of a busy application, on a machine that they share with three servers.
+    /// Limits the load, as the clients share the machine with three servers.
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
     private final Stalls stalls;
@@ -19,7 +19,7 @@ final class Shift implements AutoCloseable {
     private volatile boolean enough;
     private volatile @Nullable Throwable surprise;
 
-    /// One piece of work; it deals with lost connections itself.
+    /// One iteration. It must handle connection losses itself.
     interface Work {
         void once() throws Exception;
     }
@@ -42,7 +42,7 @@ final class Shift implements AutoCloseable {
         }
     }
 
-    /// Repeats what does no harm when done twice, for as long as the answer gets lost.
+    /// Retries an idempotent task after each connection loss.
     static void repeatedly(StockClient client, Work work) throws Exception {
         while (true) {
             try {
@@ -61,7 +61,7 @@ final class Shift implements AutoCloseable {
     void failIfSurprised() {
         Throwable unexpected = surprise;
         if (unexpected != null) {
-            throw new AssertionError(thread.getName() + " met with a surprise", unexpected);
+            throw new AssertionError(thread.getName() + " failed", unexpected);
         }
     }
 

@@ -16,9 +16,9 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooDefs.Ids;
 
-/// Everybody who uses the ensemble, all at once, each with the addresses of all servers.
+/// All applications that use the ensemble during a migration. Each knows the addresses of all servers.
 final class Traffic implements AutoCloseable {
-    /// What applications of the field ask for.
+    /// A typical session timeout.
     static final int SESSION_MILLIS = 18_000;
 
     private static final String EPHEMERAL = "/idle-but-there";
@@ -28,9 +28,9 @@ final class Traffic implements AutoCloseable {
     private final StockClient idle;
     private final long idleSession;
 
-    /// @param complaints directory for what surprises programs
+    /// @param complaints the directory for the standard error of child processes
     Traffic(Ensemble ensemble, Path complaints) throws Exception {
-        // A session that does nothing but exist.
+        // An idle session.
         idle = StockClient.connect(ensemble.connectString(), SESSION_MILLIS);
         idleSession = idle.zk().getSessionId();
         String _ = idle.zk().create(EPHEMERAL, new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
@@ -43,7 +43,7 @@ final class Traffic implements AutoCloseable {
         occupations.add(kazoo.locking());
     }
 
-    /// Blocks until everybody has got something more done.
+    /// Blocks until every application has made progress.
     void awaitProgress() {
         Map<Occupation, Integer> goals = new LinkedHashMap<>();
         occupations.forEach(occupation -> goals.put(occupation, occupation.done() + PROGRESS));
@@ -59,7 +59,7 @@ final class Traffic implements AutoCloseable {
         return occupations.stream().mapToInt(Occupation::done).sum();
     }
 
-    /// By name, since they were last asked for.
+    /// The longest stall of each application since the previous call.
     Map<String, Duration> takeLongestStalls() {
         Map<String, Duration> stalls = new LinkedHashMap<>();
         occupations.forEach(occupation -> stalls.put(occupation.name(), occupation.takeLongestStall()));
@@ -72,7 +72,7 @@ final class Traffic implements AutoCloseable {
         }
     }
 
-    /// Whether nobody has lost anything, with what every server holds; after {@link #pause}.
+    /// Asserts that no application has lost anything. Call {@link #pause} first.
     void verify(TreeImage image) throws Exception {
         for (Occupation occupation : occupations) {
             occupation.verify(image);

@@ -18,7 +18,7 @@ import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.data.Stat;
 
-/// One client changes things, another hears of it: by watches that fire once and are set again, and by one that stays.
+/// One client writes, and another watches with one-shot watches and a persistent watch.
 final class Watching implements Occupation {
     private static final String ROOT = "/watched";
     private static final String VALUE = ROOT + "/value";
@@ -54,12 +54,12 @@ final class Watching implements Occupation {
         try {
             String _ = changer.zk().create(LIST + "/n-", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL);
         } catch (KeeperException.ConnectionLossException e) {
-            // Whether it is there or not, it is heard of or not.
+            // The child may or may not exist; both are fine.
             changer.awaitConnected();
         }
     }
 
-    /// Sets a watch and waits until it fires. While there are changes it has to.
+    /// Sets a watch and waits until it fires, which it must while the writer runs.
     private void hear() throws Exception {
         var fired = new CountDownLatch(1);
         Shift.repeatedly(watcher, () -> {
@@ -106,7 +106,7 @@ final class Watching implements Occupation {
     public void pause() throws Exception {
         changing.pause();
         quiet = true;
-        // Its connection is there, and so are its watches; the one that fires once must not be left waiting.
+        // Once the watcher is connected, one last change releases the pending one-shot watch.
         Shift.repeatedly(watcher, () -> watcher.zk().exists(LIST, false));
         change();
         hearing.pause();
@@ -116,7 +116,7 @@ final class Watching implements Occupation {
     public void verify(TreeImage image) {
         failIfSurprised();
         assertThat(watcher.zk().getSessionId()).isEqualTo(watchingSession);
-        Eventually.holds("the last change is heard of", () -> {
+        Eventually.holds("the watcher sees the last change", () -> {
             hear();
             return versionSeen == image.at(VALUE).stat().getVersion();
         });

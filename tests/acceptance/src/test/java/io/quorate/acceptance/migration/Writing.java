@@ -5,7 +5,7 @@ import io.quorate.acceptance.Workload;
 import io.quorate.acceptance.harness.Ensemble;
 import java.time.Duration;
 
-/// Numbers in sequence, counters by compare and set, ephemerals that follow one another.
+/// Writes sequential znodes, compare-and-set counters and ephemeral znodes.
 final class Writing implements Occupation {
     private static final int CLIENTS = 2;
 

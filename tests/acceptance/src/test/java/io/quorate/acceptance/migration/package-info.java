@@ -1,10 +1,8 @@
-/// Ensembles that change hands while applications use them: server by server, from Apache's to ours and back.
+/// Rolling migrations under load, from ZooKeeper to Quorate and back.
 ///
-/// Relies on {@link io.quorate.acceptance.harness} and on the judges of {@link io.quorate.acceptance}. {@link
-/// io.quorate.acceptance.migration.Traffic} is what applications do, with clients of several makers; each of them knows
-/// what it may expect and is surprised by anything else. What a newcomer gets wrong: a lost connection is no surprise.
-/// Whatever replaces a server, its clients lose theirs; what must not be lost is what was acknowledged, sessions, locks
-/// and news of changes.
+/// {@link io.quorate.acceptance.migration.Traffic} runs applications on several client libraries, and each checks
+/// its own guarantees. A lost connection is expected whenever a server is replaced. Acknowledged writes, sessions,
+/// locks and watch events must not be lost.
 @NullMarked
 package io.quorate.acceptance.migration;
 

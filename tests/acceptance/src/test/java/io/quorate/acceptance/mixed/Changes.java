@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Set;
 import org.apache.zookeeper.CreateMode;
 
-/// What an ensemble goes through when its servers come and go, and that they hold the same in the end.
+/// Failovers and restarts, after which all servers must have the same data.
 final class Changes {
     private static final Feature DIGESTS =
             new Feature("digests are equal at every zxid", Digests::agreeThroughFailovers);
@@ -30,14 +30,14 @@ final class Changes {
 
     private Changes() {}
 
-    /// Those that these servers can be judged by.
+    /// The features that can be checked with these flavors.
     static List<Feature> of(List<Flavor> flavors) {
         return FEATURES.stream()
                 .filter(feature -> !feature.equals(DIGESTS) || flavors.stream().allMatch(Flavor::tellsDigests))
                 .toList();
     }
 
-    /// Of either flavor, if there are two: after one of them the next that is elected may be of the other.
+    /// Kills two leaders in a row. In a mixed ensemble the second may be of the other flavor.
     static void killLeaders(Ensemble ensemble) throws Exception {
         try (StockClient client = StockClient.connect(ensemble.connectString(), 60_000)) {
             String kept = Clients.create(client.zk(), "/outlives-leaders", CreateMode.EPHEMERAL);
@@ -72,8 +72,7 @@ final class Changes {
         });
     }
 
-    /// The servers are stopped for it. Leaders tell the digest of each txn, and Apache's followers count what does not
-    /// agree.
+    /// Stops the servers. Leaders send a digest with each txn, and ZooKeeper's followers count the mismatches.
     private static void agree(Ensemble ensemble) throws Exception {
         Eventually.holds(
                 "ephemerals are gone",

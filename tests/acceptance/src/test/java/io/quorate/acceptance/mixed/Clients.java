@@ -20,9 +20,9 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 
-/// What clients see of an ensemble in which all is well, whichever servers they are connected to.
+/// Client features of a healthy ensemble, through each of its servers.
 final class Clients {
-    /// What some of it asks for.
+    /// The settings that some features need.
     static final Map<String, String> SETTINGS = Map.of(
             "extendedTypesEnabled",
             "true",
@@ -53,7 +53,7 @@ final class Clients {
         void between(Talk talk) throws Exception;
     }
 
-    /// Two clients of two servers, or of one, and a parent for what they do.
+    /// Two clients, on the same or different servers, and the parent znode for their test.
     private record Talk(ZooKeeper writer, ZooKeeper reader, String root) {
         void seen(String what, Eventually.Condition condition) {
             Eventually.holds(what, condition);
@@ -136,7 +136,7 @@ final class Clients {
                         .equals(List.of("NodeCreated " + path, "NodeDataChanged " + path, "NodeDeleted " + path)));
     }
 
-    /// From each server to the next, and on, and back.
+    /// Moves a session to each server in turn, and back to the first.
     private static void move(Ensemble ensemble) throws Exception {
         String path;
         try (StockClient client = StockClient.connect(ensemble.member(1))) {
@@ -246,7 +246,8 @@ final class Clients {
         String _ = zk.create(path, data.getBytes(UTF_8), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
     }
 
-    /// @param leader Apache's judges by what it has counted itself, and a follower may have told its client before
+    /// @param leader a client of the leader: ZooKeeper's leader checks its own count, which may lag behind a
+    /// follower's reply
     private static void keepQuota(ZooKeeper zk, ZooKeeper leader, String name) throws Exception {
         String top = "/" + name;
         String quota = "/zookeeper/quota/" + name;

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Where features are tried: the columns of `docs/compatibility.md`.
+/// The columns of `docs/compatibility.md`.
 enum Column {
     ALONE("Quorate alone", QUORATE, QUORATE),
     LEADING("Quorate leads 3.10", QUORATE, APACHE),
@@ -26,15 +26,15 @@ enum Column {
     private final Flavor leader;
     private final Flavor followers;
 
-    /// @param leader for directories: who wrote it
-    /// @param followers for directories: who starts on it
+    /// @param leader for a directory, the flavor that wrote it
+    /// @param followers for a directory, the flavor that starts on it
     Column(String title, Flavor leader, Flavor followers) {
         this.title = title;
         this.leader = leader;
         this.followers = followers;
     }
 
-    /// Three servers, the third of which is to lead.
+    /// The flavors of three servers. Server 3 will lead.
     List<Flavor> three() {
         return List.of(followers, followers, leader);
     }
@@ -43,7 +43,7 @@ enum Column {
         return title;
     }
 
-    /// Whether Apache's servers are not of the newest release.
+    /// Whether the ZooKeeper servers are older than the newest release.
     boolean isOlder() {
         return Stream.of(leader, followers).anyMatch(Set.of(APACHE_3_8, APACHE_3_9)::contains);
     }

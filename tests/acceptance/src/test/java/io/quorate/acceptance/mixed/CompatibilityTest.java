@@ -26,14 +26,14 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// `docs/compatibility.md` says what is seen: every feature is tried wherever it can be, and the page is put together
-/// from that. `-Dcompatibility.write=true` writes the cells that were tried.
+/// Checks `docs/compatibility.md`: each feature is tested in each applicable column, and the results must match the
+/// page. `-Dcompatibility.write=true` writes the tested cells.
 final class CompatibilityTest {
     private static final Path PAGE = Path.of(System.getProperty("acceptance.sources", "src/test/java"))
             .resolve("../../../../../docs/compatibility.md")
             .normalize();
 
-    /// Most of it is waiting.
+    /// The steps mostly wait, so several run concurrently.
     private static final int AT_ONCE = 2;
 
     @RegisterExtension
@@ -48,10 +48,10 @@ final class CompatibilityTest {
             .flatMap(names -> names)
             .toList());
 
-    /// What went wrong, by row and column; it is on the page as well.
+    /// The failures by row and column.
     private final Map<String, Throwable> failures = new LinkedHashMap<>();
 
-    /// Files are read with Apache's classes in this process.
+    /// The tests read data files with ZooKeeper's classes in this JVM.
     @BeforeAll
     static void letApacheKnowTtls() {
         ExtendedTypes.known(true);
@@ -116,7 +116,7 @@ final class CompatibilityTest {
                 .isEmpty();
     }
 
-    // ---- what is tried; servers are made at once and started later
+    // ---- the steps: ensembles are created at once and started when the step runs
 
     private Step together(Column column) {
         Ensemble ensemble = stage.ensemble(column.three(), Clients.SETTINGS);
@@ -130,7 +130,7 @@ final class CompatibilityTest {
     }
 
     private Step synchronisation(Column column) {
-        // The third is the learner's.
+        // Server 3 has the learner's flavor.
         Ensemble ensemble =
                 stage.ensemble(List.of(column.leader(), column.leader(), column.followers()), Synchronisation.SETTINGS);
         return () -> {

@@ -19,18 +19,18 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 
-/// Every server remembers what its tree added up to after each txn whose zxid is a multiple of 128. Whoever holds the
-/// same has the same to tell, zxid by zxid.
+/// Every server keeps its tree digest for each zxid that is a multiple of 128. Servers with the same data must
+/// report the same digests.
 final class Digests {
-    /// Of each client. A turn takes eight txns; some more come from sessions and from what ends by itself.
+    /// Rounds per client. A round takes eight txns; sessions and expired TTLs add a few.
     private static final int TURNS = 12;
 
-    /// So many zxids that are told of pass while the clients of three servers write.
+    /// The writes through three servers pass at least this many recorded zxids.
     private static final int TOLD = 2;
 
     private Digests() {}
 
-    /// While leaders die and come back as followers.
+    /// Compares digests while leaders are killed and return as followers.
     static void agreeThroughFailovers(Ensemble ensemble) throws Exception {
         for (int i = 0; i < 2; i++) {
             agreeAfterLoad(ensemble);
@@ -42,7 +42,7 @@ final class Digests {
         agreeAfterLoad(ensemble);
     }
 
-    /// Has clients of all servers write whatever there is, and compares what the servers tell afterwards.
+    /// Writes txns of all kinds through each server, then compares the digests.
     static void agreeAfterLoad(Ensemble ensemble) throws Exception {
         long before = 0;
         for (Member member : ensemble.members()) {
@@ -83,7 +83,7 @@ final class Digests {
                     Op.create(path + "/m", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT),
                     Op.setData(root, new byte[i], i),
                     Op.check(path, 1)));
-            // Refused, and a txn all the same.
+            // A failed multi is a txn, too.
             assertThatThrownBy(() -> zk.multi(List.of(Op.delete(path + "/m", 0), Op.check(path, 7))))
                     .isInstanceOf(KeeperException.BadVersionException.class);
             Clients.create(zk, path + "/e", CreateMode.EPHEMERAL);

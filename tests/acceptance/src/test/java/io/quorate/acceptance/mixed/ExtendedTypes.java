@@ -1,6 +1,6 @@
 package io.quorate.acceptance.mixed;
 
-/// Whether Apache's classes in this process know znodes with a time to live when they read files.
+/// Lets ZooKeeper's classes in the test's JVM read files with TTL znodes.
 final class ExtendedTypes {
     private static final String PROPERTY = "zookeeper.extendedTypesEnabled";
 

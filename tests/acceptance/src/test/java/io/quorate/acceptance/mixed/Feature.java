@@ -8,19 +8,19 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/// Something that ensembles do, and how to see that this one does it.
+/// A feature of an ensemble, and its test.
 ///
-/// @param name as the page calls it
+/// @param name the row in `docs/compatibility.md`
 record Feature(String name, Check check) {
-    /// What is mostly waiting is tried at the same time.
+    /// The checks mostly wait, so several run concurrently.
     private static final int AT_ONCE = 4;
 
-    /// Fails if it is not done as it should. All servers run and serve before and after.
+    /// Throws if the feature does not work. All servers are serving before and after.
     interface Check {
         void on(Ensemble ensemble) throws Exception;
     }
 
-    /// Tries some that do not disturb one another; returns what failed.
+    /// Checks independent features concurrently, and returns the failures by name.
     static Map<String, Throwable> tryTogether(List<Feature> features, Ensemble ensemble) throws InterruptedException {
         Map<String, Throwable> failures = new LinkedHashMap<>();
         try (var threads = Executors.newFixedThreadPool(AT_ONCE)) {
@@ -40,7 +40,7 @@ record Feature(String name, Check check) {
         return failures;
     }
 
-    /// Tries one after the other.
+    /// Checks features one by one, and returns the failures by name.
     static Map<String, Throwable> tryInOrder(List<Feature> features, Ensemble ensemble) {
         Map<String, Throwable> failures = new LinkedHashMap<>();
         for (Feature feature : features) {

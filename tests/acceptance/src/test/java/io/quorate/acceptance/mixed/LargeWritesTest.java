@@ -19,8 +19,8 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// `jute.maxbuffer` in `zoo.cfg`, where Apache's servers do not look, or as an option of the JVM, where all do. A
-/// txn that one server cannot read would keep it out for good.
+/// `jute.maxbuffer` in `zoo.cfg`, which ZooKeeper ignores, or as a system property, which both read. A server that
+/// cannot read a txn could never rejoin.
 final class LargeWritesTest {
     private static final int LARGE = 3 << 20;
 

@@ -26,8 +26,7 @@ import org.apache.zookeeper.admin.ZooKeeperAdmin;
 import org.apache.zookeeper.data.Stat;
 import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 
-/// Who belongs to an ensemble, who has how much of a vote, and how servers know one another. Each is tried on an
-/// ensemble of its own.
+/// Features of membership, vote weights and authentication between servers. Each needs its own ensemble.
 enum Membership {
     OBSERVERS("observers") {
         @Override
@@ -46,7 +45,7 @@ enum Membership {
         @Override
         Ensemble ensemble(Stage stage, List<Flavor> three) {
             var flavors = new ArrayList<>(three);
-            // Of the other make, in a mixed ensemble, than those whom it can follow.
+            // In a mixed ensemble, the observer's flavor differs from that of the followers.
             flavors.add(three.getLast());
             return stage.ensemble(
                     new Ensemble.Plan(flavors, flavors.size(), Set.of(4)),
@@ -130,7 +129,7 @@ enum Membership {
         }
     };
 
-    /// What is tried with older releases as well.
+    /// The features that are also tested with older releases.
     static final Set<Membership> WITH_EACH_RELEASE = Set.of(REPLACEMENT, TLS, SASL);
 
     private static final String OPERATOR = "super:secret";
@@ -145,7 +144,7 @@ enum Membership {
         return title;
     }
 
-    /// Not started yet; the third is to lead.
+    /// Creates the ensemble without starting it. Server 3 will lead.
     abstract Ensemble ensemble(Stage stage, List<Flavor> three) throws Exception;
 
     abstract void check(Ensemble ensemble) throws Exception;
@@ -163,7 +162,7 @@ enum Membership {
             other.zk().sync("/");
             assertThat(other.zk().exists("/by-the-observer", false).getEphemeralOwner())
                     .isEqualTo(client.zk().getSessionId());
-            // Without a vote it is not missed.
+            // An observer does not vote, so the quorum does not need it.
             observer.kill();
             ensemble.member(1).stop();
             ensemble.member(1).start();
@@ -195,7 +194,7 @@ enum Membership {
         agree(ensemble);
     }
 
-    /// Each server continues on its files as one of the other make, and later as what it was.
+    /// Each server restarts on its files as the other flavor, and later as its original one.
     private static void replace(Ensemble ensemble) throws Exception {
         List<Flavor> first = ensemble.members().stream().map(Member::flavor).toList();
         Flavor leader = first.getLast();
@@ -221,7 +220,7 @@ enum Membership {
         agree(ensemble);
     }
 
-    /// Servers connect for elections and to a leader, of each flavor if there are two.
+    /// Makes servers of each flavor connect to one another, for elections and as followers.
     private static void trust(Ensemble ensemble) throws Exception {
         Clients.exchange(ensemble);
         Changes.killLeaders(ensemble);
@@ -249,7 +248,7 @@ enum Membership {
             byte[] _ = admin.reconfigure(null, "1", null, -1, new Stat());
             assertThat(servers(client.zk())).isEqualTo(2);
             Clients.create(client.zk(), "/with-two", CreateMode.PERSISTENT);
-            // Once it is in step with them, as one without a vote.
+            // Succeeds once the server is synchronized as a non-voting follower.
             Eventually.passes("it may join", () -> {
                 byte[] _ = admin.reconfigure(leaving.specification("participant"), null, null, -1, new Stat());
             });

@@ -14,12 +14,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// Mixes of servers beyond those that `docs/compatibility.md` has columns for, either side leading.
+/// Mixed ensembles that `docs/compatibility.md` has no column for, with either flavor as leader.
 final class MixedEnsembleTest {
     @RegisterExtension
     final Stage stage = new Stage();
 
-    /// Files are read with Apache's classes in this process.
+    /// The tests read data files with ZooKeeper's classes in this JVM.
     @BeforeAll
     static void letApacheKnowTtls() {
         ExtendedTypes.known(true);

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// The words around the table of `docs/compatibility.md`, and the notes on what is not as one might expect.
+/// Renders and parses `docs/compatibility.md`.
 final class Page {
     static final String FINE = "yes";
     static final String FAILED = "no";
@@ -38,7 +38,7 @@ final class Page {
 
     private final Map<String, Map<Column, String>> rows = new LinkedHashMap<>();
 
-    /// In the order in which they are to appear.
+    /// The rows appear in the order of `names`.
     Page(List<String> names) {
         names.forEach(name -> rows.put(name, new EnumMap<>(Column.class)));
     }
@@ -51,7 +51,7 @@ final class Page {
         row.put(column, what);
     }
 
-    /// Cells that were seen to be different from what a page says.
+    /// The results that differ from the written page.
     List<String> differences(String written) {
         Map<String, List<String>> lines = lines(written);
         return rows.entrySet().stream()
@@ -77,7 +77,7 @@ final class Page {
                 : line.get(2 + List.of(Column.values()).indexOf(column));
     }
 
-    /// With what was seen now, and else with what was written.
+    /// Renders the page. Cells that were not tested keep their written value.
     synchronized String text(String written) {
         Map<String, List<String>> lines = lines(written);
         String titles = Arrays.stream(Column.values()).map(Column::title).collect(Collectors.joining(" | "));

@@ -28,13 +28,13 @@ import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.data.Stat;
 
-/// A directory that goes from a server of Apache's to ours, and back to it: each is killed in the middle of its work,
-/// and something is done to the files before the next one starts on them.
+/// A data directory passes from ZooKeeper to Quorate and back. Each server is killed with open sessions, and the
+/// files may be damaged before the next one starts.
 ///
-/// @param other who writes first, and reads again at the end
-/// @param damage what is done to the files
+/// @param other the ZooKeeper release that writes first and reads last
+/// @param damage applied before each handover
 record Passage(String name, Flavor other, Map<String, String> settings, Damage damage) {
-    /// Logs roll and snapshots are taken again and again.
+    /// Causes frequent log rolls and snapshots.
     private static final Map<String, String> MANY_FILES = Map.of("snapCount", "50", "preAllocSize", "64");
 
     private static final Map<String, String> ONE_LOG = Map.of("preAllocSize", "64");
@@ -58,13 +58,12 @@ record Passage(String name, Flavor other, Map<String, String> settings, Damage d
     private static final String LASTING = "/of-a-session-that-goes-on";
     private static final String TORN = "/torn";
 
-    /// What Apache's servers say of a txn after which their tree is not what its writer had.
+    /// ZooKeeper logs this if its tree digest differs from the one in a txn.
     private static final String MISMATCH = "Digests are not matching";
 
-    /// What may happen to files between two servers.
     enum Damage {
         NONE,
-        /// Of the last record only a part has reached the disk.
+        /// Only a part of the last record has reached the disk.
         TORN_TAIL,
         NO_SNAPSHOT
     }
@@ -77,7 +76,7 @@ record Passage(String name, Flavor other, Map<String, String> settings, Damage d
         return Map.of("snapCount", "50", "preAllocSize", "64", "snapshot.compression.method", method);
     }
 
-    /// @param alone one server, of Apache's flavor, that was not started yet
+    /// @param alone one ZooKeeper server that has not been started
     void from(Ensemble alone) throws Exception {
         Member server = alone.member(1);
         server.start(other);

@@ -19,8 +19,8 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// A server joins over a link that needs longer for the state than `initLimit` and `syncLimit` together. They are for
-/// silence.
+/// A server joins over a link on which the snapshot takes longer than `initLimit` and `syncLimit` together. The
+/// limits apply only while no data arrives.
 final class SlowLinksTest {
     @RegisterExtension
     final Stage stage = new Stage();
@@ -33,7 +33,7 @@ final class SlowLinksTest {
     private static final int ZNODE_BYTES = 1_000_000;
     private static final long BYTES_PER_SECOND = 2_000_000;
 
-    /// @param flavors the second leads, and the third joins
+    /// @param flavors server 2 leads, and server 3 joins
     /// @param breaks whether its link breaks once, in the middle of the snapshot
     /// @return the leader
     private Member joins(List<Flavor> flavors, boolean breaks) throws Exception {

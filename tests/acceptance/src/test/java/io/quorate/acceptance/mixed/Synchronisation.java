@@ -20,8 +20,8 @@ import java.util.Map;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
 
-/// A server that was ahead, or behind, and how a leader brings it into step: the first two are of the leader's flavor,
-/// the third is the learner's. It leads at first, so that it can have a txn that nobody else has.
+/// How a leader synchronizes a learner that is ahead or behind. Servers 1 and 2 have the leader's flavor, and
+/// server 3 the learner's. Server 3 leads at first, so that it can log an uncommitted txn.
 final class Synchronisation {
     static final String AHEAD = "a server with a txn that was never committed";
     static final String A_LITTLE = "a server that missed 10 txns";
@@ -30,10 +30,10 @@ final class Synchronisation {
 
     static final List<String> SITUATIONS = List.of(AHEAD, A_LITTLE, MUCH, ALL);
 
-    /// A log rolls between 1000 txns and 2000: not before the last situation, and there for sure.
+    /// A log rolls after 1000 to 2000 txns: never before the last situation, and always within it.
     static final Map<String, String> SETTINGS = Map.of("commitLogCount", "500", "snapCount", "2000");
 
-    /// What learners of either flavor say when they begin, followed by the kind.
+    /// Both flavors log this when a synchronization begins, followed by its kind.
     private static final String BEGIN = "Peer state changed: following - synchronization - ";
 
     private static final int MORE_THAN_IN_MEMORY = 700;
@@ -48,8 +48,8 @@ final class Synchronisation {
         learner = ensemble.member(3);
     }
 
-    /// By situation, the kind of synchronisation that a learner was granted: `diff`, `trunc` or `snap`. Fails if it has
-    /// not come to what the others hold.
+    /// Returns the kind of synchronization in each situation: `diff`, `trunc` or `snap`. Fails if the learner ends
+    /// up with different data.
     ///
     /// @param ensemble processes, led by server 3
     static Map<String, String> kinds(Ensemble ensemble) throws Exception {
@@ -83,7 +83,7 @@ final class Synchronisation {
         try (StockClient client = StockClient.connect(learner)) {
             create(client, "/committed");
             TreeImage _ = Agreement.amongRunning(ensemble);
-            // Nobody acknowledges any more, but the leader cannot know yet: it logs and waits.
+            // The leader logs the next proposal, but gets no ACK.
             others.forEach(Member::freeze);
             client.zk()
                     .create(
@@ -95,12 +95,12 @@ final class Synchronisation {
                             null);
             Eventually.holds("the leader has logged it", () -> logContains("/ghost"));
             learner.kill();
-            // What has been sent to them is in their sockets, and goes with them.
+            // The proposal is still in the followers' socket buffers, and is lost with them.
             others.forEach(Member::kill);
         }
         ensemble.members().forEach(Member::embed);
         others.forEach(Member::start);
-        // No client comes before it: once there are txns of the new epoch, leaders do not trust themselves to cut.
+        // No client connects yet: once the new epoch has txns, a leader would not choose TRUNC.
         ensemble.awaitServing();
         return comeBack();
     }
@@ -118,7 +118,7 @@ final class Synchronisation {
         return false;
     }
 
-    /// The learner starts and ends up with what the others hold; returns how.
+    /// Starts the learner, checks its data and returns the kind of synchronization.
     private String comeBack() throws Exception {
         linesRead = learner.said().size();
         learner.start();
@@ -129,7 +129,7 @@ final class Synchronisation {
                 .filter(line -> line.contains(BEGIN))
                 .map(line -> line.substring(line.indexOf(BEGIN) + BEGIN.length()))
                 .toList();
-        // It takes one attempt.
+        // The first attempt must succeed.
         assertThat(kinds)
                 .as("kinds of synchronisation that %s tells of", learner)
                 .hasSize(1);

@@ -1,10 +1,8 @@
-/// Quorate and Apache's servers side by side in ensembles, and one after the other on directories.
+/// Quorate and ZooKeeper in one ensemble, and one after the other on the same data directory.
 ///
-/// Relies on {@link io.quorate.acceptance.harness} and on the judges of {@link
-/// io.quorate.acceptance}. What is tried is a list of features; where it is tried are the columns
-/// of `docs/compatibility.md`, which {@link io.quorate.acceptance.mixed.CompatibilityTest} writes
-/// from what is seen. What a newcomer gets wrong: the same features are tried on more mixes than
-/// that page has columns, by {@link io.quorate.acceptance.mixed.MixedEnsembleTest}.
+/// {@link io.quorate.acceptance.mixed.CompatibilityTest} tests a list of features in each column of
+/// `docs/compatibility.md`, and writes that page. {@link io.quorate.acceptance.mixed.MixedEnsembleTest} tests the
+/// same features on further mixes.
 @NullMarked
 package io.quorate.acceptance.mixed;
 

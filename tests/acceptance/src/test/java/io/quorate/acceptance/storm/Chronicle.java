@@ -18,14 +18,14 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Every txn that was ever committed, out of the servers' logs. They are looked through again and again,
-/// since a server that is synchronised by a snapshot gives up its log.
+/// All committed txns, read from the servers' logs. The logs are read repeatedly, because a server discards its log
+/// when it is synchronized by a snapshot.
 final class Chronicle {
     private static final String ZXID_LABEL = "Zxid: 0x";
 
     private final SortedMap<Zxid, LoggedTxn> txns = new TreeMap<>();
 
-    /// Adds what these servers have applied; what they serve is committed.
+    /// Adds the txns that these serving members have applied, which are committed.
     void collect(Collection<Member> serving) throws IOException {
         for (Member member : serving) {
             String srvr = member.ask("srvr");
@@ -38,7 +38,7 @@ final class Chronicle {
         }
     }
 
-    /// Adds all there is on servers that have come to rest with equal histories.
+    /// Adds all txns of stopped servers whose histories agree.
     void collectAll(Collection<Member> stopped) {
         stopped.forEach(member -> collect(member, new Zxid(Long.MAX_VALUE)));
     }
@@ -66,7 +66,8 @@ final class Chronicle {
         return txns.size();
     }
 
-    /// Tells a reference of all of it, without a hole, and lets it judge what clients were told.
+    /// Replays the txns, which must have no gaps, on the reference implementation, and checks the clients' replies
+    /// against it.
     Histories judge(List<Entry> notes, Reference reference) {
         Histories histories = Histories.afterwards(reference);
         notes.forEach(histories::record);

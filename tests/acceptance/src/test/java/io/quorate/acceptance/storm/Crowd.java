@@ -19,13 +19,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
-/// All who use an ensemble during a storm, on its cables for clients: those of the simulation, who know
-/// every operation and no manners, and users of Curator. What all of them do and are told is in the
-/// notes.
+/// All clients of a storm, connected through the proxies: the simulation's clients, which use every operation, and
+/// Curator clients. All requests and replies are recorded.
 final class Crowd implements AutoCloseable {
     private static final long BETWEEN_OPERATIONS_NANOS = TimeUnit.MILLISECONDS.toNanos(6);
 
-    /// How far the history must have come for the service to be said to go on.
+    /// The number of txns that counts as progress.
     private static final int PROGRESS = 20;
 
     private final Notes notes = new Notes();
@@ -72,7 +71,7 @@ final class Crowd implements AutoCloseable {
         }
     }
 
-    /// Blocks until something has been written and seen.
+    /// Blocks until clients have seen new writes.
     void awaitProgress() {
         Zxid before = notes.newest();
         Eventually.holds("clients get on from " + before, () -> {
@@ -82,7 +81,7 @@ final class Crowd implements AutoCloseable {
         });
     }
 
-    /// Nobody asks for more; blocks until everything has been answered.
+    /// Stops new requests and waits for all replies.
     void pause() throws Exception {
         enough = true;
         for (CuratorUser user : curatorUsers) {
@@ -94,7 +93,7 @@ final class Crowd implements AutoCloseable {
         });
     }
 
-    /// What users of Curator believe they have done, compared with what is so.
+    /// Compares the Curator clients' counts with the stored counter.
     void verify(Member member) throws Exception {
         CuratorUser.verify(curatorUsers, member);
     }

@@ -16,7 +16,7 @@ import org.apache.curator.retry.RetryNTimes;
 import org.apache.curator.retry.RetryOneTime;
 import org.jspecify.annotations.Nullable;
 
-/// A program that counts with others under a lock and watches the count, by recipes of Curator's.
+/// A Curator client that increments a shared counter under a lock, and watches it.
 final class CuratorUser implements AutoCloseable {
     private static final String ROOT = "/curator";
     private static final String COUNTER = ROOT + "/counter";
@@ -32,7 +32,7 @@ final class CuratorUser implements AutoCloseable {
     private volatile boolean enough;
     private volatile @Nullable Throwable surprise;
 
-    // Of the user's thread; read after its end.
+    // Written by the client's thread, and read after it has ended.
     private long counted;
     private long perhapsCounted;
 
@@ -42,8 +42,7 @@ final class CuratorUser implements AutoCloseable {
                 .connectString(tap.connectString())
                 .sessionTimeoutMs(SESSION_MILLIS)
                 .connectionTimeoutMs(2_000)
-                // To Curator, a retry after a lost answer is a matter of course: then nobody could tell how often
-                // something was done.
+                // No retries: after a retry, the test could not tell how often an increment was applied.
                 .retryPolicy(new RetryNTimes(0, 0))
                 .build();
         cache = CuratorCache.build(curator, ROOT);
@@ -70,7 +69,7 @@ final class CuratorUser implements AutoCloseable {
             } catch (InterruptedException e) {
                 return;
             } catch (Exception e) {
-                // Of the lock: whatever came of it, somebody will have it again.
+                // A lock operation failed. The lock becomes available again either way.
                 failIfBroken();
             } catch (AssertionError e) {
                 surprise = e;
@@ -86,7 +85,7 @@ final class CuratorUser implements AutoCloseable {
                 counted++;
             }
         } catch (Exception e) {
-            // Whether that was done nobody has said.
+            // The increment may or may not have been applied.
             perhapsCounted++;
         }
     }
@@ -99,7 +98,7 @@ final class CuratorUser implements AutoCloseable {
         tap.failIfFailed();
         Throwable unexpected = surprise;
         if (unexpected != null) {
-            throw new AssertionError("a user of Curator met with a surprise", unexpected);
+            throw new AssertionError("a Curator client failed", unexpected);
         }
     }
 

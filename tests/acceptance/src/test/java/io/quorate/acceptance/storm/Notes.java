@@ -6,9 +6,8 @@ import io.quorate.simulation.history.Recorder;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What clients in any threads did and were told, in the order in which they put it down. Since each puts
-/// down what it does before it does it, and what it is told afterwards, whatever stands before something
-/// else in the notes did not begin after the other was over.
+/// A thread-safe record of all requests and replies. A client records a request before sending it and a reply after
+/// receiving it, so the recorded order is consistent with real time.
 final class Notes implements Recorder {
     private final List<Entry> entries = new ArrayList<>();
     private long answers;

@@ -7,8 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Lets the time of simulated clients pass as fast as everybody's. All that concerns them happens in one
-/// thread, which ends with this.
+/// Runs the simulated clients in real time, all on one thread.
 final class RealTime implements AutoCloseable {
     private static final long LONGEST_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -32,7 +31,7 @@ final class RealTime implements AutoCloseable {
         posted.add(what);
     }
 
-    /// Asks in that thread, and waits for the answer.
+    /// Evaluates `question` on the clients' thread and waits for the result.
     <T> T ask(Supplier<T> question) throws Exception {
         var answer = new CompletableFuture<T>();
         post(() -> answer.complete(question.get()));
@@ -42,7 +41,7 @@ final class RealTime implements AutoCloseable {
     void failIfFailed() {
         Throwable cause = failure;
         if (cause != null) {
-            throw new AssertionError("clients met with a surprise", cause);
+            throw new AssertionError("the simulated clients failed", cause);
         }
     }
 

@@ -10,8 +10,7 @@ import io.quorate.protocol.client.ServerMessage;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 
-/// Understands what a server says on one connection, which takes knowing what it was asked. For any
-/// threads.
+/// Decodes the replies on one connection, which requires knowing their requests. Thread-safe.
 final class ReplyReader {
     private record Asked(int xid, OpCode op) {}
 
@@ -31,7 +30,7 @@ final class ReplyReader {
         if (reply.xid() == ClientCodec.NOTIFICATION_XID) {
             return ClientCodec.readNotification(reply.zxid(), reply.body());
         }
-        // The oldest with that number: whether that was its turn is for the judge to say.
+        // Takes the oldest request with this xid. The history checker verifies the order.
         OpCode op = OpCode.PING;
         for (Iterator<Asked> it = outstanding.iterator(); it.hasNext(); ) {
             Asked asked = it.next();

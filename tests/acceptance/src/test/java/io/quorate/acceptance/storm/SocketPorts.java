@@ -22,7 +22,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 final class SocketPorts implements ClientPorts, AutoCloseable {
     private static final int MOST_BYTES = 16 << 20;
 
-    /// Stands for the end in a queue of frames: no frame is empty.
+    /// Marks the end of the queue. A real frame is never empty.
     private static final byte[] NO_MORE = {};
 
     private final Map<ServerId, Integer> ports;
@@ -47,7 +47,7 @@ final class SocketPorts implements ClientPorts, AutoCloseable {
         open.forEach(Conduit::hangUp);
     }
 
-    /// One connection. What arrives is heard in the thread of the clients, and nothing after the end.
+    /// One connection. Its listener is called on the clients' thread, and never after the connection is closed.
     private final class Conduit implements Connection {
         private final int port;
         private final Listener listener;
@@ -55,7 +55,7 @@ final class SocketPorts implements ClientPorts, AutoCloseable {
         private final LinkedBlockingQueue<byte[]> unsent = new LinkedBlockingQueue<>();
         private final ReplyReader replies = new ReplyReader();
 
-        /// Belongs to the thread of the clients.
+        /// Accessed only on the clients' thread.
         private boolean over;
 
         Conduit(int port, Listener listener) {
@@ -90,7 +90,7 @@ final class SocketPorts implements ClientPorts, AutoCloseable {
             try {
                 socket.close();
             } catch (IOException e) {
-                // Gone is gone.
+                // The socket is unusable either way.
             }
         }
 

@@ -21,10 +21,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// Servers are killed, frozen, cut from one another and torn from their clients, who do everything that
-/// can be done. Afterwards one history explains it all, and every server holds what that history says.
+/// Servers are killed, frozen and partitioned while clients run every kind of operation. Afterwards, one txn
+/// history must explain all replies and the data of every server.
 final class StormTest {
-    /// Clients that are not Curator's.
+    /// The number of simulated clients. Curator's clients come on top.
     private static final int CLIENTS = 6;
 
     private static final Map<String, String> SETTINGS = Map.of(
@@ -35,7 +35,7 @@ final class StormTest {
             "maxSessionTimeout", "10000",
             "snapCount", "400",
             "preAllocSize", "64",
-            // The reference knows of all three.
+            // The reference implementation assumes these three.
             "extendedTypesEnabled", "true",
             "enforceQuota", "true",
             "extensionOperations", "true");
@@ -70,7 +70,7 @@ final class StormTest {
         storm(5, 3, drawn(3, 40));
     }
 
-    /// All of them in turn, each time in another order.
+    /// Rounds of all faults, each round in a random order.
     private static List<Trouble> drawn(int seed, int count) {
         RandomGenerator random = new Chance(seed).stream("troubles");
         var troubles = new ArrayList<Trouble>();
@@ -116,8 +116,8 @@ final class StormTest {
                 crowd.tally().counts());
     }
 
-    /// Read by Apache's classes, and compared with rules that share nothing with ours. The one may have
-    /// been stopped a moment before the other.
+    /// Reads the server's files with ZooKeeper's classes and compares them with the independent reference
+    /// implementation. The servers may have stopped at different zxids.
     private static void holdsWhatItMust(Member member, Reference reference) throws Exception {
         Restored restored = ApacheReader.restore(member);
         State due = reference.at(new Zxid(restored.zxid()));

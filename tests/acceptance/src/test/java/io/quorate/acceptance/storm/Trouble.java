@@ -9,8 +9,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// A way to make an ensemble suffer. Each begins with one that is well and leaves one that can become
-/// well again by itself; while it lasts, clients get on if a quorum can.
+/// A fault of an ensemble. Each starts on a healthy ensemble and leaves one that can recover by itself. During the
+/// fault, clients make progress if there is a quorum.
 enum Trouble {
     THE_LEADER_IS_KILLED {
         @Override
@@ -31,7 +31,8 @@ enum Trouble {
             ensemble.members().forEach(Member::start);
         }
     },
-    /// For longer than `syncLimit`: the others go on, and it wakes up believing that it still leads.
+    /// Frozen for longer than `syncLimit`. The others elect a new leader, and the old one wakes up still in its
+    /// role.
     THE_LEADER_IS_FROZEN {
         @Override
         void strike(Ensemble ensemble, Crowd crowd) {
@@ -47,14 +48,14 @@ enum Trouble {
         void strike(Ensemble ensemble, Crowd crowd) {
             Member follower = ensemble.followers().getLast();
             follower.freeze();
-            // Its links are given up after that time.
+            // After this time the leader has closed the follower's connection.
             Eventually.stays(
                     "a quorum is there", ensemble.syncLimit().multipliedBy(3).dividedBy(2), () -> true);
             crowd.awaitProgress();
             follower.thaw();
         }
     },
-    /// Clients still reach it, and must not be told what is no longer so.
+    /// Clients can still reach the old leader, and must not get stale replies.
     THE_LEADER_IS_CUT_OFF {
         @Override
         void strike(Ensemble ensemble, Crowd crowd) {
@@ -66,7 +67,7 @@ enum Trouble {
             crowd.awaitProgress();
         }
     },
-    /// It hears everybody, and nobody hears it.
+    /// The leader receives messages, but its own are dropped.
     THE_LEADER_IS_MUTE {
         @Override
         void strike(Ensemble ensemble, Crowd crowd) {
@@ -77,7 +78,7 @@ enum Trouble {
             crowd.awaitProgress();
         }
     },
-    /// Everybody hears it, and it hears nobody.
+    /// The leader's messages arrive, but those to it are dropped.
     THE_LEADER_IS_DEAF {
         @Override
         void strike(Ensemble ensemble, Crowd crowd) {
@@ -88,7 +89,7 @@ enum Trouble {
             crowd.awaitProgress();
         }
     },
-    /// The leader is among the fewer.
+    /// The leader is in the minority.
     THE_ENSEMBLE_IS_SPLIT {
         @Override
         void strike(Ensemble ensemble, Crowd crowd) {

@@ -1,15 +1,14 @@
-/// Real servers and real connections under every fault that one machine can bring about, judged by what
-/// the simulation judges its own ensembles by.
+/// Real servers and connections under every fault that one machine can inject, verified by the simulation's
+/// checkers.
 ///
-/// Relies on the package `harness` for servers, cables and signals, and on the module `simulation` for
-/// clients that know every operation ({@link io.quorate.simulation.client.Clients}), here connected by
-/// sockets in real time, for the reference of what the service has to do, and for the judges of
-/// histories.
+/// The package `harness` provides servers, proxies and signals. The module `simulation` provides the clients
+/// ({@link io.quorate.simulation.client.Clients}), which run here on sockets and in real time, the reference
+/// implementation, and the history checkers.
 ///
-/// It promises that a run that passes is explained by one history: the txns in the servers' logs.
+/// A run passes only if one history, the txns in the servers' logs, explains every reply.
 ///
-/// What newcomers get wrong: taking a seed for a recipe. Here it only chooses what is asked and which
-/// fault comes next; what came of it is in the servers' logs, which stay when a test failed.
+/// A seed does not reproduce a run: it only chooses the requests and the faults. To debug a failure, read the
+/// servers' logs, which are kept.
 @NullMarked
 package io.quorate.acceptance.storm;
 

@@ -19,11 +19,11 @@ import java.util.Locale;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/// The walls of the core: what a room may know, and that nothing in it touches the world.
+/// Enforces the dependencies between the packages of the core, and that the core has no I/O, clock or threads.
 final class ArchitectureTest {
     private static final JavaClasses CORE = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            // What tests compare with.
+            // ZooKeeper's own server, which is only a test fixture.
             .withImportOption(location -> !location.contains("io/quorate/apache"))
             .importPackages("io.quorate");
 
@@ -85,26 +85,26 @@ final class ArchitectureTest {
     }
 
     @Test
-    void roomsImportDownwards() {
-        room("model").mayImport();
-        room("protocol").mayImport("model");
-        room("auth").mayImport("model");
-        room("watch").mayImport("model");
-        room("tree").mayImport("model", "protocol");
-        room("session").mayImport("model", "protocol");
-        room("operation").mayImport("model", "protocol", "auth", "watch", "tree", "session");
-        room("zab").mayImport("model", "protocol");
-        room("replica").mayImport("model", "protocol", "auth", "watch", "tree", "session", "operation", "zab");
+    void packagesDependOnlyOnLowerLayers() {
+        layer("model").mayDependOn();
+        layer("protocol").mayDependOn("model");
+        layer("auth").mayDependOn("model");
+        layer("watch").mayDependOn("model");
+        layer("tree").mayDependOn("model", "protocol");
+        layer("session").mayDependOn("model", "protocol");
+        layer("operation").mayDependOn("model", "protocol", "auth", "watch", "tree", "session");
+        layer("zab").mayDependOn("model", "protocol");
+        layer("replica").mayDependOn("model", "protocol", "auth", "watch", "tree", "session", "operation", "zab");
     }
 
     @Test
-    void noRoomsDependOnEachOtherInACircle() {
+    void packagesHaveNoCycles() {
         slices().matching("io.quorate.(*)..").should().beFreeOfCycles().check(CORE);
     }
 
-    /// What goes in and out of a replica knows nothing of how it works inside.
+    /// The replica's events, effects and settings must not depend on its implementation in the subpackages.
     @Test
-    void onlyTheReplicaKnowsThePackagesBelowIt() {
+    void onlyReplicaDependsOnItsSubpackages() {
         slices().matching("io.quorate.replica.(*)..").should().beFreeOfCycles().check(CORE);
         noClasses()
                 .that()
@@ -117,37 +117,37 @@ final class ArchitectureTest {
     }
 
     @Test
-    void namesSayWhatAThingIs() {
-        List<String> empty = List.of("Utils", "Util", "Helper", "Manager", "Impl", "Base", "Common", "Data", "Info");
-        for (String suffix : empty) {
+    void namesHaveNoVagueSuffixes() {
+        List<String> vague = List.of("Utils", "Util", "Helper", "Manager", "Impl", "Base", "Common", "Data", "Info");
+        for (String suffix : vague) {
             noClasses()
                     .should()
                     .haveSimpleNameEndingWith(suffix)
                     .orShould()
                     .resideInAPackage(".." + suffix.toLowerCase(Locale.ROOT) + "..")
                     .allowEmptyShould(true)
-                    .check(namesChecked());
+                    .check(classesWithCheckedNames());
         }
     }
 
-    /// `SetData` and its like are the protocol's own names.
-    private static JavaClasses namesChecked() {
+    /// Excludes the packages that use the protocol's own names, such as `SetData`.
+    private static JavaClasses classesWithCheckedNames() {
         return CORE.that(not(resideInAnyPackage("io.quorate.protocol..", "io.quorate.operation")));
     }
 
-    private static Room room(String name) {
-        return new Room(name);
+    private static Layer layer(String name) {
+        return new Layer(name);
     }
 
     private static DescribedPredicate<JavaClass> named(String... names) {
         return describe("are one of " + List.of(names), type -> List.of(names).contains(type.getName()));
     }
 
-    private record Room(String name) {
-        void mayImport(String... rooms) {
+    private record Layer(String name) {
+        void mayDependOn(String... layers) {
             String[] own = {"io.quorate." + name + ".."};
-            String[] allowed = Arrays.stream(rooms)
-                    .map(room -> "io.quorate." + room + "..")
+            String[] allowed = Arrays.stream(layers)
+                    .map(layer -> "io.quorate." + layer + "..")
                     .toArray(String[]::new);
             noClasses()
                     .that()

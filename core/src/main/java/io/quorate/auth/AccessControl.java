@@ -7,15 +7,15 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What an ACL grants, and how the ACL of a request becomes one that can be stored. Entries only ever
-/// add: there is no denial, and znodes do not inherit from their parents.
+/// Checks ACLs, and resolves the ACL of a request into one that can be stored. Entries only grant permissions:
+/// there are no deny entries, and znodes do not inherit ACLs from their parents.
 final class AccessControl {
     private static final String WORLD = "world";
 
     private AccessControl() {}
 
-    /// Whether an entry grants any bit of `permission` to one of `who`. A znode without entries is
-    /// open. Bits without a meaning grant nothing.
+    /// Whether an entry grants any bit of `permission` to one of `identities`. An empty ACL grants everything.
+    /// Undefined permission bits grant nothing.
     static boolean allows(Schemes schemes, @Nullable List<Acl> acl, int permission, List<Identity> who) {
         if (acl == null || acl.isEmpty()) {
             return true;

@@ -4,10 +4,10 @@ import io.quorate.model.Identity;
 import java.util.List;
 import javax.security.auth.x500.X500Principal;
 
-/// Clients by the certificates with which they begin an encrypted connection. An ACL entry names the subject, as RFC
-/// 2253 writes it: `CN=app,O=example`.
+/// The `x509` scheme: identifies clients by their TLS certificates. An ACL entry names the subject in RFC 2253
+/// format: `CN=app,O=example`.
 ///
-/// @param superUser the subject that may do everything; empty for none
+/// @param superUser the subject of the super user; empty for none
 public record CertificateScheme(String superUser) implements Scheme {
     public static final String WORD = "x509";
 
@@ -16,13 +16,13 @@ public record CertificateScheme(String superUser) implements Scheme {
         return WORD;
     }
 
-    /// What a client is known as from the beginning.
+    /// Returns the identities that a client gets when it connects with a certificate for `subject`.
     List<Identity> identitiesOf(String subject) {
         Identity own = new Identity(WORD, subject);
         return !subject.isEmpty() && subject.equals(superUser) ? List.of(own, Identity.SUPER) : List.of(own);
     }
 
-    /// Packets prove nothing: the certificate has been looked at before.
+    /// An auth packet adds no identity: the certificate was verified in the TLS handshake.
     @Override
     public Authentication authenticate(byte[] credentials, String peerAddress) {
         return new Authentication.Accepted(List.of());

@@ -10,16 +10,15 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 
-/// Users with passwords. An identity is `user:hash`, where the hash is the base64 of the digest of
-/// `user:password`; it is neither salted nor slow, so ACLs with such entries should not be shown to
-/// everybody.
+/// The `digest` scheme: users with passwords. An id is `user:hash`, where the hash is the Base64 digest of
+/// `user:password`. The hash is neither salted nor slow, so ACLs with such entries should not be public.
 ///
-/// @param algorithm the hash, `SHA1` unless configured; every server of an ensemble must have the same
-/// @param superDigest the identity (`name:base64`) that may do everything; empty for none
+/// @param algorithm the hash algorithm, `SHA1` by default; must be the same on all servers of an ensemble
+/// @param superDigest the id (`name:base64`) of the super user; empty for none
 public record DigestScheme(String algorithm, String superDigest) implements Scheme {
     public static final String WORD = "digest";
 
-    /// @throws IllegalArgumentException for a hash that this Java does not know
+    /// @throws IllegalArgumentException if this JVM does not support the algorithm
     public DigestScheme {
         try {
             MessageDigest.getInstance(algorithm);
@@ -36,8 +35,8 @@ public record DigestScheme(String algorithm, String superDigest) implements Sche
         return WORD;
     }
 
-    /// @param credentials `user:password` as UTF-8; a password may hold colons. Text without a colon is a user
-    ///     whose name is the secret, too, as with ZooKeeper.
+    /// @param credentials `user:password` in UTF-8; the password may contain colons. As in ZooKeeper, text
+    ///     without a colon is both the user name and the secret.
     @Override
     public Authentication authenticate(byte[] credentials, String peerAddress) {
         String text = new String(credentials, UTF_8);
@@ -51,11 +50,11 @@ public record DigestScheme(String algorithm, String superDigest) implements Sche
             byte[] digest = MessageDigest.getInstance(algorithm).digest(text.getBytes(UTF_8));
             return Base64.getEncoder().encodeToString(digest);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("the algorithm was there when the settings were made", e);
+            throw new IllegalStateException("the digest algorithm is no longer available", e);
         }
     }
 
-    /// As ZooKeeper splits it: colons at the end do not count, and there must be one more, anywhere.
+    /// As in ZooKeeper, an id must contain exactly one colon, not counting trailing ones.
     @Override
     public boolean isValid(String id) {
         int end = id.length();
@@ -72,8 +71,8 @@ public record DigestScheme(String algorithm, String superDigest) implements Sche
         return colon < 0 ? id : id.substring(0, colon);
     }
 
-    /// A list as somebody may see it who can read the znode but not administer it, whether this scheme
-    /// is switched on or not.
+    /// Masks the password hashes in `acl`, for a client with READ but not ADMIN permission. Applies even if the
+    /// digest scheme is disabled.
     public static List<Acl> withoutHashes(List<Acl> acl) {
         List<Acl> shown = new ArrayList<>(acl.size());
         for (Acl entry : acl) {

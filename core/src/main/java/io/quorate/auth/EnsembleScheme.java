@@ -5,10 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.List;
 import java.util.Set;
 
-/// Not about who the client is, but where it wants to be: it says the name of the ensemble that it
-/// believes it talks to. Gives no identity.
+/// The `ensemble` scheme: a client sends the name of the ensemble that it expects, and is disconnected if the
+/// name is wrong. Adds no identity.
 ///
-/// @param names what this ensemble is called; empty if any name is right
+/// @param names the names of this ensemble; empty to accept any name
 public record EnsembleScheme(Set<String> names) implements Scheme {
     public static final String WORD = "ensemble";
 
@@ -26,7 +26,7 @@ public record EnsembleScheme(Set<String> names) implements Scheme {
         if (credentials.length == 0 || names.isEmpty() || names.contains(new String(credentials, UTF_8))) {
             return new Authentication.Accepted(List.of());
         }
-        return new Authentication.Astray("it wanted to talk to an ensemble of another name");
+        return new Authentication.Astray("the client expects an ensemble with a different name");
     }
 
     @Override

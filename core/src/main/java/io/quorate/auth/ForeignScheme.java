@@ -2,15 +2,15 @@ package io.quorate.auth;
 
 import java.util.Objects;
 
-/// A scheme that somebody else has written. The service must outlive its faults: whatever it throws,
-/// and a null, is "no".
+/// Wraps a custom scheme so that its bugs cannot crash the server. An exception or a null result counts as a
+/// rejection.
 public final class ForeignScheme implements Scheme {
     private final String word;
     private final Scheme scheme;
 
-    /// @throws RuntimeException whatever the scheme throws when it is asked for its name
+    /// @throws RuntimeException if {@link Scheme#word} throws or returns null
     public ForeignScheme(Scheme scheme) {
-        this.word = Objects.requireNonNull(scheme.word(), "the word of a scheme");
+        this.word = Objects.requireNonNull(scheme.word(), "the name of the authentication scheme is null");
         this.scheme = scheme;
     }
 
@@ -23,15 +23,15 @@ public final class ForeignScheme implements Scheme {
     public Authentication authenticate(byte[] credentials, String peerAddress) {
         try {
             Authentication outcome = scheme.authenticate(credentials, peerAddress);
-            return Objects.requireNonNullElseGet(outcome, () -> refusal("it gave no answer"));
+            return Objects.requireNonNullElseGet(outcome, () -> refusal("it returned null"));
         } catch (RuntimeException | LinkageError e) {
-            // Without its message, which may hold the credentials.
-            return refusal("it failed by " + e.getClass().getName());
+            // Omit the exception's message, which may contain the credentials.
+            return refusal("it threw " + e.getClass().getName());
         }
     }
 
     private Authentication refusal(String why) {
-        return new Authentication.Refused("The authentication scheme \"" + word + "\" cannot judge: " + why + ".");
+        return new Authentication.Refused("The authentication scheme \"" + word + "\" failed: " + why + ".");
     }
 
     private interface Question {
@@ -42,7 +42,7 @@ public final class ForeignScheme implements Scheme {
         try {
             return question.answer();
         } catch (RuntimeException | LinkageError e) {
-            // Who cannot be told to be somebody, is not.
+            // If the scheme fails, deny access.
             return false;
         }
     }

@@ -5,7 +5,8 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Peers by address. An ACL entry names an IPv4 or IPv6 address, or a network as `address/bits`.
+/// The `ip` scheme: identifies clients by address. An ACL entry names an IPv4 or IPv6 address, or a network as
+/// `address/bits`.
 public record IpScheme() implements Scheme {
     private static final int IPV4_BYTES = 4;
     private static final int IPV6_BYTES = 16;
@@ -14,7 +15,7 @@ public record IpScheme() implements Scheme {
 
     public static final String WORD = "ip";
 
-    /// What every connection is known as, unasked.
+    /// Returns the identity that every connection has without authenticating.
     public static Identity identityOf(String peerAddress) {
         return new Identity(WORD, peerAddress);
     }
@@ -34,7 +35,7 @@ public record IpScheme() implements Scheme {
         return false;
     }
 
-    /// The address of a network, and how many of its leading bits count.
+    /// A network address and its prefix length.
     private record Network(byte[] address, int bits) {
         static @Nullable Network parse(String text) {
             int slash = text.indexOf('/');
@@ -97,7 +98,8 @@ public record IpScheme() implements Scheme {
         return address;
     }
 
-    /// Groups of hex digits, `::` at most once; neither zones nor an IPv4 tail.
+    /// Accepts groups of hex digits with at most one `::`. Zone ids and embedded IPv4 addresses are not
+    /// supported.
     private static byte @Nullable [] parseIpv6(String text) {
         int gap = text.indexOf("::");
         if (gap < 0) {
@@ -133,9 +135,9 @@ public record IpScheme() implements Scheme {
         return Arrays.copyOf(groups, length);
     }
 
-    /// Zeros may lead.
+    /// Parses a number, which may have leading zeros.
     ///
-    /// @return -1 if `text` is anything else than digits, or far too large
+    /// @return -1 if `text` contains anything but digits, or is far too large
     private static int number(String text, int radix) {
         int value = text.isEmpty() ? -1 : 0;
         for (int i = 0; i < text.length() && value >= 0; i++) {

@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// Clients that have proved who they are by SASL: with a password or by Kerberos. The exchange is the runtime's;
-/// here is what its outcome means. An ACL entry names the user: `app`, or `app/host@REALM` where host or realm
-/// are kept.
+/// The `sasl` scheme: clients that have authenticated with a password or Kerberos. The runtime performs the
+/// exchange; this class maps its result to identities. An ACL entry names the user: `app`, or `app/host@REALM`
+/// if host and realm are kept.
 ///
-/// @param superUsers who may do everything
-/// @param anybody an ACL entry with this name is about every such client; empty for none
-/// @param forgives whether a client that fails goes on as if it had not tried
+/// @param superUsers the users that pass every ACL check
+/// @param anybody an ACL entry with this id matches every SASL client; empty for none
+/// @param forgives whether a client whose authentication fails may continue unauthenticated
 public record SaslScheme(Set<String> superUsers, String anybody, boolean forgives) implements Scheme {
     public static final String WORD = "sasl";
 
@@ -27,7 +27,7 @@ public record SaslScheme(Set<String> superUsers, String anybody, boolean forgive
         return WORD;
     }
 
-    /// What a client is known as that has proved to be `user`.
+    /// Returns the identities of a client that has authenticated as `user`.
     List<Identity> identitiesOf(String user) {
         Identity own = new Identity(WORD, user);
         return superUsers.contains(user) ? List.of(own, Identity.SUPER) : List.of(own);
@@ -35,7 +35,7 @@ public record SaslScheme(Set<String> superUsers, String anybody, boolean forgive
 
     @Override
     public Authentication authenticate(byte[] credentials, String peerAddress) {
-        return new Authentication.Refused("SASL has requests of its own and takes no auth packets.");
+        return new Authentication.Refused("SASL authentication uses SASL requests, not auth packets.");
     }
 
     @Override

@@ -1,43 +1,39 @@
 package io.quorate.auth;
 
-/// A way to tell who somebody is, and whom an entry of an ACL is about. Beside the built-in ones an
-/// operator may name classes of his own by `authProvider.<anything>=<class>`: public, with a public
-/// constructor without arguments.
+/// An authentication scheme: identifies clients and matches them against ACL entries. Add a custom scheme with
+/// `authProvider.<anything>=<class>`. The class must be public and have a public no-argument constructor.
 ///
-/// An instance is made when the server starts and asked for as long as it runs. It is asked by the one
-/// thread that serves everybody, so it must answer at once: no files, no network, no waiting. And it
-/// must give the same answer for the same arguments at any time and on every server of the ensemble, as
-/// each of them judges its own clients' reads, and the leader all writes. Whatever it throws counts as
-/// "no".
+/// The server creates one instance at startup and calls it on the single thread that serves all clients, so its
+/// methods must not block or do I/O. They must also be deterministic: the same arguments must give the same
+/// result at any time and on every server, because each server checks its own clients' reads and the leader
+/// checks all writes. An exception counts as a rejection.
 public interface Scheme {
-    /// What the scheme is called in auth packets and ACL entries, such as `ldap`; never another than
-    /// the first time.
+    /// The name of the scheme in auth packets and ACL entries, such as `ldap`. Must not change.
     String word();
 
-    /// Judges an auth packet.
+    /// Authenticates the credentials of an auth packet.
     ///
-    /// @param credentials what the client sent; empty if it sent nothing
+    /// @param credentials the bytes that the client sent; may be empty
     /// @param peerAddress the client's IP address as text
     Authentication authenticate(byte[] credentials, String peerAddress);
 
-    /// Whether an ACL entry that names `named` is about a connection known as `id`, both of this
-    /// scheme.
+    /// Whether the client's `id` matches an ACL entry with `aclId`. Both belong to this scheme.
     default boolean matches(String id, String named) {
         return id.equals(named);
     }
 
-    /// Whether `id` may stand in an ACL entry; others are refused as invalid ACLs.
+    /// Whether `id` is allowed in an ACL entry. If not, the request fails with INVALID_ACL.
     default boolean isValid(String id) {
         return !id.isEmpty();
     }
 
-    /// Whether somebody with an identity of this scheme has proved who he is. Such identities replace
-    /// the entry `auth` in the ACL of a request.
+    /// Whether identities of this scheme count as authenticated. Such identities replace the `auth` entry in
+    /// the ACL of a request.
     default boolean isAuthenticated() {
         return true;
     }
 
-    /// What people should read for an identity of this scheme.
+    /// Returns the display name for an id of this scheme.
     default String userName(String id) {
         return id;
     }

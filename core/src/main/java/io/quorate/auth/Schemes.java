@@ -7,19 +7,19 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The schemes that a server knows, by their words. `world`, `auth` and `super` are none: what they
-/// mean is the same for everybody.
+/// The authentication schemes of a server, by name. `world`, `auth` and `super` are not included: their meaning
+/// is fixed.
 public final class Schemes {
-    /// Words that have a meaning of their own, now or in other servers of an ensemble.
+    /// Names that custom schemes cannot use, because this or another server of the ensemble may define them.
     public static final Set<String> RESERVED =
             Set.of("world", "auth", "super", "ip", "digest", "ensemble", "sasl", "x509", "key");
 
-    /// What every server knows unless its operator wants it otherwise.
+    /// The default schemes.
     public static final Schemes USUAL = new Schemes(List.of(new IpScheme(), new DigestScheme("SHA1", "")));
 
     private final Map<String, Scheme> byWord;
 
-    /// @throws IllegalArgumentException for two schemes of the same word
+    /// @throws IllegalArgumentException if two schemes have the same name
     public Schemes(Collection<? extends Scheme> schemes) {
         Map<String, Scheme> words = new LinkedHashMap<>();
         for (Scheme scheme : schemes) {
@@ -31,7 +31,7 @@ public final class Schemes {
         byWord = Map.copyOf(words);
     }
 
-    /// The scheme of a word on the wire; null if there is none.
+    /// Returns the scheme with this name, or null if there is none.
     public @Nullable Scheme named(@Nullable String word) {
         return word == null ? null : byWord.get(word);
     }

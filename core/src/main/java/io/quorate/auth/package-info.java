@@ -1,13 +1,12 @@
-/// Who a connection is, and what an ACL grants: the schemes as pure matchers.
+/// Authentication schemes and ACL checks.
 ///
-/// The interface {@link io.quorate.auth.Scheme} is also for classes of operators, which are loaded when
-/// a server starts and handed in as values.
+/// Operators can implement {@link io.quorate.auth.Scheme}. The server loads such classes at startup and passes
+/// the instances in.
 ///
-/// Relies on {@link io.quorate.model} only. Promises the same answer on every server for the same ACL,
-/// identities and settings; nothing is remembered between calls. What a newcomer gets wrong: `super`
-/// and `auth` are no schemes of ACL entries. `super` is an identity that no entry can name and that
-/// passes every check; `auth` is shorthand in a request, replaced by the asker's identities before
-/// anything is stored.
+/// Depends only on {@link io.quorate.model}. The checks are stateless, so the same ACL, identities and settings
+/// give the same result on every server. Note that `super` and `auth` never appear in stored ACLs. `super` is
+/// an identity that passes every check. `auth` is a shorthand in requests, and is replaced by the caller's
+/// identities.
 @NullMarked
 package io.quorate.auth;
 

@@ -2,7 +2,7 @@ package io.quorate.model;
 
 import java.util.List;
 
-/// One entry of an access control list: what `identity` may do.
+/// One entry of an access control list: the permissions granted to `identity`.
 public record Acl(int permissions, Identity identity) {
     public static final int READ = 1;
     public static final int WRITE = 1 << 1;
@@ -11,25 +11,25 @@ public record Acl(int permissions, Identity identity) {
     public static final int ADMIN = 1 << 4;
     public static final int ALL = READ | WRITE | CREATE | DELETE | ADMIN;
 
-    /// One for each bit, lowest first.
+    /// One letter per permission bit, lowest bit first.
     private static final String LETTERS = "rwcda";
 
-    /// In which people read them.
+    /// The order in which the letters are printed.
     private static final String ORDER = "cdrwa";
 
-    /// Everybody may do everything.
+    /// Grants all permissions to anyone.
     public static final List<Acl> OPEN = List.of(new Acl(ALL, Identity.ANYONE));
 
-    /// Everybody may read.
+    /// Grants read permission to anyone.
     public static final List<Acl> READ_ONLY = List.of(new Acl(READ, Identity.ANYONE));
 
-    /// The permission that people write as `letter`; 0 if there is none.
+    /// Returns the permission bit for `letter`, or 0 if the letter is unknown.
     public static int permission(char letter) {
         int bit = LETTERS.indexOf(letter);
         return bit < 0 ? 0 : 1 << bit;
     }
 
-    /// The permissions as people write them: `cdrwa` for all.
+    /// Returns the permissions as letters: `cdrwa` for all.
     public String letters() {
         StringBuilder letters = new StringBuilder();
         ORDER.chars()

@@ -1,11 +1,10 @@
 package io.quorate.model;
 
-/// Makes text of clients safe for logs: whoever sends a line break must not be able to begin a line, nor a field by a
-/// tab.
+/// Makes client-supplied text safe to log, so that a line break or tab in it cannot start a new line or field.
 public final class ControlCharacters {
     private ControlCharacters() {}
 
-    /// The same text with Unicode escapes for control characters and line separators.
+    /// Replaces control characters and line separators with Unicode escapes.
     public static String escape(String text) {
         StringBuilder escaped = null;
         int written = 0;

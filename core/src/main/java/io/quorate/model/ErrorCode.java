@@ -38,8 +38,8 @@ public enum ErrorCode {
         return code;
     }
 
-    /// The constant of a number on the wire; an unknown number, which only a newer server or a log
-    /// written by one can hold, reads as `RUNTIME_INCONSISTENCY`.
+    /// Returns the constant for a wire code. An unknown code, which only a newer server or its log can contain,
+    /// maps to `RUNTIME_INCONSISTENCY`.
     public static ErrorCode of(int code) {
         for (ErrorCode error : values()) {
             if (error.code == code) {

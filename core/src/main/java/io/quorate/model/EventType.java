@@ -2,7 +2,7 @@ package io.quorate.model;
 
 import org.jspecify.annotations.Nullable;
 
-/// What happened to a watched znode.
+/// The type of a watch event.
 public enum EventType {
     CREATED(1),
     DELETED(2),
@@ -15,12 +15,12 @@ public enum EventType {
         this.code = code;
     }
 
-    /// Its number on the wire.
+    /// The number on the wire.
     public int code() {
         return code;
     }
 
-    /// Null if no event has this number.
+    /// Returns the type for a wire code, or null if the code is unknown.
     public static @Nullable EventType of(int code) {
         return switch (code) {
             case 1 -> CREATED;

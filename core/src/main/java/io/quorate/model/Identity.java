@@ -1,13 +1,13 @@
 package io.quorate.model;
 
-/// Who somebody is under an authentication scheme; in ACLs, whom an entry is about (`Id` on the wire).
+/// An identity in an authentication scheme (`Id` on the wire): of a client, or the subject of an ACL entry.
 public record Identity(String scheme, String id) {
-    /// The scheme that stands for whoever asks, in the ACL of a request only.
+    /// The pseudo scheme that stands for the caller's own identities. Valid only in the ACL of a request.
     public static final String AUTH = "auth";
 
-    /// Whoever has this identity passes every check. No ACL entry can name it.
+    /// The super user, which passes every ACL check. No ACL entry can name this identity.
     public static final Identity SUPER = new Identity("super", "");
 
-    /// Everybody, under the scheme `world`.
+    /// `world:anyone`, which matches every client.
     public static final Identity ANYONE = new Identity("world", "anyone");
 }

@@ -2,9 +2,8 @@ package io.quorate.model;
 
 import org.jspecify.annotations.Nullable;
 
-/// The check of what must never be false. A server that is gone is a case the protocol handles; a
-/// server that is wrong is not: whoever runs the core must stop on a {@link Broken} and not catch around
-/// it.
+/// Checks invariants. The protocol tolerates a crashed server, but not one with corrupt state, so the code that
+/// runs the core must stop the server on {@link Broken} and never continue.
 public final class Invariant {
     private Invariant() {}
 
@@ -17,14 +16,14 @@ public final class Invariant {
         }
     }
 
-    /// @param message what should have held, with `%s` for each of `values`
+    /// @param message describes the invariant, with `%s` for each of `values`
     public static void check(boolean holds, String message, Object... values) {
         if (!holds) {
             throw new Broken(message.formatted(values));
         }
     }
 
-    /// What can only be absent if an invariant does not hold.
+    /// Returns `value`, and throws {@link Broken} if it is null.
     public static <T> T present(@Nullable T value, String message, Object... values) {
         if (value == null) {
             throw new Broken(message.formatted(values));
@@ -32,7 +31,7 @@ public final class Invariant {
         return value;
     }
 
-    /// For the branch that cannot be reached.
+    /// Creates the exception to throw in an unreachable branch.
     public static Broken broken(String message, Object... values) {
         return new Broken(message.formatted(values));
     }

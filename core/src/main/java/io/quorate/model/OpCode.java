@@ -2,7 +2,7 @@ package io.quorate.model;
 
 import org.jspecify.annotations.Nullable;
 
-/// The operations of the client protocol and the txn types: the only list of them.
+/// All operations of the client protocol and all txn types.
 public enum OpCode {
     ERROR(-1, Kind.INTERNAL),
     CREATE(1, Kind.WRITE),
@@ -45,7 +45,7 @@ public enum OpCode {
     CREATE_SESSION(-10, Kind.INTERNAL),
     CLOSE_SESSION(-11, Kind.WRITE);
 
-    /// How an operation travels.
+    /// How a server processes an operation.
     public enum Kind {
         /// Answered from local state, after the earlier writes of its session.
         READ,
@@ -53,9 +53,9 @@ public enum OpCode {
         WRITE,
         /// Ordered with the leader's commits, without a txn.
         BARRIER,
-        /// About the connection, never about the tree.
+        /// Concerns the connection, not the tree.
         SESSION,
-        /// Only servers make it; from a client it is refused.
+        /// Created only by servers; rejected if a client sends it.
         INTERNAL
     }
 
@@ -78,12 +78,12 @@ public enum OpCode {
         return kind;
     }
 
-    /// Whether it is one of ClickHouse Keeper's, which ZooKeeper does not have.
+    /// Whether this is a ClickHouse Keeper operation that ZooKeeper does not have.
     public boolean isExtension() {
         return code >= FIRST_EXTENSION;
     }
 
-    /// Whether its answer tells of the tree. Setting watches again does: it tells what has changed meanwhile.
+    /// Whether the reply exposes the state of the tree. True for setWatches, which reports missed changes.
     public boolean showsState() {
         return kind == Kind.READ
                 && this != ADD_WATCH

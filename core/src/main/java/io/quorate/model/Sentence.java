@@ -2,10 +2,10 @@ package io.quorate.model;
 
 import java.util.List;
 
-/// A sentence for people: English in the logs, and translated by its text wherever somebody reads another language.
+/// A translatable message. Logs show it in English; `text` is the key for translations.
 ///
-/// @param text with `%s` or `%d` for each value, as in `String.format`
-/// @param values numbers, ids and other sentences
+/// @param text a format with `%s` or `%d` for each value, as in `String.format`
+/// @param values numbers, ids and nested sentences
 public record Sentence(String text, List<Object> values) {
     public Sentence {
         values = List.copyOf(values);
@@ -15,7 +15,7 @@ public record Sentence(String text, List<Object> values) {
         return new Sentence(text, List.of(values));
     }
 
-    /// In English.
+    /// Returns the English message.
     @Override
     public String toString() {
         return text.formatted(values.toArray());

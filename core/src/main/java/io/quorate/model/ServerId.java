@@ -1,6 +1,6 @@
 package io.quorate.model;
 
-/// The number of a server in its ensemble: the content of its `myid` file.
+/// The id of a server in its ensemble, as stored in its `myid` file.
 public record ServerId(long value) implements Comparable<ServerId> {
     @Override
     public int compareTo(ServerId other) {

@@ -1,18 +1,17 @@
 package io.quorate.model;
 
-/// The id of a session: the low byte of the server that created it in the top byte, then 40 bits of
-/// time and a counter of 16 bits.
+/// A session id: the low byte of the creating server's id, then 40 bits of time, then a 16-bit counter.
 public record SessionId(long value) implements Comparable<SessionId> {
-    /// In a handshake: "give me a new session". In a txn: the server itself.
+    /// In a handshake, requests a new session. In a txn, stands for the server itself.
     public static final SessionId NONE = new SessionId(0);
 
     private static final long PASSWORD_SALT = 0xB3415C00L;
     private static final int PASSWORD_BYTES = 16;
     private static final int SERVER_SHIFT = 56;
 
-    /// The password of this session: 16 bytes. Every server of an ensemble must compute the same, since
-    /// a client may resume on any of them; it is the output of the 48-bit linear congruential generator
-    /// of the Java library, seeded with the id (ZooKeeper's rule).
+    /// Returns the 16-byte password of this session. All servers must compute the same one, since a client may
+    /// resume on any of them. As in ZooKeeper, it is the output of the 48-bit linear congruential generator of
+    /// `java.util.Random`, seeded with the id.
     public byte[] password() {
         byte[] password = new byte[PASSWORD_BYTES];
         long state = (value ^ PASSWORD_SALT ^ 0x5DEECE66DL) & ((1L << 48) - 1);
@@ -26,7 +25,7 @@ public record SessionId(long value) implements Comparable<SessionId> {
         return password;
     }
 
-    /// Whether the id is of the shape that this server gives to its sessions.
+    /// Whether the top byte of this id matches `server`.
     public boolean isMadeBy(ServerId server) {
         return value >>> SERVER_SHIFT == (server.value() & 0xFF);
     }

@@ -1,7 +1,7 @@
 package io.quorate.model;
 
-/// What a client learns about a znode beside its data. `cversion` counts creations and deletions of
-/// children, times are milliseconds since 1970.
+/// The metadata of a znode as clients see it. `cversion` counts creations and deletions of children. Times are
+/// milliseconds since 1970.
 public record Stat(
         long czxid,
         long mzxid,

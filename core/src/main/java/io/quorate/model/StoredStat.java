@@ -1,7 +1,7 @@
 package io.quorate.model;
 
-/// What is kept of a znode's history (`StatPersisted` in snapshots). `cversion` counts creations of
-/// children only; it is also the counter of sequential names.
+/// The metadata of a znode as stored (`StatPersisted` in snapshots). `cversion` counts only creations of
+/// children, and is also the counter for sequential names.
 public record StoredStat(
         long czxid,
         long mzxid,
@@ -12,6 +12,6 @@ public record StoredStat(
         int aversion,
         long ephemeralOwner,
         long pzxid) {
-    /// Of a system znode in a fresh tree.
+    /// The stat of a system znode in a new tree.
     public static final StoredStat ZERO = new StoredStat(0, 0, 0, 0, 0, 0, 0, 0, 0);
 }

@@ -3,13 +3,13 @@ package io.quorate.model;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// What a path of a znode looks like: `/`, or `/a/b` with components that are neither empty nor `.` nor `..`,
-/// made of characters that can be shown. A path is kept as a plain string, exactly as a client wrote it;
-/// these are the rules about such strings.
+/// Validates and splits znode paths. A valid path is `/` or of the form `/a/b`, with components that consist of
+/// printable characters and are not empty, `.` or `..`. Paths are plain strings, exactly as the client sent
+/// them.
 public final class ZnodePath {
     public static final String ROOT = "/";
 
-    /// The znodes that every tree begins with; none of them can be deleted.
+    /// The system znodes. Every tree has them, and they cannot be deleted.
     private static final Set<String> RESERVED = Set.of(ROOT, "/zookeeper", "/zookeeper/quota", "/zookeeper/config");
 
     private ZnodePath() {}
@@ -18,7 +18,7 @@ public final class ZnodePath {
         return problemWith(path) == null;
     }
 
-    /// What is wrong with a path, as one sentence; null if nothing is.
+    /// Returns a sentence that says why `path` is invalid, or null if it is valid.
     public static @Nullable String problemWith(@Nullable String path) {
         if (path == null || path.isEmpty()) {
             return "A path must not be empty.";
@@ -38,7 +38,7 @@ public final class ZnodePath {
                 }
                 componentStart = i + 1;
             } else if (isForbidden(path.charAt(i))) {
-                return "The path \"%s\" holds U+%04X at index %d, which is not allowed in a path."
+                return "The path \"%s\" contains U+%04X at index %d, which is not allowed in a path."
                         .formatted(printable(path), (int) path.charAt(i), i);
             }
         }
@@ -73,13 +73,13 @@ public final class ZnodePath {
         return shown.toString();
     }
 
-    /// Everything before the last slash; `/` for first-level znodes and for the root itself.
+    /// Returns the part before the last slash; `/` for top-level znodes and for the root.
     public static String parent(String path) {
         int lastSlash = path.lastIndexOf('/');
         return lastSlash <= 0 ? ROOT : path.substring(0, lastSlash);
     }
 
-    /// Everything behind the last slash; empty for the root.
+    /// Returns the part after the last slash; empty for the root.
     public static String name(String path) {
         return path.substring(path.lastIndexOf('/') + 1);
     }
@@ -88,7 +88,7 @@ public final class ZnodePath {
         return parent.equals(ROOT) ? ROOT + name : parent + "/" + name;
     }
 
-    /// Whether `path` is one of the znodes that every tree begins with.
+    /// Whether `path` is a system znode, which cannot be deleted.
     public static boolean isReserved(String path) {
         return RESERVED.contains(path);
     }

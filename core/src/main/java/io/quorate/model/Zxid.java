@@ -6,17 +6,17 @@ public record Zxid(long value) implements Comparable<Zxid> {
     /// Before the first txn.
     public static final Zxid ZERO = new Zxid(0);
 
-    /// What a server reports whose data directory is empty without being declared new.
+    /// Reported by a server whose data directory is empty but was not initialized as new.
     public static final Zxid UNKNOWN = new Zxid(-1);
 
-    /// The last counter an epoch may use; the next would be taken for a carry into the epoch.
+    /// The highest counter an epoch may use. The next value would be mistaken for an overflow into the epoch.
     public static final long LAST_COUNTER = 0xFFFF_FFFEL;
 
     public static Zxid of(long epoch, long counter) {
         return new Zxid((epoch << 32) | (counter & 0xFFFF_FFFFL));
     }
 
-    /// The state right after an epoch has been established and before its first txn.
+    /// Returns the zxid of a newly established epoch before its first txn.
     public static Zxid startOf(long epoch) {
         return of(epoch, 0);
     }
@@ -33,13 +33,13 @@ public record Zxid(long value) implements Comparable<Zxid> {
         return new Zxid(value + 1);
     }
 
-    /// Whether this zxid names no txn but the beginning of an epoch.
+    /// Whether this zxid marks the start of an epoch rather than a txn.
     public boolean isEpochStart() {
         return counter() == 0;
     }
 
-    /// Whether a txn with this zxid may follow one with `previous` in a log without a hole: the next
-    /// counter of the same epoch, or the first of a higher one.
+    /// Whether this zxid can follow `previous` in a log without a gap: it has the next counter of the same
+    /// epoch, or the first counter of a later epoch.
     public boolean follows(Zxid previous) {
         return epoch() == previous.epoch() ? value == previous.value + 1 : value > previous.value && counter() == 1;
     }

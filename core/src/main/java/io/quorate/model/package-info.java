@@ -1,9 +1,8 @@
-/// The words of the field: zxid, session id, server id, ACL, stat, error code, opcode.
+/// The basic value types: zxid, session id, server id, ACL, stat, error code, opcode.
 ///
-/// Relies on nothing. Everything here is an immutable value. What a newcomer gets wrong:
-/// {@link io.quorate.model.Stat#cversion()} is what clients see, and is not what is stored
-/// ({@link io.quorate.model.StoredStat#cversion()}); it is computed as twice the stored counter less the number
-/// of children.
+/// All are immutable, and the package has no dependencies. Note that {@link io.quorate.model.Stat#cversion()},
+/// which clients see, differs from the stored {@link io.quorate.model.StoredStat#cversion()}: it is twice the
+/// stored counter minus the number of children.
 @NullMarked
 package io.quorate.model;
 

@@ -7,8 +7,8 @@ import io.quorate.watch.Watches;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// addWatch. Neither a right nor a znode is needed; what the watcher may see is decided at each event. The path may
-/// be any text, as with ZooKeeper: a watch on what no znode can be called never fires.
+/// addWatch. Needs no permission, and the znode need not exist; read permission is checked for each event. As
+/// in ZooKeeper, the path is not validated: a watch on an invalid path never fires.
 final class AddWatch {
     private AddWatch() {}
 
@@ -21,7 +21,7 @@ final class AddWatch {
         return Answer.of(new Response.WatchAdded());
     }
 
-    /// A null is nobody's name, either.
+    /// Maps a null path to the empty path, which also matches no znode.
     static String path(Request.WatchSelection request) {
         return Objects.requireNonNullElse(request.path(), "");
     }

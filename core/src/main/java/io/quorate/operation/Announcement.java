@@ -6,17 +6,17 @@ import io.quorate.tree.Change;
 import io.quorate.watch.Watches;
 import java.util.List;
 
-/// What a change says to those who watch.
+/// Fires the watches that a change triggers.
 public final class Announcement {
     private Announcement() {}
 
-    /// Told of each event that a watcher is owed.
+    /// Receives each event for each watcher.
     public interface Hearer {
-        /// @param acl who may read what the event is about; nobody else may hear of it
+        /// @param acl the watcher may be notified only if this ACL grants it read permission
         void hear(long watcher, EventType type, String path, List<Acl> acl);
     }
 
-    /// Tells of `change` whoever watches, and takes one-shot watches away.
+    /// Reports `change` to `listener` for each matching watcher, and removes the one-shot watches that fired.
     public static void announce(Change change, Watches watches, Hearer hearer) {
         Watches.Delivery delivery = (watcher, type, path) -> hearer.hear(
                 watcher, type, path, type == EventType.CHILDREN_CHANGED ? change.parentAcl() : change.acl());
@@ -25,7 +25,7 @@ public final class Announcement {
             case DELETED -> watches.deleted(change.path(), delivery);
             case DATA_CHANGED -> watches.dataChanged(change.path(), delivery);
             case CHILDREN_CHANGED -> {
-                // Not a change of its own: it follows from a creation or a deletion.
+                // Never recorded as a change: it is derived from a creation or deletion.
             }
         }
     }

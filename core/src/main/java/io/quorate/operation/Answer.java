@@ -5,11 +5,11 @@ import io.quorate.protocol.client.Response;
 import io.quorate.protocol.client.ServerMessage;
 import java.util.List;
 
-/// What a client hears.
+/// The result of an operation, to be sent to the client.
 ///
 /// @param response {@link Response.Empty} if `error` is not OK
-/// @param catchUp notifications to put on the connection before the answer: what the watches that the client
-///     asks to have again would have told it already
+/// @param catchUp notifications to send before the reply: the events that a client's restored watches
+///     missed while it was disconnected
 public record Answer(ErrorCode error, Response response, List<ServerMessage.Notification> catchUp) {
     public static Answer of(Response response) {
         return new Answer(ErrorCode.OK, response, List.of());

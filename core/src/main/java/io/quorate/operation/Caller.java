@@ -4,14 +4,13 @@ import io.quorate.model.Identity;
 import io.quorate.model.SessionId;
 import java.util.List;
 
-/// Who asks.
+/// The client that sent a request.
 ///
-/// @param watcher the number of the connection that watches are registered for
+/// @param watcher the number of the connection for which watches are registered
 /// @param address the client's IP address as text
-/// @param identities everything the connection is known as, the identity of scheme `ip` included, in the
-///     order in which it was learnt
-/// @param knowsFeatures whether the connection has read which extension operations there are: it speaks as clients of
-///     ClickHouse Keeper do
+/// @param identities all identities of the connection, including `ip`, in the order in which they were added
+/// @param knowsFeatures whether the connection has read the feature znodes, and so is treated as a ClickHouse
+///     Keeper client
 public record Caller(
         SessionId session, long watcher, String address, List<Identity> identities, boolean knowsFeatures) {
     public Caller(SessionId session, long watcher, String address, List<Identity> identities) {

@@ -7,8 +7,8 @@ import io.quorate.protocol.client.Request;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.tree.Znode;
 
-/// check: the rest of a multi is conditional on a version. Only inside a multi, for older servers cannot load
-/// a log with a check that stands alone.
+/// check: makes a multi conditional on a znode's version. Allowed only inside a multi, because older servers
+/// cannot load a log that contains a standalone check.
 final class Check {
     private Check() {}
 
@@ -25,7 +25,7 @@ final class Check {
             return new Txn.Failed(ErrorCode.NO_AUTH);
         }
         int version = znode.version();
-        // ZooKeeper writes the version after the checked one; nobody reads it.
+        // ZooKeeper logs the checked version plus one. The value is never read.
         return Operations.isExpected(request.version(), version)
                 ? new Txn.Check(path, Operations.nextVersion(version))
                 : new Txn.Failed(ErrorCode.BAD_VERSION);

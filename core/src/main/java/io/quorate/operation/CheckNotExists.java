@@ -8,8 +8,8 @@ import io.quorate.protocol.txn.Txn;
 import io.quorate.tree.Znode;
 import org.jspecify.annotations.Nullable;
 
-/// checkNotExists: the rest of a multi is conditional on a znode that is not there or, if a version is named, not there
-/// in this version. Alone it is a read.
+/// checkNotExists: makes a multi conditional on a znode not existing or, if a version is given, not existing
+/// with that version. Outside a multi it is a read.
 final class CheckNotExists {
     private CheckNotExists() {}
 
@@ -35,7 +35,7 @@ final class CheckNotExists {
         return verdict == ErrorCode.OK ? Answer.empty() : Answer.failed(verdict);
     }
 
-    /// That a znode exists is no secret, but its version is.
+    /// Requires read permission, because the result can reveal the znode's version.
     private static ErrorCode verdict(Request.CheckNotExists request, @Nullable Znode znode, boolean readable) {
         if (znode == null) {
             return ErrorCode.OK;

@@ -9,7 +9,7 @@ import io.quorate.protocol.txn.Txn;
 import io.quorate.tree.Znode;
 import org.jspecify.annotations.Nullable;
 
-/// checkStat: the rest of a multi is conditional on any fields of a stat, as clients see it. Alone it is a read.
+/// checkStat: makes a multi conditional on any fields of a znode's stat. Outside a multi it is a read.
 final class CheckStat {
     private static final int ANY = -1;
 

@@ -4,7 +4,7 @@ import io.quorate.model.ErrorCode;
 import io.quorate.protocol.client.Request;
 import io.quorate.watch.Watches;
 
-/// checkWatches: whether the connection has such a watch on the path.
+/// checkWatches: whether the connection has a watch of the given type on the path.
 final class CheckWatches {
     private CheckWatches() {}
 

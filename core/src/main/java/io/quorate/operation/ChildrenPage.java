@@ -10,18 +10,18 @@ import io.quorate.tree.Znode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A part of a list of children that is too long for one answer. Who wants the children of `/p` in parts asks for those
-/// of `/p/zookeeper_children`, then for those of `/p/zookeeper_children/NAME`, where NAME is the last one of the part
-/// before, until a part is empty. So every client library can ask, with or without a chroot.
+/// One page of a list of children that is too long for one reply. To page through `/p`, a client lists
+/// `/p/zookeeper_children`, then `/p/zookeeper_children/NAME` with the last name of the previous page, until a
+/// page is empty. This works with every client library, with or without a chroot.
 ///
-/// Names come in the order of their bytes, and a part goes on behind a name whether it is still there or not: a znode
-/// that is there from the beginning to the end is listed once. There is no znode at such a path; where there is one, it
-/// is listed, and this is not looked at.
+/// Names are ordered by their bytes, and NAME need not exist any more, so a child that exists throughout is
+/// listed exactly once. These paths are virtual. If a real znode has such a path, its own children are listed
+/// instead.
 ///
-/// @param parent whose children are listed
-/// @param after the name that comes before the first one; null for the beginning
+/// @param parent the znode whose children are listed
+/// @param after the last name of the previous page; null for the first page
 record ChildrenPage(String parent, @Nullable String after) {
-    /// Less than a client takes in one answer, and little enough to hold up nobody.
+    /// Below the reply size that clients accept, and small enough not to delay other requests.
     private static final int MOST_BYTES = 256 << 10;
 
     /// The default of `jute.maxbuffer` allows txns of 2 MiB.
@@ -29,12 +29,13 @@ record ChildrenPage(String parent, @Nullable String after) {
 
     private static final String MARK = "/zookeeper_children";
 
-    /// How long the names of a page may be together, where no txn is longer than `maxTxnBytes`.
+    /// Returns the maximum total size of the names in a page, given the maximum txn size.
     static int bytes(int maxTxnBytes) {
         return Math.min(MOST_BYTES, maxTxnBytes / SHARE_OF_TXN);
     }
 
-    /// What `path` means if there is no znode there; null if nothing.
+    /// Parses `path` as a page path; returns null if it is not one. Call this only if no znode exists at
+    /// `path`.
     static @Nullable ChildrenPage at(String path) {
         if (path.endsWith(MARK)) {
             return new ChildrenPage(above(path), null);
@@ -57,7 +58,8 @@ record ChildrenPage(String parent, @Nullable String after) {
             return Answer.failed(ErrorCode.NO_AUTH);
         }
         if (request.watch()) {
-            // Its event would tell of a path that the client has not asked for.
+            // Watches are not supported: the event would have a different path than the one that the client
+            // watched.
             return Answer.failed(ErrorCode.BAD_ARGUMENTS);
         }
         List<String> names = znode.childNamesBehind(after, context.pageBytes());

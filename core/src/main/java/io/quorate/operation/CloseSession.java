@@ -5,14 +5,12 @@ import io.quorate.protocol.txn.Txn;
 import java.util.ArrayList;
 import java.util.List;
 
-/// closeSession: the session ends and its ephemeral znodes with it. The txn lists them, in the order of their
-/// paths.
+/// closeSession: ends the session and deletes its ephemeral znodes. The txn lists their paths in sorted order.
 ///
-/// A session may own more paths than a txn has room for; ZooKeeper then writes a txn that nobody can read,
-/// and the ensemble stops for good. Here the list ends where the room does. Nothing stays
-/// behind: every server also deletes what the session owns beyond the list, and at the same zxid all of them
-/// know the same to be owned. (What the list adds is that a server that replays its log over a fuzzy snapshot
-/// raises the parents' pzxid.)
+/// A session may own more paths than fit into a txn. ZooKeeper then writes an unreadable txn, which stops the
+/// ensemble permanently. Quorate truncates the list instead. This is safe because every server also deletes the
+/// session's unlisted znodes, and all servers agree on them at the same zxid. The list is needed only to update
+/// the parents' pzxid when a log is replayed over a fuzzy snapshot.
 final class CloseSession {
     private CloseSession() {}
 

@@ -11,12 +11,11 @@ import java.util.List;
 
 /// create, create2, createContainer, createTTL.
 ///
-/// The path is looked at twice: roughly before its parent is sought, fully only when the final name is known.
-/// So `/a/../b` finds no parent (NO_NODE) rather than being refused, and the root already exists
-/// (NODE_EXISTS).
+/// The path is validated twice: partly before the parent is looked up, and fully once the final name is known.
+/// So `/a/../b` fails with NO_NODE rather than BAD_ARGUMENTS, and `/` fails with NODE_EXISTS.
 ///
-/// Some clients send flags that are not those of the operation. As with ZooKeeper, createContainer makes a container
-/// of whatever it gets, numbered if the flags say so, and the flags of a container mean nothing to create and create2.
+/// Some clients send flags that do not match the operation. As in ZooKeeper, createContainer always creates a
+/// container (sequential if the flags say so), and create and create2 ignore the container flag.
 final class Create {
     private static final int SEQUENCE_DIGITS = 10;
 
@@ -25,7 +24,7 @@ final class Create {
     static Txn prepare(Request.Create request, Caller caller, WriteContext context) {
         CreateMode mode = CreateMode.of(request.flags());
         if (mode != null && mode.hasTtl() && !context.writes().extendedTypes()) {
-            // Told before all else, whatever operation asks for a TTL.
+            // This check comes first, for every operation with a TTL flag.
             return new Txn.Failed(ErrorCode.UNIMPLEMENTED);
         }
         if (mode == null || !mode.belongsTo(request.op()) || (mode.hasTtl() && !isTtl(request.ttlMillis()))) {
@@ -33,7 +32,7 @@ final class Create {
         }
         boolean ephemeral = isEphemeral(request);
         if (ephemeral && context.tree().sessions().get(caller.session()) == null) {
-            // What every server has can only belong to a session that every server knows.
+            // A replicated znode can only be owned by a global session.
             return new Txn.Failed(ErrorCode.EPHEMERAL_ON_LOCAL_SESSION);
         }
         String asked = request.path();
@@ -60,7 +59,7 @@ final class Create {
                     : QuotaCheck.creation(path, request.data(), context);
         }
         long ttl = mode.hasTtl() ? request.ttlMillis() : 0;
-        // Deletions do not count, so the name of a deleted znode is never given again.
+        // The counter counts only creations, so a sequence number is never reused.
         return refusal == ErrorCode.OK
                 ? new Txn.Create(request.op(), path, request.data(), acl, ephemeral, counter + 1, ttl)
                 : new Txn.Failed(refusal);
@@ -74,8 +73,8 @@ final class Create {
                 && request.op() != OpCode.CREATE_CONTAINER;
     }
 
-    /// What a creation is in a multi. There the flags decide, and not the operation, except that createContainer is
-    /// always itself.
+    /// Adjusts the operation of a create inside a multi. There the flags take precedence over the operation,
+    /// except that createContainer stays createContainer.
     static Request.Create asMember(Request.Create request) {
         CreateMode mode = CreateMode.of(request.flags());
         OpCode op = request.op();
@@ -106,8 +105,8 @@ final class Create {
         return parent.isEphemeral() ? ErrorCode.NO_CHILDREN_FOR_EPHEMERALS : ErrorCode.OK;
     }
 
-    /// Ten characters, more if the counter does not fit. In ASCII digits whatever the locale, since it
-    /// becomes part of a name that every server must have alike.
+    /// Formats the sequence number, zero-padded to ten characters. Uses ASCII digits in every locale, because
+    /// the name must be the same on all servers.
     private static String sequence(int counter) {
         String sign = counter < 0 ? "-" : "";
         String digits = Long.toString(Math.abs((long) counter));

@@ -5,9 +5,8 @@ import io.quorate.model.OpCode;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.txn.Txn;
 
-/// createIfNotExists: a create that is content with a znode which is there already, whatever that holds. Otherwise all
-/// is as with create, which it becomes. Where the leader completes the name there is nothing that could be there, so
-/// that is a bad argument.
+/// createIfNotExists: like create, but succeeds without a change if the znode exists, whatever its data. It is
+/// logged as a create. Sequential modes fail with BAD_ARGUMENTS, since the final name cannot exist yet.
 final class CreateIfNotExists {
     private CreateIfNotExists() {}
 

@@ -3,7 +3,7 @@ package io.quorate.operation;
 import io.quorate.model.OpCode;
 import org.jspecify.annotations.Nullable;
 
-/// What a client says a new znode should be, by the flags of its request.
+/// The type of a new znode, as given by the flags of a create request.
 public enum CreateMode {
     PERSISTENT,
     EPHEMERAL,
@@ -27,7 +27,7 @@ public enum CreateMode {
         };
     }
 
-    /// Whether `op` may create such znodes.
+    /// Whether `op` accepts this mode.
     boolean belongsTo(OpCode op) {
         return switch (this) {
             case PERSISTENT, EPHEMERAL, PERSISTENT_SEQUENTIAL, EPHEMERAL_SEQUENTIAL -> op != OpCode.CREATE_TTL;
@@ -44,7 +44,7 @@ public enum CreateMode {
         return this == PERSISTENT_SEQUENTIAL || this == EPHEMERAL_SEQUENTIAL || this == PERSISTENT_SEQUENTIAL_WITH_TTL;
     }
 
-    /// Whether the name of a znode with `flags` is completed by the leader.
+    /// Whether `flags` denotes a sequential mode.
     static boolean isSequential(int flags) {
         CreateMode mode = of(flags);
         return mode != null && mode.isSequential();

@@ -8,8 +8,7 @@ import io.quorate.protocol.client.Request;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.tree.Znode;
 
-/// delete. The permission is the parent's to give, so it is checked before it is known whether the znode
-/// exists.
+/// delete. The permission comes from the parent's ACL, and is checked before the existence of the znode.
 final class Delete {
     private Delete() {}
 

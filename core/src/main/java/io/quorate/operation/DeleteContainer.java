@@ -6,8 +6,8 @@ import io.quorate.model.ZnodePath;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.tree.Znode;
 
-/// deleteContainer: the leader removes a container, or a znode whose time to live has passed. Between the
-/// leader's choice and this moment the znode may have become another one, so everything is checked again.
+/// deleteContainer: the leader deletes an empty container or an expired TTL znode. The znode may have changed
+/// since the leader selected it, so all conditions are checked again.
 final class DeleteContainer {
     private DeleteContainer() {}
 

@@ -7,14 +7,14 @@ import io.quorate.protocol.client.Request;
 import io.quorate.tree.Znode;
 import org.jspecify.annotations.Nullable;
 
-/// What a server that does not lead can tell about a write before it bothers the leader with it. It is
-/// the leader that decides; here only a permission is looked up, in a tree that may be older, and what
-/// is not found passes.
+/// Lets a learner reject a write that lacks permission without forwarding it to the leader. Checks only the
+/// ACL, in the local tree, which may be stale. If the znode is not found, the write is forwarded and the leader
+/// decides.
 public final class EagerCheck {
     private EagerCheck() {}
 
-    /// Whether the caller lacks the permission that create, create2, delete, setData or setACL need;
-    /// never for others.
+    /// Whether the caller lacks permission for a create, create2, delete, setData or setACL. False for other
+    /// requests.
     public static boolean refuses(Request request, Caller caller, ReadContext context) {
         if (request instanceof Request.Create create) {
             boolean plain = create.op() == OpCode.CREATE || create.op() == OpCode.CREATE2;

@@ -7,7 +7,8 @@ import io.quorate.protocol.client.Response;
 import io.quorate.tree.Znode;
 import io.quorate.watch.Watches;
 
-/// exists. The only read that leaves its watch on a znode that is not there: one waits for it that way.
+/// exists. Unlike other reads, it sets its watch even if the znode does not exist, so a client can wait for the
+/// creation.
 final class Exists {
     private Exists() {}
 

@@ -3,11 +3,12 @@ package io.quorate.operation;
 import io.quorate.model.OpCode;
 import io.quorate.protocol.client.Request;
 
-/// The operations of ClickHouse Keeper, for those who do not have them.
+/// Handles ClickHouse Keeper's extension operations when this server or its leader does not support them.
 public final class Extensions {
     private Extensions() {}
 
-    /// Whether `request` is or holds one that has to become a txn, which takes a leader that knows it.
+    /// Whether `request` is an extension write, or a multi with an extension operation. Both need the leader's
+    /// support.
     public static boolean needLeader(Request request) {
         return switch (request) {
             case Request.Multi multi when multi.op() == OpCode.MULTI -> isHeldBy(multi);
@@ -15,11 +16,11 @@ public final class Extensions {
         };
     }
 
-    /// What `request` is to a server that has none of them: an operation that nobody knows, or a multi that cannot be
-    /// read.
+    /// Returns `request` as a server without extensions would decode it: an extension operation becomes
+    /// unknown, and a multi that contains one becomes malformed.
     public static Request hidden(Request request) {
         return switch (request) {
-            // Waited too long, whatever it was.
+            // A throttled request stays throttled, whatever its operation.
             case Request.Throttled throttled -> throttled;
             case Request.Multi multi
             when isHeldBy(multi) -> new Request.Malformed(multi.op(), "an operation that is not enabled here");

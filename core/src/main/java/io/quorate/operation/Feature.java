@@ -3,7 +3,7 @@ package io.quorate.operation;
 import java.util.EnumSet;
 import java.util.Set;
 
-/// What a client of ClickHouse Keeper may find beyond the oldest ZooKeeper, by the number of its bit in
+/// The optional features that ClickHouse Keeper clients detect, with their bit numbers in
 /// `/keeper/feature_flags`.
 enum Feature {
     FILTERED_LIST(0, true),
@@ -18,7 +18,7 @@ enum Feature {
     TRY_REMOVE(9, false),
     LIST_WITH_STATS_AND_DATA(10, true),
     LIST_RECURSIVE(11, true),
-    /// Only where the operator has enabled extended types.
+    /// Advertised only if extended types are enabled.
     CREATE_WITH_TTL(12, true),
     MAX_REQUEST_SIZE(13, true),
     CREATE_CONTAINER(14, true);
@@ -27,7 +27,7 @@ enum Feature {
 
     private final int number;
 
-    /// Whether it does not depend on the leader.
+    /// Whether the feature works with any leader, including ZooKeeper.
     private final boolean own;
 
     Feature(int number, boolean own) {
@@ -35,8 +35,8 @@ enum Feature {
         this.own = own;
     }
 
-    /// @param leaderTakesAll whether the leader knows the operations as well
-    /// @param extendedTypes whether znodes can have a time to live
+    /// @param leaderTakesAll whether the leader supports the extension operations
+    /// @param extendedTypes whether TTL znodes are enabled
     static Set<Feature> shown(boolean leaderTakesAll, boolean extendedTypes) {
         Set<Feature> shown = EnumSet.noneOf(Feature.class);
         for (Feature feature : values()) {
@@ -47,7 +47,7 @@ enum Feature {
         return shown;
     }
 
-    /// The bits of `features`, the first of a byte being its highest.
+    /// Encodes `features` as a bit set, with the most significant bit of each byte first.
     static byte[] flags(Set<Feature> features) {
         byte[] flags = new byte[HIGHEST_NUMBER / Byte.SIZE + 1];
         for (Feature feature : features) {

@@ -12,24 +12,25 @@ import io.quorate.tree.Znode;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The znodes below `/keeper` that tell a client of ClickHouse Keeper which operations it may use. They are in no tree:
-/// a server shows them by itself, so snapshots, digests and other servers know nothing of them. They can be read and
-/// not written, and `/` does not list them, so that whoever copies or deletes a whole tree does not stumble over them.
+/// The virtual znodes below `/keeper` that tell a ClickHouse Keeper client which operations it may use. Each
+/// server generates them locally, so they are not part of the tree, snapshots or digests. They are read-only,
+/// and `/` does not list them, so tools that copy or delete a whole tree are not affected.
 ///
-/// Where the tree has a `/keeper` of its own, that one is shown with all that is below it, and none of these.
+/// If the tree has a real `/keeper` znode, that subtree hides all virtual znodes.
 public final class FeatureNodes {
     private static final String TOP = "/keeper";
 
-    /// What the oldest clients go by: with 2 they use lists that are filtered and multiRead, and nothing else.
+    /// The oldest clients read only this version. With 2, they use filteredList and multiRead, and no other
+    /// extension.
     private static final byte[] API_VERSION = "2".getBytes(US_ASCII);
 
-    /// Three children were created, as the stat is to show.
+    /// The stat of `/keeper`, with a cversion for its three children.
     private static final StoredStat TOP_STAT = new StoredStat(0, 0, 0, 0, 0, 3, 0, 0, 0);
 
-    /// Shows nothing.
+    /// No virtual znodes.
     public static final FeatureNodes NONE = new FeatureNodes(null);
 
-    /// Where all is as it usually is, and everything is enabled.
+    /// All features enabled, with the default request size.
     public static final FeatureNodes ALL = of(true, true, ReadSettings.USUAL_REQUEST_BYTES);
 
     private final @Nullable Tree shown;
@@ -38,10 +39,10 @@ public final class FeatureNodes {
         this.shown = shown;
     }
 
-    /// @param leaderTakesAll whether the leader knows the operations; otherwise those are told of that a server
-    ///     answers by itself, or that every leader knows
-    /// @param extendedTypes whether znodes can have a time to live
-    /// @param requestBytes the longest request that a client may send
+    /// @param leaderTakesAll whether the leader supports the extension operations; if not, only features
+    ///     that work with any leader are advertised
+    /// @param extendedTypes whether TTL znodes are enabled
+    /// @param requestBytes the maximum size of a client request
     public static FeatureNodes of(boolean leaderTakesAll, boolean extendedTypes, int requestBytes) {
         return new FeatureNodes(tree(Feature.shown(leaderTakesAll, extendedTypes), requestBytes));
     }
@@ -57,20 +58,20 @@ public final class FeatureNodes {
                 .build(Zxid.ZERO);
     }
 
-    /// The znode that is shown at `path` beside those of `tree`, which has none there.
+    /// Returns the virtual znode at `path`, or null. Call this only if `tree` has no znode at `path`.
     @Nullable
     Znode find(String path, Tree tree) {
         return shown != null && isBelowTop(path) && tree.find(TOP) == null ? shown.find(path) : null;
     }
 
-    /// Whether a write is about such a znode: the leader refuses it. A `/keeper` that the tree has already, from before
-    /// or from a leader without extensions, belongs to whoever made it.
+    /// Whether a write targets a virtual znode, so that the leader must reject it. A real `/keeper`, created
+    /// earlier or under a leader without extensions, stays writable.
     static boolean areMeantBy(Request write, WriteContext context) {
         String path = context.writes().extensions() ? path(write) : null;
         return path != null && isBelowTop(path) && context.tree().find(TOP) == null;
     }
 
-    /// The path that a write is about, if it is about a single one.
+    /// Returns the path that a write targets, or null if it does not have exactly one.
     private static @Nullable String path(Request write) {
         return switch (write) {
             case Request.Create create when CreateMode.isSequential(create.flags()) -> parent(create.path());
@@ -87,7 +88,7 @@ public final class FeatureNodes {
         };
     }
 
-    /// A name that will be completed is another one than it says.
+    /// A sequential create is checked by its parent, since its final name differs from the requested one.
     private static @Nullable String parent(@Nullable String path) {
         return path == null ? null : ZnodePath.parent(path);
     }

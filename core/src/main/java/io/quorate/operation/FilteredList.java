@@ -13,9 +13,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// filteredList and listWithStatsAndData: the children, or those that are ephemeral, or those that are
-/// not; on request with the stat and the data of each. Names are for whoever may read the parent.
-/// Whatever else it tells is each child's own, so if one of them may not be read, the whole is refused.
+/// filteredList and listWithStatsAndData: lists all children, or only the ephemeral or non-ephemeral ones,
+/// optionally with their stats and data. A plain list needs read permission on the parent. Filtering, stats and
+/// data also need read permission on every child; otherwise the whole request fails.
 final class FilteredList {
     private static final int ALL = 0;
     private static final int PERSISTENT = 1;
@@ -59,7 +59,7 @@ final class FilteredList {
         return true;
     }
 
-    /// @return null if it would be too much for an answer
+    /// @return null if the reply would exceed the size limit
     private static @Nullable Response response(Request.FilteredList request, Znode parent, ReadSettings limits) {
         List<String> names = new ArrayList<>();
         List<Stat> stats = new ArrayList<>();

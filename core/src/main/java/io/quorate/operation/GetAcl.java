@@ -8,8 +8,7 @@ import io.quorate.protocol.client.Response;
 import io.quorate.tree.Znode;
 import java.util.List;
 
-/// getACL. Whoever may read the znode sees who may do what; the hashes of passwords are for those who may
-/// change the ACL.
+/// getACL. Needs READ or ADMIN permission. Password hashes are masked unless the caller has ADMIN permission.
 final class GetAcl {
     private GetAcl() {}
 

@@ -10,7 +10,7 @@ import io.quorate.tree.Znode;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/// getAllChildrenNumber: how many znodes are below one, at any depth. Only that one needs to be readable.
+/// getAllChildrenNumber: counts the descendants of a znode. Needs read permission only on that znode.
 final class GetAllChildrenNumber {
     private GetAllChildrenNumber() {}
 
@@ -30,7 +30,7 @@ final class GetAllChildrenNumber {
         return Answer.of(new Response.Count(count));
     }
 
-    /// The tree's own count has the root twice, and it is not its own descendant.
+    /// Subtracts the root, which {@link Tree#znodeCount} counts twice.
     private static int countAll(Tree tree) {
         return tree.znodeCount() - 2;
     }

@@ -9,7 +9,7 @@ import io.quorate.tree.Znode;
 import io.quorate.watch.Watches;
 import java.util.List;
 
-/// getChildren, getChildren2: the names, in the order of the tree; all of them, or a {@link ChildrenPage}.
+/// getChildren, getChildren2: returns the sorted names of all children, or one {@link ChildrenPage}.
 final class GetChildren {
     private GetChildren() {}
 

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// getEphemerals: the paths of the caller's own ephemeral znodes that begin with some text. It need not end
-/// between two components: `/a` finds `/ab/c`, too.
+/// getEphemerals: returns the paths of the caller's ephemeral znodes that start with a prefix. It is a plain
+/// string prefix: `/a` also matches `/ab/c`.
 final class GetEphemerals {
     private GetEphemerals() {}
 
@@ -22,7 +22,7 @@ final class GetEphemerals {
         while (owned.hasNext()) {
             String path = owned.next().getKey();
             if (!path.startsWith(prefix)) {
-                // What begins with the prefix stands together.
+                // The paths are sorted, so no later one can match.
                 break;
             }
             paths.add(path);
@@ -34,7 +34,8 @@ final class GetEphemerals {
         if (asked == null) {
             return ZnodePath.ROOT;
         }
-        // Whatever ZooKeeper takes for blank, control characters included; otherwise the text counts as it is.
+        // As in ZooKeeper, a prefix of only spaces and control characters matches all. Others are used
+        // untrimmed.
         String trimmed = asked.trim();
         return trimmed.isEmpty() || trimmed.equals(ZnodePath.ROOT) ? ZnodePath.ROOT : asked;
     }

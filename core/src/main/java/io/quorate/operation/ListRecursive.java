@@ -13,9 +13,9 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// listRecursive: the paths of what is below a znode, level by level, and no more of them than the caller wants. What
-/// the caller may not read is left out with all that is below it. More than an answer may take is a bad argument: the
-/// caller has to want less.
+/// listRecursive: returns the paths of a znode's descendants in breadth-first order, up to the caller's limit.
+/// A znode that the caller may not read is skipped with its subtree. If the reply would be too large, the
+/// request fails with BAD_ARGUMENTS, and the caller must lower its limit.
 final class ListRecursive {
     private ListRecursive() {}
 
@@ -37,7 +37,7 @@ final class ListRecursive {
 
     private record Found(String path, Znode znode) {}
 
-    /// @return null if they are too many for an answer
+    /// @return null if the reply would exceed the size limit
     private static @Nullable List<String> list(
             Found top, Request.ListRecursive request, Caller caller, ReadContext context) {
         long limit = Integer.toUnsignedLong(request.limit());

@@ -13,10 +13,10 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 
-/// multi: all or nothing. Each operation is checked against the state that the ones before it leave.
+/// multi: executes several operations atomically. Each is checked against the state after the previous ones.
 ///
-/// Each becomes one part of the txn, except that a removal of a subtree becomes several, the last of which is a check.
-/// In a multi that fails it is one part, too.
+/// Each operation becomes one member of the txn. The exception is removeRecursive, which becomes several
+/// deletes followed by a check, unless the multi fails.
 final class Multi {
     private Multi() {}
 
@@ -24,8 +24,7 @@ final class Multi {
         if (request.op() != OpCode.MULTI || !request.operations().stream().allMatch(Multi::mayBeMember)) {
             return new Txn.Failed(ErrorCode.MARSHALLING_ERROR);
         }
-        // Only the leader knows the zxid for sure. It is another one at the beginning of an epoch; no check depends on
-        // it.
+        // A provisional zxid: the real one differs at the start of an epoch, but no check depends on it.
         TxnHeader header =
                 new TxnHeader(caller.session(), 0, context.tree().zxid().next(), context.timeMillis());
         List<Txn> members = new ArrayList<>(request.operations().size());
@@ -63,7 +62,7 @@ final class Multi {
     }
 
     private static boolean mayBeMember(Request operation) {
-        // One that is about no path spoils the whole, even behind one that fails.
+        // A null path makes the whole multi invalid, even if an earlier operation fails.
         return switch (operation) {
             case Request.Create create -> create.path() != null;
             case Request.Delete delete -> delete.path() != null;
@@ -108,7 +107,8 @@ final class Multi {
         return new Response.Multi(List.copyOf(results));
     }
 
-    /// Whether the parts are those of the operations. A client that uses a number twice can hear of another multi.
+    /// Adds one result per operation to `results`. Returns false if `parts` does not match `operations`, which
+    /// can happen if a client reuses an xid.
     private static boolean answerExtended(
             List<Request> operations, List<TxnResult> parts, List<Response.Result> results) {
         Iterator<TxnResult> left = parts.iterator();
@@ -129,8 +129,7 @@ final class Multi {
         return !left.hasNext();
     }
 
-    /// In a multi that failed, the operations before the one that did it are errors, too, with the code of
-    /// success.
+    /// In a failed multi, the operations before the failed one are also reported as errors, with code OK.
     private static Response.Result answerMember(TxnResult part) {
         if (isFailed(part)) {
             return Response.Result.failed(part.error());

@@ -8,12 +8,12 @@ import io.quorate.protocol.client.Weight;
 import java.util.ArrayList;
 import java.util.List;
 
-/// multiRead: several reads of one state. Each succeeds or fails for itself, and none leaves a watch:
-/// ZooKeeper does not look at the flags, and no client sets them.
+/// multiRead: several reads of the same state. Each succeeds or fails independently. None sets a watch:
+/// ZooKeeper ignores the watch flags, and its clients do not set them.
 ///
-/// Clients of ClickHouse Keeper may ask for more kinds of reads in it, with watches, and take what has
-/// failed in another form, which those of ZooKeeper could not read. They are known by having read which
-/// operations there are.
+/// ClickHouse Keeper clients may use more kinds of reads and may set watches. They get failures in a different
+/// format, which ZooKeeper clients cannot read. A client counts as one of them once it has read the {@link
+/// FeatureNodes}.
 final class MultiRead {
     private MultiRead() {}
 

@@ -3,17 +3,17 @@ package io.quorate.operation;
 import io.quorate.protocol.txn.Txn;
 import java.util.List;
 
-/// The txn of a write that succeeds and changes nothing. It is a check, which every server passes over when it applies
-/// a txn, whatever it names.
+/// The txn for a write that succeeds without changing anything. It is a check, which all servers skip when they
+/// apply a txn, whatever its path.
 final class NoOp {
     private NoOp() {}
 
-    /// As one of several.
+    /// Returns a no-op for use inside a multi.
     static Txn at(String path) {
         return new Txn.Check(path, 0);
     }
 
-    /// As a txn: a check does not stand alone.
+    /// Wraps a check in a multi, because a check cannot be a txn of its own. Returns other txns unchanged.
     static Txn alone(Txn member) {
         return member instanceof Txn.Check ? new Txn.Multi(List.of(member)) : member;
     }

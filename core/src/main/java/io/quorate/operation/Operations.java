@@ -9,17 +9,17 @@ import io.quorate.protocol.txn.Txn;
 import io.quorate.tree.TxnResult;
 import org.jspecify.annotations.Nullable;
 
-/// The table of contents: which file knows what becomes of a request.
+/// Dispatches each request to the class that implements its operation.
 public final class Operations {
     private Operations() {}
 
     // ---- writes
 
-    /// The txn that a write becomes, or {@link Txn.Failed} with the reason why it cannot be; that has a place
-    /// in the order like any other. A request that is no write fails with UNIMPLEMENTED.
+    /// Turns a write into a txn, or into {@link Txn.Failed} with an error code. A failed txn gets a zxid like
+    /// any other. A request that is not a write fails with UNIMPLEMENTED.
     ///
-    /// No txn is larger than every server can read from its log and its peers. One that would be, which takes a
-    /// multi with long ACLs, fails with MARSHALLING_ERROR.
+    /// A txn that would be too large for some server to read, such as a multi with long ACLs, fails with
+    /// MARSHALLING_ERROR.
     public static Txn prepare(Request request, Caller caller, WriteContext context) {
         Txn txn = ZooKeeperLimits.spare(prepareOne(request, caller, context), context);
         return context.hasRoomFor(txn) ? txn : new Txn.Failed(ErrorCode.MARSHALLING_ERROR);
@@ -45,7 +45,8 @@ public final class Operations {
             case Request.Bare(OpCode op)
             when op == OpCode.CLOSE_SESSION -> CloseSession.prepare(caller.session(), context);
             case Request.Unserved unserved -> new Txn.Failed(unserved.error());
-            // The leader's own business, since it depends on who is connected; not part of a multi either.
+            // The leader handles reconfig itself, since it depends on the connected servers. It cannot be in a
+            // multi.
             case Request.Reconfig ignored -> new Txn.Failed(ErrorCode.UNIMPLEMENTED);
             case Request.Read ignored -> new Txn.Failed(ErrorCode.UNIMPLEMENTED);
             case Request.Check ignored -> new Txn.Failed(ErrorCode.UNIMPLEMENTED);
@@ -55,7 +56,7 @@ public final class Operations {
         };
     }
 
-    /// Whether a session must be known to all servers for this: it is to own a znode.
+    /// Whether `request` creates an ephemeral znode, which requires a global session.
     public static boolean needsGlobalSession(Request request) {
         return switch (request) {
             case Request.Create create -> Create.isEphemeral(create);
@@ -69,8 +70,8 @@ public final class Operations {
 
     // ---- reads
 
-    /// The answer to a read. A watch that it leaves is registered in the same step, so that every later
-    /// change is heard. A request that is no read fails with UNIMPLEMENTED.
+    /// Executes a read. Any watch is registered in the same step, so it cannot miss a later change. A request
+    /// that is not a read fails with UNIMPLEMENTED.
     public static Answer read(Request request, Caller caller, ReadContext context) {
         return switch (request) {
             case Request.Watchable watchable -> readWatchable(watchable, caller, context);
@@ -122,10 +123,10 @@ public final class Operations {
         };
     }
 
-    // ---- answers to writes
+    // ---- replies to writes
 
-    /// What the client hears once the txn of its write has been applied. Depends on the result alone, except
-    /// for sync, which is answered with its own path, and for what ZooKeeper has no txn of.
+    /// Builds the reply to a write after its txn was applied. It depends only on `result`, except for sync,
+    /// which echoes its path, and for extension operations, which have no txn type of their own.
     public static Answer answer(Request request, TxnResult result) {
         if (request.op().isExtension()) {
             return result.error() == ErrorCode.OK
@@ -133,7 +134,7 @@ public final class Operations {
                     : Answer.failed(result.error());
         }
         if (result.type() == OpCode.MULTI) {
-            // A failed multi is a successful request, and says in its parts what went wrong.
+            // A failed multi is a successful request; the errors are in its results.
             return Answer.of(Multi.answer(request, result));
         }
         if (result.error() != ErrorCode.OK) {
@@ -145,7 +146,7 @@ public final class Operations {
         return Answer.of(body(result));
     }
 
-    /// The body of the answer to one operation that succeeded.
+    /// Returns the reply body for one successful operation.
     static Response body(TxnResult result) {
         return switch (result.type()) {
             case CREATE -> new Response.Path(result.path());
@@ -156,10 +157,10 @@ public final class Operations {
         };
     }
 
-    /// The same for an extension operation, whose txns are those of other operations.
+    /// Returns the reply body for a successful extension operation, which was logged as standard txns.
     static Response extensionBody(Request request, TxnResult result) {
         return switch (request) {
-            // Created, or there already.
+            // The znode was created, or already existed.
             case Request.Create create ->
                 new Response.Path(result.type() == OpCode.CREATE ? result.path() : create.path());
             default -> new Response.Empty();
@@ -168,19 +169,19 @@ public final class Operations {
 
     private static <T> T known(@Nullable T value, TxnResult result) {
         if (value == null) {
-            throw Invariant.broken("the result of a txn that succeeded is incomplete: %s", result);
+            throw Invariant.broken("the result of a successful txn is incomplete: %s", result);
         }
         return value;
     }
 
-    // ---- what several operations say alike
+    // ---- versions
 
     /// The version after `current`. It skips -1, which in conditional writes means any version.
     static int nextVersion(int current) {
         return current == -2 ? 0 : current + 1;
     }
 
-    /// Whether a conditional write that expects `expected` may go on.
+    /// Whether the version that a conditional write expects matches `current`. -1 matches any version.
     static boolean isExpected(int expected, int current) {
         return expected == -1 || expected == current;
     }

@@ -5,11 +5,12 @@ import io.quorate.tree.Quota;
 import io.quorate.tree.QuotaText;
 import org.jspecify.annotations.Nullable;
 
-/// Whether a write keeps to the quota of its subtree. Of a hard and a soft limit only the hard one counts, and only
-/// where limits are enforced it refuses; going beyond any limit is told to the operator. The usage is that of the state
-/// that the write meets, with all that was proposed before; ZooKeeper, which looks at what has been applied, may let
-/// such writes pass the limit together. The operations of a multi always may: each is refused only if it would be too
-/// much without those before it as well.
+/// Checks a write against the quota of its subtree. Exceeding a limit logs a warning. The write is rejected
+/// only if the limit is hard and quotas are enforced. A hard limit takes precedence over a soft one.
+///
+/// The usage includes all proposed txns. ZooKeeper counts only applied txns, so concurrent writes can exceed
+/// its limits. The operations of one multi can exceed a limit together: each is rejected only if it would also
+/// exceed the limit without the earlier ones.
 final class QuotaCheck {
     private static final long NONE = -1;
 
@@ -19,8 +20,8 @@ final class QuotaCheck {
         return check(path, 1, length(data), context);
     }
 
-    /// A change that leaves the length as it is needs no room; one that makes the data shorter is refused as long as
-    /// there are still too many bytes.
+    /// A write that keeps the data length always passes. One that shortens the data is rejected if the usage
+    /// would still exceed the limit.
     static ErrorCode change(String path, int bytesBefore, byte @Nullable [] data, WriteContext context) {
         return check(path, 0, length(data) - bytesBefore, context);
     }
@@ -60,11 +61,11 @@ final class QuotaCheck {
                                 context));
     }
 
-    /// @param name in the sentence about the usage
-    /// @param limitName in that about the limit
+    /// @param name the label of the usage in the warning
+    /// @param limitName the label of the limit in the warning
     private record Dimension(String name, String limitName, long soft, long hard) {}
 
-    /// Whether the write is to be refused.
+    /// Warns if `newUsage` exceeds the limit, and returns whether the write must be rejected.
     private static boolean isBeyond(Dimension of, long wanted, Quota quota, WriteContext context) {
         boolean hard = of.hard > NONE;
         long limit = hard ? of.hard : of.soft;

@@ -4,8 +4,8 @@ import io.quorate.tree.Quota;
 import io.quorate.tree.QuotaText;
 import org.jspecify.annotations.Nullable;
 
-/// Writes about quotas that mean nothing: limits that belong to no subtree, and malformed limits and usages. They are
-/// refused, because servers of ZooKeeper before 3.9.7 fail when they read them.
+/// Detects invalid quota writes: limits that belong to no subtree, and malformed limits or usage. They are
+/// rejected because ZooKeeper before 3.9.7 fails when it reads them.
 final class QuotaValidation {
     private static final String SYSTEM = "/zookeeper";
     private static final String QUOTAS = "/zookeeper/quota";
@@ -13,14 +13,15 @@ final class QuotaValidation {
 
     private QuotaValidation() {}
 
-    /// Limits of `/zookeeper_limits` and what begins like it are fine until a ZooKeeper up to 3.9.6 starts: it takes
-    /// them for limits of nothing, and ends.
+    /// Whether creating `path` must be rejected. This includes quotas for paths that start with
+    /// `/zookeeper_limits`: ZooKeeper up to 3.9.6 reads them at startup as limits without a subtree, and exits.
     static boolean isInCreating(String path) {
         return areLimitsOfNothing(path) || (path.startsWith(QUOTAS + LIMITS) && path.endsWith(LIMITS));
     }
 
-    /// What is behind as many characters as `/zookeeper/quota` has, in the path of the parent, is the subtree that the
-    /// limits are for. ZooKeeper skips names of spaces alone; its servers end when such limits are deleted.
+    /// Whether `path` is a limits znode with an empty subtree path. ZooKeeper gets that path by cutting the
+    /// length of `/zookeeper/quota` off the parent's path, and skips names of only spaces. It exits when such a
+    /// znode is deleted.
     static boolean areLimitsOfNothing(String path) {
         return path.endsWith(LIMITS)
                 && path.startsWith(SYSTEM)

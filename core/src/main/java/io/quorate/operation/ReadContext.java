@@ -10,14 +10,14 @@ import io.quorate.tree.Znode;
 import io.quorate.watch.Watches;
 import org.jspecify.annotations.Nullable;
 
-/// What a read is answered from.
+/// The state and settings that a read uses.
 ///
-/// @param tree the state after every txn that has been applied
-/// @param watches where the read leaves its watch, in the same step
-/// @param recent what has changed of late, for whoever was away
-/// @param features what the server shows beside the tree
-/// @param maxTxnBytes the largest txn there can be, by which also parts of answers are measured
-/// @param limits how much a read may gather
+/// @param tree the state after all applied txns
+/// @param watches where the read registers its watch
+/// @param recent the recent changes, for clients that reconnect
+/// @param features the virtual znodes that the server shows in addition to the tree
+/// @param maxTxnBytes the maximum txn size, which also determines the size of a page of children
+/// @param limits the size limits for reads
 public record ReadContext(
         Tree tree,
         Watches watches,
@@ -26,7 +26,7 @@ public record ReadContext(
         FeatureNodes features,
         int maxTxnBytes,
         ReadSettings limits) {
-    /// As long as reads may gather as much as they like.
+    /// Creates a context without size limits for reads.
     public ReadContext(
             Tree tree,
             Watches watches,
@@ -37,7 +37,7 @@ public record ReadContext(
         this(tree, watches, recent, settings, features, maxTxnBytes, ReadSettings.DEFAULT);
     }
 
-    /// As long as there is nothing but the tree, and an operator decides nothing about sizes.
+    /// Creates a context with default sizes, no change history and no virtual znodes.
     public ReadContext(Tree tree, Watches watches, AuthSettings settings) {
         this(
                 tree,
@@ -52,14 +52,14 @@ public record ReadContext(
         return ChildrenPage.bytes(maxTxnBytes);
     }
 
-    /// The znode that clients see at `path`; null if there is none. An empty path is the root, as with ZooKeeper.
+    /// Returns the real or virtual znode at `path`, or null. As in ZooKeeper, an empty path means the root.
     @Nullable
     Znode find(String path) {
         Znode znode = tree.find(path.isEmpty() ? ZnodePath.ROOT : path);
         return znode == null ? features.find(path, tree) : znode;
     }
 
-    /// Whether the answer to `request` tells which extension operations there are.
+    /// Whether `request` is a getData on one of the {@link FeatureNodes}.
     public boolean tellsFeatures(Request request) {
         return request instanceof Request.Watchable(OpCode op, String path, boolean ignored)
                 && op == OpCode.GET_DATA

@@ -1,15 +1,15 @@
 package io.quorate.operation;
 
-/// What an operator decides about reads that gather many values: multiRead and the lists of ClickHouse Keeper. One that
-/// would gather more fails with BAD_ARGUMENTS, as with ZooKeeper from 3.9.7 on.
+/// The limits for reads that return many values: multiRead and ClickHouse Keeper's lists. A read that exceeds
+/// them fails with BAD_ARGUMENTS, as in ZooKeeper since 3.9.7.
 ///
-/// @param multiReadOps how many reads one multiRead may hold; 0: as many as fit into a request
-/// @param answerBytes how much memory one answer may take
-/// @param requestBytes the longest request that a client may send, which clients of ClickHouse Keeper are told
+/// @param multiReadOps the maximum number of reads in one multiRead; 0 for no limit
+/// @param answerBytes the maximum memory for one reply
+/// @param requestBytes the maximum size of a client request, which is advertised to ClickHouse Keeper clients
 public record ReadSettings(int multiReadOps, long answerBytes, int requestBytes, ResponseMemory room) {
     public static final int USUAL_REQUEST_BYTES = 1_048_575;
 
-    /// As long as an operator decides nothing and memory is no matter.
+    /// No limits except the default request size.
     public static final ReadSettings DEFAULT =
             new ReadSettings(0, Long.MAX_VALUE, USUAL_REQUEST_BYTES, ResponseMemory.ENOUGH);
 

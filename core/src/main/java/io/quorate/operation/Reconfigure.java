@@ -7,8 +7,8 @@ import io.quorate.protocol.txn.Txn;
 import io.quorate.tree.Znode;
 import java.nio.charset.StandardCharsets;
 
-/// reconfig, once the leader has found out what it means: whether the client may, and the txn. The znode's version says
-/// nothing, as in ZooKeeper.
+/// reconfig: checks the caller's permission and creates the txn, after the leader has computed the new
+/// configuration. As in ZooKeeper, the version of the config znode is always -1.
 public final class Reconfigure {
     private static final String CONFIG = "/zookeeper/config";
     private static final int NO_VERSION = -1;

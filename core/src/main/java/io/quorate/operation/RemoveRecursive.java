@@ -13,15 +13,15 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// removeRecursive: a znode goes with all that is below it, or nothing goes. It becomes a multi of
-/// deletes, children before their parents, so watches, quotas and owners see nothing but deletes;
-/// behind them stands a check, by which the answer knows where they end in a larger multi.
+/// removeRecursive: atomically deletes a znode and its subtree. It becomes a multi of deletes, children before
+/// parents, so watches, quotas and sessions need no special handling. A final check marks the end of these
+/// deletes inside a larger multi.
 ///
-/// What may be deleted so is what its caller could delete one by one: each parent has to grant it. More
-/// znodes than the caller's limit, or than fit into a txn, are left alone with NOT_EMPTY, and the
-/// caller has to take them in parts; that is told before a right that is missing somewhere below.
+/// The caller needs DELETE permission on every parent, as for single deletes. If the subtree exceeds the
+/// caller's limit or does not fit into one txn, the request fails with NOT_EMPTY, and the caller must delete it
+/// in parts. NOT_EMPTY takes precedence over a missing permission inside the subtree.
 final class RemoveRecursive {
-    /// What surrounds a path in a multi: the type and the length of the member.
+    /// The overhead per member of a multi: its type and its length.
     private static final int MEMBER_BYTES = 8;
 
     private static final int VERSION_BYTES = 4;
@@ -35,7 +35,7 @@ final class RemoveRecursive {
     private int room;
     private boolean granted = true;
 
-    /// A znode that is to go.
+    /// A znode to delete.
     private record Found(String path, Znode znode) {}
 
     private RemoveRecursive(Request.RemoveRecursive request, Caller caller, WriteContext context) {
@@ -74,12 +74,12 @@ final class RemoveRecursive {
         return new Txn.Multi(List.copyOf(txns));
     }
 
-    /// Puts the children of each in its place, so that they come behind it, in descending order.
+    /// Collects the subtree depth first: each znode before its children, and siblings in descending order.
     ///
-    /// @return whether they are few enough
+    /// @return whether the subtree is within the caller's limit and fits into a txn
     private boolean collect(Found top) {
         count = 1;
-        // Once for its delete, once for the check, which has a version, too.
+        // The top path is needed twice: for its delete and for the final check.
         if (count > limit || !hasRoomFor(top.path) || !hasRoomFor(top.path)) {
             return false;
         }

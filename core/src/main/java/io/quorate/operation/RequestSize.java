@@ -7,24 +7,24 @@ import io.quorate.protocol.client.Request;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// How many bytes a write takes on its way to the leader and, as a txn, from there. A leader of ZooKeeper's hangs up on
-/// whoever forwards what it cannot read, and proposes what its followers cannot.
+/// Estimates the size of a write, both as a forwarded request and as a txn. A ZooKeeper leader disconnects a
+/// learner that forwards an oversized request, and may propose txns that are too large for its followers.
 public final class RequestSize {
-    /// What a txn has more than the request: its header, its digest, a longer name. It is no more than ZooKeeper's
-    /// servers read at least beyond the longest request (`jute.maxbuffer.extrasize`).
+    /// The most that a txn adds to its request: header, digest and a longer name. ZooKeeper accepts at least
+    /// this much beyond the maximum request size (`jute.maxbuffer.extrasize`).
     private static final int ENVELOPE_BYTES = 1024;
 
-    /// The digits of a sequential znode, for each operation of a multi.
+    /// The sequence number that each operation of a multi may add to its path.
     private static final int MEMBER_BYTES = 10;
 
     private static final int MAX_BYTES_PER_CHAR = 3;
 
-    /// Beside what has a length of its own.
+    /// An upper bound for the fixed-size fields.
     private static final int FIELDS_BYTES = 64;
 
     private RequestSize() {}
 
-    /// Whether a leader that reads `limitBytes` can do with `request`.
+    /// Whether a leader whose limit is `limitBytes` can handle `request`.
     public static boolean isWithin(int limitBytes, Request request) {
         if (ENVELOPE_BYTES + bound(request) <= limitBytes) {
             return true;
@@ -36,7 +36,7 @@ public final class RequestSize {
         return (long) ENVELOPE_BYTES + (long) members * MEMBER_BYTES + out.toByteArray().length <= limitBytes;
     }
 
-    /// No less than the size, in a fraction of the time. Almost all requests are so small that this is enough.
+    /// Returns an upper bound for the size, much faster than encoding. It suffices for almost all requests.
     public static long bound(Request request) {
         return FIELDS_BYTES
                 + bound(request.path())

@@ -1,7 +1,7 @@
 package io.quorate.operation;
 
-/// The memory for answers that clients have not read yet. Only the runtime sees how far clients are behind, so it is
-/// asked before a read gathers many values; in a simulation there is always enough.
+/// The memory budget for replies that clients have not read yet. Only the runtime knows how far behind clients
+/// are, so the core asks it before building a large reply. In a simulation the budget is unlimited.
 public interface ResponseMemory {
     ResponseMemory ENOUGH = new ResponseMemory() {
         @Override
@@ -11,13 +11,13 @@ public interface ResponseMemory {
 
         @Override
         public void taken(long bytes) {
-            // There is more.
+            // The budget is unlimited.
         }
     };
 
-    /// Whether another large answer may be gathered now. If not, whoever wants one waits.
+    /// Whether another large reply may be built now. If not, the read waits.
     boolean isThere();
 
-    /// An answer was gathered that takes about so many bytes.
+    /// Records that a reply of about `bytes` was built.
     void taken(long bytes);
 }

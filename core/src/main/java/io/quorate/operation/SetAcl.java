@@ -8,7 +8,7 @@ import io.quorate.protocol.txn.Txn;
 import io.quorate.tree.Znode;
 import java.util.List;
 
-/// setACL. The version it is conditional on is that of the ACL.
+/// setACL. The expected version is compared with the znode's aversion.
 final class SetAcl {
     private SetAcl() {}
 

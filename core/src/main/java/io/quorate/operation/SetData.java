@@ -8,14 +8,14 @@ import io.quorate.protocol.client.Request;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.tree.Znode;
 
-/// setData. A quota is looked at before the version.
+/// setData. The quota is checked before the version.
 final class SetData {
     private SetData() {}
 
     static Txn prepare(Request.SetData request, Caller caller, WriteContext context) {
         String path = request.path();
         Znode znode = path == null ? null : context.tree().findToChange(path);
-        // The path of a znode that is there need not be looked at.
+        // The path of an existing znode needs no validation.
         if (path == null || (znode == null && !ZnodePath.isValid(path))) {
             return new Txn.Failed(ErrorCode.BAD_ARGUMENTS);
         }

@@ -15,14 +15,12 @@ import io.quorate.watch.Watches.Kind;
 import java.util.ArrayList;
 import java.util.List;
 
-/// setWatches, setWatches2: a client that has lost its connection asks for its watches again, and says
-/// up to which zxid it has seen. A one-shot watch that would have fired since then fires now instead;
-/// such a notification has no txn.
+/// setWatches, setWatches2: a reconnected client restores its watches, and sends the last zxid that it has
+/// seen. A one-shot watch that would have fired since then fires now, with a notification that has no zxid.
 ///
-/// Persistent watches miss nothing either, other than in ZooKeeper: what they would have heard of is
-/// told again, event for event, as long as the client was not away for more changes than are kept. If
-/// it was, all that can be told is what the watched znode itself shows; its owner must read again what
-/// lies below.
+/// Unlike in ZooKeeper, persistent watches also get their missed events, one by one, if {@link RecentChanges}
+/// still has them. Otherwise they get only the events that the watched znode's stat implies, and the client
+/// must reread the subtree.
 final class SetWatches {
     private final Request.SetWatches request;
     private final Caller caller;
@@ -92,7 +90,7 @@ final class SetWatches {
         request.persistentRecursive().forEach(path -> watches.add(watcher, path, Kind.PERSISTENT_RECURSIVE));
     }
 
-    /// What the persistent watches would have been told of these changes, had they been here.
+    /// Replays the missed changes against the client's persistent watches.
     private void tellAgain(List<Change> missed) {
         Watches wereHere = context.watches().another();
         setPersistent(wereHere);
@@ -105,12 +103,12 @@ final class SetWatches {
         }
     }
 
-    /// Whether the client may not know of a change at `zxid`.
+    /// Whether the client may have missed a change at `zxid`.
     private boolean isNews(long zxid) {
         return zxid > request.relativeZxid() || context.recent().areRewrittenAfter(request.relativeZxid());
     }
 
-    /// What happened to a znode last, as far as it can be seen from it.
+    /// Infers the missed events of a persistent watch from the znode's current stat.
     private void lookAt(String path, boolean withChildren) {
         Znode znode = context.find(path);
         if (znode == null) {
@@ -131,15 +129,14 @@ final class SetWatches {
         }
     }
 
-    /// As with every event, whoever may not read the znode does not hear of it, and has used up the
-    /// watch.
+    /// As with any event, a client without read permission is not notified, and its one-shot watch is consumed.
     private void say(EventType type, String path, Znode znode) {
         if (context.allows(znode, Acl.READ, caller)) {
             catchUp.add(new ServerMessage.Notification(type, path, Zxid.UNKNOWN));
         }
     }
 
-    /// The ACL has gone with the znode, so everybody hears of it.
+    /// Needs no permission, since the ACL was deleted with the znode.
     private void sayDeleted(String path) {
         catchUp.add(new ServerMessage.Notification(EventType.DELETED, path, Zxid.UNKNOWN));
     }

@@ -8,8 +8,8 @@ import io.quorate.protocol.client.Request;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.tree.Znode;
 
-/// tryRemove: a delete that is content with whatever it finds. Where a delete would find no znode, another version or
-/// children, this one succeeds and changes nothing. Only a missing right is an error.
+/// tryRemove: like delete, but succeeds without a change if the znode is missing, has another version, or has
+/// children. A missing permission is still an error.
 final class TryRemove {
     private TryRemove() {}
 

@@ -10,8 +10,8 @@ import io.quorate.protocol.txn.TxnHeader;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// How many bytes a txn takes in the log and between servers. One that a peer cannot read stops that peer,
-/// and if it is logged by a quorum, the ensemble; so it must never be proposed.
+/// Computes the size of a txn in the log and in proposals. An oversized txn must never be proposed: it stops
+/// any server that cannot read it, and the whole ensemble once a quorum has logged it.
 final class TxnSize {
     private static final int ENVELOPE_BYTES = 64;
     private static final int MEMBER_BYTES = 64;
@@ -34,14 +34,14 @@ final class TxnSize {
         int bytes = Integer.BYTES;
         for (int i = 0; i < path.length(); i++) {
             char c = path.charAt(i);
-            // No path holds surrogates.
+            // Valid paths contain no surrogates.
             bytes += c < 0x80 ? 1 : c < 0x800 ? 2 : MAX_BYTES_PER_CHAR;
         }
         return bytes;
     }
 
-    /// No less than the size of the body, in a fraction of the time. Almost all txns are so small that this
-    /// is enough.
+    /// Returns an upper bound for the size of the body, much faster than encoding. It suffices for almost all
+    /// txns.
     private static long bound(Txn txn) {
         return MEMBER_BYTES
                 + switch (txn) {
@@ -52,7 +52,7 @@ final class TxnSize {
                     case Txn.Check check -> bound(check.path());
                     case Txn.Multi multi ->
                         multi.txns().stream().mapToLong(TxnSize::bound).sum();
-                    // Measured when it was prepared.
+                    // Its size was already limited when it was prepared.
                     case Txn.CloseSession ignored -> 0;
                     case Txn.CreateSession ignored -> 0;
                     case Txn.Failed ignored -> 0;

@@ -5,7 +5,7 @@ import io.quorate.protocol.client.Response;
 import java.util.ArrayList;
 import java.util.List;
 
-/// whoAmI: what the connection is known as, each by scheme and a name for people.
+/// whoAmI: returns the scheme and display name of each identity of the connection.
 final class WhoAmI {
     private WhoAmI() {}
 

@@ -5,14 +5,14 @@ import io.quorate.protocol.txn.Txn;
 import io.quorate.tree.Tree;
 import io.quorate.tree.Znode;
 
-/// What a write is prepared against.
+/// The state and settings with which a write is prepared.
 ///
-/// @param tree the state after every txn that has been proposed, applied or not
-/// @param timeMillis the wall clock, since 1970
+/// @param tree the state after all proposed txns, applied or not
+/// @param timeMillis the wall-clock time, since 1970
 /// @param maxTxnBytes the largest txn that every server can read from its log and its peers
-/// @param sparesZooKeepers whether a ZooKeeper may have to apply the txn, so that it must be one that it survives
-/// @param remarks is told what an operator should hear
-/// @param before the state without the operations before this one in the same multi; otherwise the same as `tree`
+/// @param sparesZooKeepers whether a member may be a ZooKeeper server, so that {@link ZooKeeperLimits} apply
+/// @param remarks receives warnings for the operator
+/// @param before inside a multi, the state before its first operation; otherwise the same as `tree`
 public record WriteContext(
         Tree tree,
         long timeMillis,
@@ -22,21 +22,21 @@ public record WriteContext(
         WriteSettings writes,
         WriteWarnings remarks,
         Tree before) {
-    /// What a server reads whose operator has not set `jute.maxbuffer`: twice 1 048 575.
+    /// The limit with the default `jute.maxbuffer`: twice 1,048,575.
     public static final int USUAL_MAX_TXN_BYTES = 2_097_150;
 
-    /// As long as an operator decides nothing about writes and hears nothing of them.
+    /// Creates a context with default write settings that discards warnings.
     public WriteContext(Tree tree, long timeMillis, AuthSettings settings) {
         this(tree, timeMillis, settings, WriteSettings.DEFAULT, WriteWarnings.none());
     }
 
-    /// As long as an operator decides nothing about the sizes of txns.
+    /// Creates a context with the default maximum txn size.
     public WriteContext(
             Tree tree, long timeMillis, AuthSettings settings, WriteSettings writes, WriteWarnings remarks) {
         this(tree, timeMillis, settings, USUAL_MAX_TXN_BYTES, writes, remarks);
     }
 
-    /// As long as all servers are Quorate's.
+    /// Creates a context for an ensemble of only Quorate servers.
     public WriteContext(
             Tree tree,
             long timeMillis,
@@ -47,7 +47,7 @@ public record WriteContext(
         this(tree, timeMillis, settings, maxTxnBytes, false, writes, remarks);
     }
 
-    /// Alone, or as the first operation of a multi.
+    /// Creates a context for a single write, or for the first operation of a multi.
     public WriteContext(
             Tree tree,
             long timeMillis,
@@ -68,7 +68,7 @@ public record WriteContext(
         return settings.allows(znode.acl(), permission, caller.identities());
     }
 
-    /// The same with another state, for the next operation of a multi.
+    /// Returns a copy with another tree, for the next operation of a multi.
     WriteContext on(Tree other) {
         return new WriteContext(other, timeMillis, settings, maxTxnBytes, sparesZooKeepers, writes, remarks, before);
     }

@@ -1,28 +1,29 @@
 package io.quorate.operation;
 
-/// What an operator decides about writes. The leader goes by its own settings, so all servers should have the same.
+/// The settings for writes. The leader's settings apply, so they should be the same on all servers.
 ///
-/// @param extendedTypes whether znodes with a TTL may be created
-/// @param enforceQuota whether a write beyond a hard limit is refused
-/// @param extensions whether clients may use the operations of ClickHouse Keeper, reading ones included
-/// @param digests whether txns carry the digest of the tree that they lead to
-/// @param zooKeeperLevels how deep trees may be while a member may be a ZooKeeper; only simulations choose it
+/// @param extendedTypes whether TTL znodes may be created
+/// @param enforceQuota whether a write that exceeds a hard limit is rejected
+/// @param extensions whether clients may use ClickHouse Keeper's operations, including the reads
+/// @param digests whether each txn carries the digest of the resulting tree
+/// @param zooKeeperLevels the maximum tree depth while a member may be a ZooKeeper server; only simulations
+///     change it
 public record WriteSettings(
         boolean extendedTypes, boolean enforceQuota, boolean extensions, boolean digests, int zooKeeperLevels) {
-    /// As ZooKeeper is without configuration.
+    /// ZooKeeper's defaults.
     public static final WriteSettings DEFAULT = new WriteSettings(false, false, false);
 
-    /// With the depth that ZooKeepers survive.
+    /// Uses the default maximum depth, {@link ZooKeeperLimits#MAX_DEPTH}.
     public WriteSettings(boolean extendedTypes, boolean enforceQuota, boolean extensions, boolean digests) {
         this(extendedTypes, enforceQuota, extensions, digests, ZooKeeperLimits.MAX_DEPTH);
     }
 
-    /// With digests.
+    /// Enables digests.
     public WriteSettings(boolean extendedTypes, boolean enforceQuota, boolean extensions) {
         this(extendedTypes, enforceQuota, extensions, true);
     }
 
-    /// Without extensions.
+    /// Enables digests and disables extensions.
     public WriteSettings(boolean extendedTypes, boolean enforceQuota) {
         this(extendedTypes, enforceQuota, false);
     }

@@ -1,20 +1,20 @@
 package io.quorate.operation;
 
-/// Is told what an operator should hear about a write, whatever becomes of it.
+/// Receives warnings for the operator about writes, whether or not the writes succeed.
 @FunctionalInterface
 public interface WriteWarnings {
-    /// @param sentence says which quota, how much there would be, and the limit
+    /// @param sentence names the quota, the usage after the write, and the limit
     void quotaExceeded(String sentence);
 
-    /// A write to `path` fails for that.
+    /// A write to `path` was rejected because of a quota.
     default void quotaRefuses(String path) {}
 
-    /// A write fails, since a server that may be a ZooKeeper would not survive it.
+    /// A write was rejected because it would crash a member that may be a ZooKeeper server.
     ///
-    /// @param sentence says what was asked for, and why that is harmful
+    /// @param sentence describes the write and why it is harmful
     default void harmsZooKeeper(String sentence) {}
 
-    /// For writes that nobody is to hear about.
+    /// Returns an instance that discards all warnings.
     static WriteWarnings none() {
         return ignored -> {};
     }

@@ -4,16 +4,17 @@ import io.quorate.model.ErrorCode;
 import io.quorate.protocol.txn.Txn;
 import org.jspecify.annotations.Nullable;
 
-/// Txns that a ZooKeeper does not survive. It would stop at them, and again at each start, since they are in the
-/// history. ZooKeeper's own leaders let them through; here they fail while a member may be a ZooKeeper.
+/// Rejects txns that would crash a ZooKeeper server, both when it applies them and on every restart. A
+/// ZooKeeper leader accepts such txns. Quorate rejects them while any member may be a ZooKeeper server.
 public final class ZooKeeperLimits {
-    /// Up to 3.9.6 it writes its tree by recursion, and all releases count quotas so. A stack of 1 MiB, the usual
-    /// size, overflows between 1900 levels (3.10.0, compiled by C1) and 3900 (interpreted).
+    /// ZooKeeper serializes its tree recursively up to 3.9.6, and counts quotas recursively in all releases.
+    /// The default stack of 1 MiB overflows at between 1900 levels (3.10.0, compiled by C1) and 3900
+    /// (interpreted).
     public static final int MAX_DEPTH = 1500;
 
     private ZooKeeperLimits() {}
 
-    /// `txn`, or the reason why it cannot be.
+    /// Returns `txn`, or a failed txn if it would crash a ZooKeeper member.
     static Txn spare(Txn txn, WriteContext context) {
         String harm = context.sparesZooKeepers() ? harmOf(txn, context.writes().zooKeeperLevels()) : "";
         if (harm.isEmpty()) {
@@ -23,7 +24,7 @@ public final class ZooKeeperLimits {
         return new Txn.Failed(ErrorCode.BAD_ARGUMENTS);
     }
 
-    /// Empty if it does none.
+    /// Describes how `txn` would crash ZooKeeper; empty if it is harmless.
     private static String harmOf(Txn txn, int levels) {
         return switch (txn) {
             case Txn.Create create ->
@@ -49,18 +50,18 @@ public final class ZooKeeperLimits {
         };
     }
 
-    /// Whether a ZooKeeper does not survive that this znode is deleted, or, before 3.9.7, loaded.
+    /// Whether ZooKeeper crashes when it deletes this quota znode or, before 3.9.7, when it loads it.
     public static boolean areLimitsOfNothing(String path) {
         return QuotaValidation.isInCreating(path);
     }
 
-    /// Whether this is a part of a quota that a ZooKeeper before 3.9.7 does not survive.
+    /// Whether this is a malformed quota znode that crashes ZooKeeper before 3.9.7.
     public static boolean isMalformedQuota(String path, byte @Nullable [] data) {
         return QuotaValidation.isMalformed(path, data);
     }
 
     private static boolean isDeeper(String path, int levels) {
-        // A level takes a slash and a name.
+        // Each level needs at least two characters.
         return path.length() > 2 * levels && path.chars().filter(c -> c == '/').count() > levels;
     }
 }

@@ -1,12 +1,12 @@
-/// The operations, one file each: what a request is checked for and the txn it becomes, or the answer it reads.
+/// The operations, one class each. A write is validated and turned into a txn; a read is answered from the
+/// tree.
 ///
-/// Relies on the tree, on ACLs and on watches. {@link io.quorate.operation.Operations} is the table of
-/// contents. Promises that a txn made here can be applied: whatever applying could refuse has been refused
-/// before, in the order of checks that ZooKeeper's clients know. A failed write is a txn, too. Sessions
-/// (whether they are alive, where they are connected) are not checked here; the replica does that first. What
-/// a newcomer gets wrong: {@link io.quorate.operation.WriteContext#tree} is *ahead* of what clients can read;
-/// it includes every txn that has been proposed, so versions, sequence numbers and deletions under way are
-/// simply found in it.
+/// Depends on the tree, ACLs and watches. {@link io.quorate.operation.Operations} dispatches the requests. A
+/// prepared txn can always be applied, because all checks happen here, in the same order as in ZooKeeper. A
+/// failed write also becomes a txn. Session checks (expired, moved) are not done here, but earlier, by the
+/// replica. Note that {@link io.quorate.operation.WriteContext#tree} is *ahead* of what clients can read: it
+/// includes all proposed txns, so it already reflects the versions, sequence numbers and deletions that are in
+/// flight.
 @NullMarked
 package io.quorate.operation;
 

@@ -7,21 +7,21 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// ACLs and identities, which requests, txns, snapshots and packets between servers share.
+/// Encodes and decodes ACLs and identities for requests, txns, snapshots and quorum packets.
 ///
 /// ```
 /// Id   ustring scheme, ustring id
 /// ACL  int permissions, Id
 /// ```
 public final class AclCodec {
-    /// The fewest bytes of an identity on the wire.
+    /// The minimum size of an identity on the wire.
     public static final int MIN_IDENTITY_BYTES = 8;
 
     private static final int MIN_ACL_BYTES = 4 + MIN_IDENTITY_BYTES;
 
     private AclCodec() {}
 
-    /// A list that a server has made and checked, or null.
+    /// Reads an ACL that a server has already validated. Returns null for a null vector.
     public static @Nullable List<Acl> readStored(JuteReader in) {
         int count = in.readCount(MIN_ACL_BYTES);
         if (count < 0) {
@@ -34,8 +34,8 @@ public final class AclCodec {
         return List.of(acl);
     }
 
-    /// A list as a client sends it, or null. An entry without a scheme or an id is null; only `auth` needs no id,
-    /// and some clients send none.
+    /// Reads an ACL from a client request. Returns null for a null vector. An entry that lacks its scheme or id
+    /// is returned as null, except that `auth` needs no id, and some clients send none.
     public static @Nullable List<@Nullable Acl> readAsked(JuteReader in) {
         int count = in.readCount(MIN_ACL_BYTES);
         if (count < 0) {

@@ -6,23 +6,23 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Names as they stand on the wire. Those that clients ask for go there straight from the tree, and
-/// nobody on the way needs them as strings; who does gets them like those of any list.
+/// A list of names in wire format. Child names go from the tree to the connection in this form, and are decoded
+/// to strings only if a caller accesses the elements.
 public final class EncodedNames extends AbstractList<String> {
     private final int size;
     private final byte[] bytes;
 
-    /// Made when somebody looks. Immutable, so it does no harm if two threads make it.
+    /// Decoded lazily. The list is immutable, so a race between two threads is harmless.
     private @Nullable List<String> strings;
 
-    /// @param size how many there are
-    /// @param bytes each name in UTF-8, behind its length as an int; nobody may write to it any more
+    /// @param size the number of names
+    /// @param bytes for each name, its length as an int and its UTF-8 bytes; must not be modified afterwards
     public EncodedNames(int size, byte[] bytes) {
         this.size = size;
         this.bytes = bytes;
     }
 
-    /// What follows the number of names in a vector. Nobody may write to it.
+    /// Returns the encoded names without the vector's count. The array must not be modified.
     public byte[] bytes() {
         return bytes;
     }

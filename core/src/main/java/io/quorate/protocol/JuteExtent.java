@@ -1,8 +1,7 @@
 package io.quorate.protocol;
 
-/// Measures how far a record reaches in a stream of which only a part may have arrived: its fields are skipped one by
-/// one, and {@link #size()} tells the outcome. Once the bytes at hand end before a length or a count, nothing more is
-/// known.
+/// Measures the size of a record that may have arrived only in part. The caller skips the fields one by one and
+/// then calls {@link #size()}. If the available bytes end before a length or count, the size is unknown.
 public final class JuteExtent {
     private final byte[] bytes;
     private final int start;
@@ -11,7 +10,7 @@ public final class JuteExtent {
     private long position;
     private boolean known = true;
 
-    /// @param maxBufferBytes the longest buffer or string that is believed
+    /// @param maxBufferBytes the maximum accepted length of a buffer or string
     public JuteExtent(byte[] bytes, int offset, int length, int maxBufferBytes) {
         this.bytes = bytes;
         this.start = offset;
@@ -27,15 +26,15 @@ public final class JuteExtent {
 
     /// Skips a buffer or a string.
     ///
-    /// @return its length, 0 if it is null, -1 if it is not known yet
-    /// @throws MalformedException if it announces an unreasonable length
+    /// @return its length, 0 if it is null, -1 if the length has not arrived yet
+    /// @throws MalformedException if the length is out of range
     public int skipBuffer(String what) {
         int length = peek();
         if (!known) {
             return -1;
         }
         if (length < -1 || length > maxBufferBytes) {
-            throw new MalformedException(what + " at byte " + (position - start) + " announces " + length
+            throw new MalformedException(what + " at byte " + (position - start) + " declares " + length
                     + " bytes; expected -1 to " + maxBufferBytes);
         }
         position += Integer.BYTES + Math.max(length, 0);
@@ -44,29 +43,30 @@ public final class JuteExtent {
 
     /// Skips the count of a vector.
     ///
-    /// @return the count, 0 if the vector is null or if it is not known yet
-    /// @throws MalformedException if that many elements would take more bytes than a buffer may
+    /// @return the count, or 0 if the vector is null or the count has not arrived yet
+    /// @throws MalformedException if that many elements would exceed the maximum buffer size
     public int skipCount(int minBytesPerElement, String what) {
         int count = peek();
         if (!known) {
             return 0;
         }
         if (count < -1 || count > maxBufferBytes / minBytesPerElement) {
-            throw new MalformedException(what + " at byte " + (position - start) + " announces " + count
+            throw new MalformedException(what + " at byte " + (position - start) + " declares " + count
                     + " elements; expected -1 to " + maxBufferBytes / minBytesPerElement);
         }
         position += Integer.BYTES;
         return Math.max(count, 0);
     }
 
-    /// Whether the size is known so far.
+    /// Whether all lengths and counts skipped so far were available.
     public boolean known() {
         return known;
     }
 
-    /// The bytes that the fields take from the offset on, whether they have all arrived or not; -1 if not known.
+    /// Returns the total size of the skipped fields, even if not all their bytes have arrived, or -1 if it is
+    /// unknown.
     ///
-    /// @throws MalformedException if they are more than an array can hold
+    /// @throws MalformedException if the size exceeds the maximum array length
     public int size() {
         if (position - start > Integer.MAX_VALUE - 8) {
             throw new MalformedException("record of " + (position - start) + " bytes; expected less than 2 GiB");

@@ -3,13 +3,14 @@ package io.quorate.protocol;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/// Reads jute's primitives from bytes that are all at hand. What is malformed throws a {@link MalformedException}
-/// and nothing else; lengths and counts are checked against the bytes that are left before anything is allocated.
+/// Reads jute primitives from a complete record. Malformed input throws only {@link MalformedException}.
+/// Lengths and counts are checked against the remaining bytes before anything is allocated.
 ///
-/// Nothing that is returned shares the array, except {@link #readSlice()}; the array must not change meanwhile.
+/// Returned values are copies, except for {@link #readSlice()}. The array must not change while it is being
+/// read.
 public final class JuteReader {
-    /// The largest buffer or string that a stream of unknown length may announce: `jute.maxbuffer` (0xfffff) plus as
-    /// much again, because a stored txn is larger than the request it came from.
+    /// The maximum length of a buffer or string in a stream of unknown length: twice the default
+    /// `jute.maxbuffer` (0xfffff), because a stored txn is larger than its request.
     public static final int MAX_BUFFER_BYTES = 2 * 0xfffff;
 
     private final byte[] bytes;
@@ -32,12 +33,11 @@ public final class JuteReader {
         this.end = offset + length;
     }
 
-    /// How many bytes are left.
     public int remaining() {
         return end - position;
     }
 
-    /// How many bytes have been read.
+    /// The number of bytes read so far.
     public int position() {
         return position - start;
     }
@@ -60,7 +60,7 @@ public final class JuteReader {
         return value;
     }
 
-    /// The int that comes next, without reading it.
+    /// Returns the next int without consuming it.
     public int peekInt() {
         need(Integer.BYTES, "int");
         return intAt(position);
@@ -73,7 +73,7 @@ public final class JuteReader {
         return value;
     }
 
-    /// A copy of a buffer's bytes, or null.
+    /// Reads a buffer and returns a copy of its bytes, or null for a null buffer.
     public byte @Nullable [] readBuffer() {
         int length = readLength("buffer");
         if (length < 0) {
@@ -85,7 +85,7 @@ public final class JuteReader {
         return copy;
     }
 
-    /// A buffer's bytes in place, or null.
+    /// Reads a buffer and returns a reader over its bytes without copying them, or null for a null buffer.
     public @Nullable JuteReader readSlice() {
         int length = readLength("buffer");
         if (length < 0) {
@@ -96,7 +96,7 @@ public final class JuteReader {
         return slice;
     }
 
-    /// A copy of all the bytes that are left.
+    /// Reads all remaining bytes into a new array.
     public byte[] readRest() {
         byte[] copy = new byte[remaining()];
         System.arraycopy(bytes, position, copy, 0, copy.length);
@@ -104,8 +104,8 @@ public final class JuteReader {
         return copy;
     }
 
-    /// What is no UTF-8 becomes replacement characters, as in ZooKeeper, so that a strange id in an old log cannot keep
-    /// a server from starting.
+    /// Invalid UTF-8 is decoded to replacement characters, as in ZooKeeper, so that a malformed id in an old
+    /// log cannot prevent a server from starting.
     public @Nullable String readString() {
         int length = readLength("string");
         if (length < 0) {
@@ -119,7 +119,7 @@ public final class JuteReader {
         return value;
     }
 
-    /// @param what the name of the field, for the message if it is null
+    /// @param what the name of the field, for the error message
     public String readNonNullString(String what) {
         int at = position();
         String value = readString();
@@ -136,11 +136,11 @@ public final class JuteReader {
         int at = position();
         int count = readInt();
         if (count < -1) {
-            // Whoever says so has none; ZooKeeper reads it like that.
+            // Treat it as an empty vector, as ZooKeeper does.
             return 0;
         }
         if ((long) count * minBytesPerElement > remaining()) {
-            throw new MalformedException("vector at byte " + at + " announces " + count + " elements; expected -1 to "
+            throw new MalformedException("vector at byte " + at + " declares " + count + " elements; expected -1 to "
                     + remaining() / minBytesPerElement + ", as " + remaining() + " bytes are left");
         }
         return count;
@@ -150,8 +150,8 @@ public final class JuteReader {
         int at = position();
         int length = readInt();
         if (length < -1 || length > remaining()) {
-            throw new MalformedException(what + " at byte " + at + " announces " + length + " bytes; expected -1 to "
-                    + remaining() + ", as many as are left");
+            throw new MalformedException(what + " at byte " + at + " declares " + length + " bytes; expected -1 to "
+                    + remaining() + ", the number of remaining bytes");
         }
         return length;
     }

@@ -7,20 +7,20 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// Writes jute's primitives into an array that grows. May be used again after {@link #reset()},
-/// which keeps the array.
+/// Writes jute primitives into a growing array. {@link #reset()} keeps the array for reuse.
 ///
-/// Where there is an {@link Overflow}, the array does not grow beyond a limit, and {@link #size()} is what is in it.
+/// With an {@link Overflow}, the array has a maximum size, and {@link #size()} counts only the bytes still in
+/// it.
 public final class JuteWriter {
-    /// Takes what would not fit.
+    /// Receives the output that does not fit into the array.
     public interface Overflow {
-        /// The next bytes of what is written. They are not kept here, and may change when this returns.
+        /// Receives the next bytes of the output. The writer may overwrite them after this call returns.
         void take(byte[] bytes, int from, int length);
     }
 
     private static final int DEFAULT_CAPACITY = 128;
 
-    /// Once something did not fit, longer arrays are handed on as they are.
+    /// After the first overflow, arrays longer than this are passed on without copying.
     private static final int COPIED_BYTES = 512;
 
     private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
@@ -31,7 +31,7 @@ public final class JuteWriter {
     private byte[] bytes;
     private int size;
 
-    /// Longer arrays are not copied.
+    /// Arrays longer than this go straight to the overflow.
     private int copied;
 
     public JuteWriter() {
@@ -42,8 +42,8 @@ public final class JuteWriter {
         this(initialCapacity, Integer.MAX_VALUE, null);
     }
 
-    /// @param most how long the array may become; no shorter than a number
-    /// @param overflow null if there is none
+    /// @param most the maximum size of the array; at least the size of a long
+    /// @param overflow may be null
     public JuteWriter(int initialCapacity, int most, @Nullable Overflow overflow) {
         this.bytes = new byte[initialCapacity];
         this.most = most;
@@ -81,12 +81,13 @@ public final class JuteWriter {
         }
     }
 
-    /// Real UTF-8, also beyond the basic plane, where ZooKeeper's own writer produces what its reader cannot read.
+    /// Writes standard UTF-8, also for supplementary characters, which ZooKeeper encodes in a form that it
+    /// cannot read back.
     public void writeString(@Nullable String value) {
         writeBuffer(value == null ? null : value.getBytes(StandardCharsets.UTF_8));
     }
 
-    /// The bytes as they are, without a length.
+    /// Writes raw bytes without a length prefix.
     public void writeBytes(byte[] value) {
         writeBytes(value, 0, value.length);
     }
@@ -104,34 +105,34 @@ public final class JuteWriter {
 
     /// Begins a buffer whose length is not known yet.
     ///
-    /// @return what {@link #endBuffer} wants to know
+    /// @return the position to pass to {@link #endBuffer}
     public int beginBuffer() {
         writeInt(0);
         return size;
     }
 
-    /// Ends the buffer that `begin` stands for: its length is what has been written since.
+    /// Ends the buffer that started at `begin`, and fills in its length.
     public void endBuffer(int begin) {
         putInt(begin - Integer.BYTES, size - begin);
     }
 
-    /// How many bytes have been written.
+    /// The number of bytes written.
     public int size() {
         return size;
     }
 
-    /// A copy of what has been written.
+    /// Returns a copy of the written bytes.
     public byte[] toByteArray() {
         return Arrays.copyOf(bytes, size);
     }
 
-    /// What has been written, without copying it if it fills the array. Nothing may be written behind it.
+    /// Returns the written bytes, without copying if they fill the array. The writer must not be used
+    /// afterwards.
     public byte[] finish() {
         return size == bytes.length ? bytes : toByteArray();
     }
 
-    /// The array itself: its first {@link #size()} bytes are what has been written. Good until the
-    /// next write or reset.
+    /// Returns the internal array, whose first {@link #size()} bytes are valid until the next write or reset.
     public byte[] buffer() {
         return bytes;
     }

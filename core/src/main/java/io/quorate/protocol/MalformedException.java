@@ -1,6 +1,6 @@
 package io.quorate.protocol;
 
-/// Bytes from outside that do not mean what they should. The message says what, where, the value, and what was
+/// Thrown when input cannot be decoded. The message names the field, its position, its value, and what was
 /// expected.
 public final class MalformedException extends RuntimeException {
     private static final long serialVersionUID = 1L;

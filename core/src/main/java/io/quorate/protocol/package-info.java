@@ -1,10 +1,9 @@
-/// Jute, ZooKeeper's serialisation: the primitives that everything on the wire and in the files is made of, and the
-/// ACLs that all of it shares.
+/// Jute, ZooKeeper's serialization format: the primitives and ACLs that all messages and files are built from.
 ///
-/// Relies on {@link io.quorate.model}. All numbers are big-endian. Whatever bytes a reader is given, it throws a
-/// {@link io.quorate.protocol.MalformedException} or nothing, and it allocates no more than the bytes that are left can
-/// mean. What a newcomer gets wrong: a {@link io.quorate.protocol.JuteReader} needs a whole record; where bytes trickle
-/// in, a {@link io.quorate.protocol.JuteExtent} tells first how far the record reaches.
+/// Depends on {@link io.quorate.model}. All numbers are big-endian. On any input, a reader throws only {@link
+/// io.quorate.protocol.MalformedException}, and its allocations are bounded by the remaining bytes. Note that a
+/// {@link io.quorate.protocol.JuteReader} needs a complete record. For a stream, first measure the record with
+/// {@link io.quorate.protocol.JuteExtent}.
 @NullMarked
 package io.quorate.protocol;
 

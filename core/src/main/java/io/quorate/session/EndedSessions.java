@@ -5,10 +5,10 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/// The sessions that have ended last. A server that has not heard of it yet may still send what their clients ask;
-/// that must not be taken for the wishes of a session that only that server knows.
+/// The most recently closed sessions. A learner that has not yet seen the close may still forward requests of
+/// such a session. These must not be mistaken for requests of a local session of that learner.
 public final class EndedSessions {
-    /// Far more than can end in the moment that the news takes to arrive.
+    /// Far more sessions than can close while a commit travels to the learners.
     static final int MOST = 1 << 16;
 
     private final Set<SessionId> ended = new LinkedHashSet<>();

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 
-/// The sessions that this server alone knows of. No txn tells of them, so they own no znodes and end with the
-/// server's process; until then they outlive whatever becomes of the ensemble.
+/// The local sessions, which only this server knows. They appear in no txn, so they own no znodes. They survive
+/// leader changes and loss of quorum, but not a restart of this server.
 ///
-/// They expire by this server's clock, in the same buckets as those that a leader looks after; and not while it serves
-/// nobody, when no client could say that it is alive.
+/// They expire by this server's clock, in the same buckets as global sessions. They do not expire while the
+/// server is not serving, since their clients cannot send pings then.
 public final class LocalSessions {
     private final int tickMillis;
     private final SessionTracker tracker;
@@ -32,21 +32,21 @@ public final class LocalSessions {
         return timeouts.containsKey(session);
     }
 
-    /// Gives a session a whole timeout from now.
+    /// Restarts the timeout of a session.
     ///
-    /// @return whether it is one of these
+    /// @return whether the session is a live local session
     public boolean touch(SessionId session, int timeoutMillis, long nowMillis) {
         return tracker.touch(session, timeoutMillis, nowMillis);
     }
 
-    /// Gives each session a whole timeout from now.
+    /// Restarts the timeouts of all sessions.
     public void renewAll(long nowMillis) {
         timeouts.forEach((session, timeoutMillis) -> tracker.touch(session, timeoutMillis, nowMillis));
     }
 
-    /// The session is no longer one of these, since it is about to be everybody's.
+    /// Removes a session that is about to become global.
     ///
-    /// @return the timeout it began with
+    /// @return its original timeout
     public int upgrade(SessionId session) {
         Integer timeoutMillis = timeouts.get(session);
         if (timeoutMillis == null) {
@@ -65,8 +65,8 @@ public final class LocalSessions {
         List.copyOf(timeouts.keySet()).forEach(this::end);
     }
 
-    /// The sessions whose time is up; they are over. Who comes to this a whole tick late was asleep, and what clients
-    /// have said meanwhile is still waiting to be heard: then they get one more tick for it.
+    /// Removes and returns the expired sessions. If this call is a whole tick late, the server was paused and
+    /// client pings may still be queued, so expiry is postponed by one tick.
     public List<SessionId> expire(long nowMillis) {
         if (nowMillis < nextExpiryMillis()) {
             return List.of();
@@ -81,12 +81,12 @@ public final class LocalSessions {
         return expired;
     }
 
-    /// When {@link #expire} will next have something to say, or {@link SessionTracker#NEVER}.
+    /// The time at which {@link #expire} must next be called, or {@link SessionTracker#NEVER}.
     public long nextExpiryMillis() {
         return Math.max(tracker.nextExpiryMillis(), patientUntilMillis);
     }
 
-    /// Who expires when, if nothing is touched until then.
+    /// The sessions by expiry time, assuming that none is touched.
     public SortedMap<Long, List<SessionId>> expiries() {
         return tracker.expiries();
     }

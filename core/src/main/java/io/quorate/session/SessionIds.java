@@ -3,11 +3,11 @@ package io.quorate.session;
 import io.quorate.model.ServerId;
 import io.quorate.model.SessionId;
 
-/// Makes the ids of new sessions: the low byte of the server, 40 bits of time, and a counter that
-/// starts at 0 and carries into the time. Ids of one server never repeat as long as each generator
-/// starts at a later time than the one before.
+/// Generates session ids: the low byte of the server id, 40 bits of time, and a counter that starts at 0 and
+/// overflows into the time. A server's ids are unique as long as each generator starts at a later time than the
+/// previous one.
 public final class SessionIds {
-    /// The one number of this shape that is taken: it marks the owner of containers.
+    /// The `ephemeralOwner` value of containers, which must not be used as a session id.
     private static final long RESERVED = Long.MIN_VALUE;
 
     private static final int SERVER_SHIFT = 56;
@@ -17,10 +17,9 @@ public final class SessionIds {
     private final long leftOutMillis;
     private long next;
 
-    /// @param elapsedMillis later than at the start of every generator before
-    /// @param leftOutMillis how many milliseconds' worth of ids may have been given behind one that
-    /// is still in use; another number each time, so that two that go on behind the same id do not
-    /// give the same ones
+    /// @param elapsedMillis the start time; must be later than that of every previous generator
+    /// @param leftOutMillis how many milliseconds' worth of ids {@link #skip} leaves out after an existing id.
+    ///     Must differ on each start, so that two generators that skip the same id do not produce the same ids
     public SessionIds(ServerId server, long elapsedMillis, long leftOutMillis) {
         this.server = server.value() << SERVER_SHIFT;
         this.leftOutMillis = leftOutMillis;
@@ -32,9 +31,8 @@ public final class SessionIds {
         return new SessionId(next++);
     }
 
-    /// Never to make `existing`, nor an id that this server would have made before it, nor one of those
-    /// that it may have made soon after it and that are forgotten: for servers that do not know when
-    /// they started before.
+    /// Advances past `existing`, and past the ids that this server may have issued shortly after it to sessions
+    /// that have since closed. Needed because a server does not know its previous start time.
     public void skip(SessionId existing) {
         boolean ours = (existing.value() & (0xFFL << SERVER_SHIFT)) == server;
         if (ours && existing.value() >= next) {

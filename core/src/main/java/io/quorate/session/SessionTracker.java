@@ -13,20 +13,19 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The leader's knowledge of who is alive.
+/// Tracks the expiry of sessions on the leader.
 ///
-/// Expiry instants are rounded up to the next multiple of a tick, so that sessions end in buckets: between
-/// `timeout` and `timeout` + one tick after the last touch. Times are milliseconds of a clock that does not
-/// go back; which one is the caller's choice, as long as it is the same in every call. Sessions of one bucket
-/// expire in the order in which they came into it.
+/// Expiry times are rounded up to the next tick, so sessions expire in buckets, between `timeout` and `timeout`
+/// plus one tick after the last touch. Times are milliseconds of a monotonic clock, which must be the same in
+/// every call. Sessions in one bucket expire in the order in which they entered it.
 public final class SessionTracker {
-    /// The owner of a session that nobody has claimed, and of one that is not tracked.
+    /// The owner of a session that is not tracked or has no owner yet.
     public static final long NO_OWNER = Long.MIN_VALUE;
 
-    /// What {@link #nextExpiryMillis} says when no session can expire.
+    /// Returned by {@link #nextExpiryMillis} if no session can expire.
     public static final long NEVER = Long.MAX_VALUE;
 
-    /// So many expire together. Each ends with a txn and a connection, and whoever is alive waits meanwhile.
+    /// Each expiry costs a txn and closes a connection, so a larger batch would delay live clients.
     static final int MOST_AT_ONCE = 100;
 
     private static final class Tracked {
@@ -40,20 +39,19 @@ public final class SessionTracker {
     private final TreeMap<Long, Set<SessionId>> buckets = new TreeMap<>();
 
     public SessionTracker(int tickMillis) {
-        Invariant.check(tickMillis > 0, "a tick must last: %s ms", tickMillis);
+        Invariant.check(tickMillis > 0, "tickTime must be positive: %s ms", tickMillis);
         this.tickMillis = tickMillis;
     }
 
-    /// Tracks a session with a whole timeout from now. For one that is tracked already this is a touch, and
-    /// does nothing if it is closing.
+    /// Starts tracking a session. If it is already tracked, this has the effect of {@link #touch}.
     public void add(SessionId session, int timeoutMillis, long nowMillis) {
         sessions.computeIfAbsent(session, ignored -> new Tracked());
         touch(session, timeoutMillis, nowMillis);
     }
 
-    /// Gives a session a whole timeout from now: the last touch wins, even if it is the shorter one.
+    /// Restarts the timeout of a session. The latest touch wins, even if its timeout is shorter.
     ///
-    /// @return whether the session is alive; one that is closing or unknown is left alone
+    /// @return whether the session is alive; a closing or unknown session is not changed
     public boolean touch(SessionId session, int timeoutMillis, long nowMillis) {
         Tracked tracked = sessions.get(session);
         if (tracked == null || tracked.closing) {
@@ -93,7 +91,7 @@ public final class SessionTracker {
         return tracked != null && !tracked.closing;
     }
 
-    /// From now on the session cannot be touched and does not expire: a txn that closes it is on its way.
+    /// Marks a session whose closeSession txn is in flight. It can no longer be touched or expire.
     public void setClosing(SessionId session) {
         Tracked tracked = sessions.get(session);
         if (tracked != null) {
@@ -102,7 +100,7 @@ public final class SessionTracker {
         }
     }
 
-    /// Forgets a session that is over.
+    /// Stops tracking a closed session.
     public void remove(SessionId session) {
         Tracked tracked = sessions.remove(session);
         if (tracked != null) {
@@ -110,8 +108,8 @@ public final class SessionTracker {
         }
     }
 
-    /// Where the session's client is connected, in the caller's numbering; {@link #NO_OWNER} if that is not
-    /// known.
+    /// The server to which the session's client is connected, as set by {@link #setOwner}, or {@link
+    /// #NO_OWNER}.
     public long owner(SessionId session) {
         Tracked tracked = sessions.get(session);
         return tracked == null ? NO_OWNER : tracked.owner;
@@ -125,8 +123,8 @@ public final class SessionTracker {
         }
     }
 
-    /// The sessions whose time is up, bucket by bucket; they are closing from now on. If there are very many, the
-    /// rest comes with the next calls, for which it is time at once; whoever is touched until then lives on.
+    /// Returns the expired sessions, oldest bucket first, and marks them as closing. Returns at most {@link
+    /// #MOST_AT_ONCE}; the rest are due immediately, but survive if they are touched before the next call.
     public List<SessionId> expire(long nowMillis) {
         List<SessionId> expired = new ArrayList<>();
         Map.@Nullable Entry<Long, Set<SessionId>> first = buckets.firstEntry();
@@ -154,19 +152,19 @@ public final class SessionTracker {
         }
     }
 
-    /// When {@link #expire} will next have something to say, if nothing is touched until then.
+    /// The time at which the next session expires unless it is touched.
     public long nextExpiryMillis() {
         return buckets.isEmpty() ? NEVER : buckets.firstKey();
     }
 
-    /// Who expires when, if nothing is touched until then.
+    /// The sessions by expiry time, assuming that none is touched.
     public SortedMap<Long, List<SessionId>> expiries() {
         SortedMap<Long, List<SessionId>> expiries = new TreeMap<>();
         buckets.forEach((millis, bucket) -> expiries.put(millis, List.copyOf(bucket)));
         return expiries;
     }
 
-    /// How many sessions are tracked, closing ones included.
+    /// The number of tracked sessions, including closing ones.
     public int size() {
         return sessions.size();
     }

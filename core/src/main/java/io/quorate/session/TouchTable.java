@@ -4,8 +4,8 @@ import io.quorate.model.SessionId;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// What a learner owes its leader: the sessions whose clients it has heard from since it last reported, with
-/// the timeout that each was last granted. Holds at most one entry per session that has a connection here.
+/// The sessions that were active on a learner since its last report to the leader, with their latest timeouts.
+/// Holds at most one entry per session connected to this server.
 public final class TouchTable {
     private Map<SessionId, Integer> touched = new LinkedHashMap<>();
 
@@ -13,13 +13,12 @@ public final class TouchTable {
         touched.put(session, timeoutMillis);
     }
 
-    /// Forgets a session that is over.
+    /// Removes a closed session.
     public void remove(SessionId session) {
         touched.remove(session);
     }
 
-    /// All that was touched since the last call, in the order of each session's first touch. The caller owns
-    /// it.
+    /// Removes and returns all entries, in the order of each session's first touch. The caller owns the map.
     public Map<SessionId, Integer> drain() {
         Map<SessionId, Integer> drained = touched;
         touched = new LinkedHashMap<>();

@@ -1,10 +1,9 @@
-/// Sessions: their ids, who keeps them alive, and when each of them is over.
+/// Session ids, liveness and expiry.
 ///
-/// Relies on {@link io.quorate.model} only; time comes in as a number with each call. A leader owns a {@link
-/// io.quorate.session.SessionTracker}, which alone decides that a session is over; a learner owns a {@link
-/// io.quorate.session.TouchTable}, which only remembers whom the leader should hear about. Promises the same
-/// answers in the same order for the same calls. What a newcomer gets wrong: a session that has expired here
-/// is not gone. It is *closing* until the txn that closes it is applied, and only then removed.
+/// Depends only on {@link io.quorate.model}. The caller passes in the time, and results are deterministic. The
+/// leader has a {@link io.quorate.session.SessionTracker}, which decides when sessions expire. A learner has a
+/// {@link io.quorate.session.TouchTable}, which collects the active sessions to report to the leader. Note that
+/// an expired session is not removed at once: it is *closing* until its closeSession txn is applied.
 @NullMarked
 package io.quorate.session;
 

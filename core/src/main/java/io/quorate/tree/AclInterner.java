@@ -3,25 +3,25 @@ package io.quorate.tree;
 import io.quorate.model.Acl;
 import java.util.List;
 
-/// Keeps one copy of each distinct ACL list. A value like the tree it serves.
+/// An immutable cache that keeps one copy of each distinct ACL.
 ///
-/// It forgets everything when it has reached its bound: what it gave out stays valid, only later equal
-/// lists are copies again. Of two lists with the same hash it keeps the later.
+/// The cache is cleared when it reaches its limit. Lists returned earlier stay valid, but are no longer shared
+/// with later equal lists. On a hash collision, the newer list replaces the older.
 ///
-/// @param latest the last that was kept; most znodes have the same as the one before
-/// @param bytes an estimate of all that were added to `byHash`
+/// @param latest the most recently added ACL; most znodes have the same ACL as the previous one
+/// @param bytes the estimated size of all lists added to `byHash`
 record AclInterner(OrderedMap<Integer, List<Acl>> byHash, List<Acl> latest, long bytes) {
     private static final int MOST_LISTS = 4096;
     private static final long MAX_BYTES = 4L << 20;
 
-    /// The objects of one entry, without the characters of its id.
+    /// The overhead of one ACL entry, excluding the characters of its id.
     private static final int ENTRY_BYTES = 128;
 
-    /// Knows {@link Acl#OPEN}, for znodes that have it to be {@linkplain Znode#packed packed}.
+    /// Contains only {@link Acl#OPEN}, so that znodes with that ACL can be {@linkplain Znode#packed packed}.
     static final AclInterner FRESH =
             new AclInterner(OrderedMap.<Integer, List<Acl>>empty().with(Acl.OPEN.hashCode(), Acl.OPEN), Acl.OPEN, 0);
 
-    /// The kept list that equals `acl`, or an immutable copy of it.
+    /// Returns the cached list that equals `acl`, or else an immutable copy of `acl`.
     List<Acl> intern(List<Acl> acl) {
         if (latest.equals(acl)) {
             return latest;
@@ -30,8 +30,8 @@ record AclInterner(OrderedMap<Integer, List<Acl>> byHash, List<Acl> latest, long
         return kept != null && kept.equals(acl) ? kept : List.copyOf(acl);
     }
 
-    /// @param acl as {@link #intern} gave it
-    @SuppressWarnings("ReferenceEquality") // it gives the same list for equal ones
+    /// @param acl a list returned by {@link #intern}
+    @SuppressWarnings("ReferenceEquality") // intern returns the same instance for equal lists
     AclInterner with(List<Acl> acl) {
         if (acl == latest) {
             return this;

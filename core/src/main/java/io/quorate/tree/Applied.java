@@ -4,13 +4,13 @@ import io.quorate.protocol.txn.Txn;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What came of applying a txn.
+/// The outcome of applying a txn.
 ///
-/// @param tree the state after it
-/// @param result what its client hears
-/// @param changes what watchers may hear, in order
+/// @param tree the state after the txn
+/// @param result the result for the client
+/// @param changes the changes that may fire watches, in order
 public record Applied(Tree tree, TxnResult result, List<Change> changes) {
-    /// The same of `multi`, whose members have been applied one after the other.
+    /// Combines the outcomes of the members of `multi`, which were applied in order.
     static Applied together(Txn.Multi multi, List<Applied> members) {
         List<TxnResult> results = new ArrayList<>(multi.txns().size());
         List<Change> changes = new ArrayList<>(multi.txns().size());

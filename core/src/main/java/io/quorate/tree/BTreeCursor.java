@@ -2,7 +2,7 @@ package io.quorate.tree;
 
 import java.util.NoSuchElementException;
 
-/// Stands before an entry of some pages, or at their end.
+/// A position in a B-tree: at an entry, or at the end.
 final class BTreeCursor {
     private final CopyOnWriteBTree<?> all;
     private final int stride;
@@ -28,7 +28,7 @@ final class BTreeCursor {
         }
     }
 
-    /// Goes before the first entry that is not less than what `probe` finds.
+    /// Moves to the first entry that is not less than `probe`.
     void seek(Object probe) {
         for (int level = all.height; level > 0; level--) {
             at[level] = all.covering(pages[level], probe);
@@ -39,7 +39,7 @@ final class BTreeCursor {
         climb();
     }
 
-    /// Goes to the next leaf if this one is used up and there is one.
+    /// Moves to the next leaf, if the current leaf is exhausted and is not the last.
     private void climb() {
         int level = 0;
         while (isUsedUp(level) && level < all.height) {

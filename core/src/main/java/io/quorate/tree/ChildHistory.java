@@ -1,7 +1,7 @@
 package io.quorate.tree;
 
-/// What a znode remembers of the children that have come and gone.
+/// The stat fields of a znode that change when a child is created or deleted.
 ///
-/// @param cversion how many have been created, as stored
-/// @param pzxid of the last txn by which one came or went
+/// @param cversion the stored cversion: the number of children ever created
+/// @param pzxid the zxid of the last txn that created or deleted a child
 record ChildHistory(int cversion, long pzxid) {}

@@ -2,9 +2,9 @@ package io.quorate.tree;
 
 import org.jspecify.annotations.Nullable;
 
-/// The path of a znode below the root, and that of its parent, which is empty if it is the root.
+/// The path of a non-root znode and the path of its parent. The root's path is empty.
 record ChildPath(String full, String parent) {
-    /// Null if `path` is not that of a znode below the root.
+    /// Returns null if `path` is the root or is malformed.
     static @Nullable ChildPath of(String path) {
         int slash = path.lastIndexOf('/');
         if (!path.startsWith("/") || slash == path.length() - 1) {
@@ -17,7 +17,7 @@ record ChildPath(String full, String parent) {
         return ZnodeName.of(nameIn(full));
     }
 
-    /// What is behind the last slash; empty for the root.
+    /// Returns the part after the last slash; empty for the root.
     static String nameIn(String path) {
         return path.substring(path.lastIndexOf('/') + 1);
     }

@@ -8,32 +8,33 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
-/// The children of a znode, ordered by the bytes of their names. Never changes. The name of a child is not
-/// kept beside it, but is read from it; to search a larger page, its {@link NamePrefixes} are enough.
+/// The immutable set of a znode's children, ordered by the bytes of their names. Names are not stored
+/// separately but read from the children. Larger pages are searched through their {@link NamePrefixes}.
 ///
-/// Most children stand here {@linkplain Znode#packed packed}, as bare bytes, and become znodes for whoever asks: that
-/// saves an object for each. A separator is a packed znode that ends behind its name.
+/// Most children are stored {@linkplain Znode#packed packed} as byte arrays and unpacked on access, which saves
+/// one object each. A separator is a packed znode truncated after its name.
 final class Children extends CopyOnWriteBTree<Children> implements Iterable<Znode> {
     static final Children NONE = new Children(new Object[ENTRIES_AT], 0, 0);
 
-    /// Longer lists are put together whenever they are asked for: they would take as much memory as their names.
+    /// Longer name lists are rebuilt for each request, since caching them would double the memory used for
+    /// names.
     private static final int MOST_KEPT_BYTES = 64 << 10;
 
-    /// What clients get who ask for all names. Lists that are asked for often seldom change.
+    /// The cached list of all names. Lists that are read often rarely change.
     private @Nullable EncodedNames names;
 
     private Children(Object[] root, int height, int size) {
         super(root, height, size);
     }
 
-    /// The children in `znodes`, which must be in strictly ascending order of their names.
+    /// Builds the set from `znodes`, which must be in strictly ascending order of name.
     static Children ofSorted(List<Znode> znodes) {
         List<Object> packed = new ArrayList<>(znodes.size());
         znodes.forEach(znode -> packed.add(znode.packed()));
         return ofSortedPacked(packed);
     }
 
-    /// The same for znodes that are {@linkplain Znode#packed packed} already.
+    /// Like {@link #ofSorted}, for znodes that are already {@linkplain Znode#packed packed}.
     static Children ofSortedPacked(List<Object> packed) {
         return NONE.loaded(packed);
     }
@@ -48,7 +49,7 @@ final class Children extends CopyOnWriteBTree<Children> implements Iterable<Znod
         return ((ZnodeName) probe).compareTo(Znode.nameOfPacked(key));
     }
 
-    /// A name of its own: the znode may hold much, and may change or go.
+    /// Copies the name, so that the separator does not keep a large or deleted znode in memory.
     @Override
     Object separator(Object key) {
         return Znode.startOfPacked(key);
@@ -120,12 +121,12 @@ final class Children extends CopyOnWriteBTree<Children> implements Iterable<Znod
         return Znode.unpacked(keyAt(place));
     }
 
-    /// These, with `child` at the place of its name: for the one that stands there, or as a new one.
+    /// Returns a copy with `child` inserted or replaced at `position`.
     Children withAt(long place, Znode child) {
         return withEntryAt(place, child.packed());
     }
 
-    /// These, with `child` in the place of one with the same name, if there is one.
+    /// Returns a copy with `child` added. It replaces any child with the same name.
     Children with(Znode child) {
         return withAt(placeOf(child.name()), child);
     }
@@ -134,7 +135,7 @@ final class Children extends CopyOnWriteBTree<Children> implements Iterable<Znod
         return withoutAt(placeOf(name));
     }
 
-    /// These without the one at `place`, if one is there.
+    /// Returns a copy without the child at `position`, if there is one.
     Children withoutAt(long place) {
         return withoutEntryAt(place);
     }
@@ -157,8 +158,8 @@ final class Children extends CopyOnWriteBTree<Children> implements Iterable<Znod
         return known;
     }
 
-    /// The names behind `after`, or all, as many as take `bytes` with a length of four bytes each;
-    /// but one, if there is one.
+    /// Returns the names after `after`, or from the start if it is null, up to `bytes` including a four-byte
+    /// length per name. The first name is returned even if it exceeds the limit.
     List<String> namesBehind(@Nullable ZnodeName after, int bytes) {
         BTreeCursor cursor = cursor();
         if (after != null) {

@@ -4,37 +4,37 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A persistent B-tree of bare arrays: what changes it gives another one, which shares with it all but the
-/// few arrays on the way to the entry.
+/// A persistent B-tree made of plain arrays. An update returns a new tree that shares all pages except those on
+/// the path to the changed entry.
 ///
-/// A page is an array of entries, behind a slot for what helps to search them. In a leaf an entry is one or two
-/// objects, the first of which is what entries are ordered by. Above the leaves an entry is two: a separator and a
-/// page of the next level. A separator is not behind any key below it, but behind all keys before that; only the
-/// first of a page promises no more than to stand before the second. All leaves have the same depth, so up to 32
-/// entries, which is most of the sets there are, are one array. Pages are never empty, and when a removal leaves one
-/// with few entries it joins a neighbour that has room.
+/// A page is an array: slot 0 holds an optional search index, and the entries follow. A leaf entry is one or
+/// two objects, the first of which is the key. A branch entry is a separator and a child page. A separator is
+/// less than or equal to all keys in its child page, and greater than all keys in earlier pages. The exception
+/// is the first separator of a page, which is only guaranteed to be less than the second. All leaves have the
+/// same depth, so a tree of up to 32 entries, the common case, is a single array. Pages are never empty. A page
+/// that becomes small is merged with a neighbor that has room.
 ///
-/// Who looks for something brings a probe, which may be of another type than the keys.
+/// Lookups take a probe, which may have a different type than the keys.
 ///
-/// @param <S> the type itself
+/// @param <S> the concrete subclass
 abstract sealed class CopyOnWriteBTree<S extends CopyOnWriteBTree<S>> permits OrderedMap, Children {
-    /// The most entries of a page.
+    /// The maximum number of entries per page.
     static final int PAGE_ENTRIES = 32;
 
-    /// Where the entries of a page begin.
+    /// The array index of the first entry in a page.
     static final int ENTRIES_AT = 1;
 
-    /// A page with fewer looks for a neighbour to join.
+    /// A page with fewer entries is merged with a neighbor if possible.
     private static final int FEW_ENTRIES = PAGE_ENTRIES / 4;
 
-    /// The most entries of a page that results from joining, or from loading in bulk: full pages would be
-    /// split by the next insertion.
+    /// The maximum number of entries in a merged or bulk-loaded page. A full page would split on the next
+    /// insertion.
     private static final int ROOMY_ENTRIES = PAGE_ENTRIES * 7 / 8;
 
-    /// What a place keeps of each level.
+    /// The number of bits per level in a position.
     private static final int PLACE_BITS = 6;
 
-    /// The objects of an entry above the leaves.
+    /// The number of array slots per branch entry.
     private static final int BRANCH = 2;
 
     final Object[] root;
@@ -47,30 +47,30 @@ abstract sealed class CopyOnWriteBTree<S extends CopyOnWriteBTree<S>> permits Or
         this.size = size;
     }
 
-    /// The objects of an entry in a leaf: one or two.
+    /// The number of array slots per leaf entry: one or two.
     abstract int leafStride();
 
-    /// @param key of an entry in a leaf, or a separator
+    /// @param key the key of a leaf entry, or a separator
     abstract int compare(Object probe, Object key);
 
-    /// What stands above the leaves for `key`, also when that has changed or gone; a separator's is itself.
+    /// Returns the separator for `key`, which may outlive the entry. The separator for a separator is itself.
     abstract Object separator(Object key);
 
     abstract S of(Object[] root, int height, int size);
 
-    /// What helps to search `page`, for its first slot; null if nothing does.
+    /// Builds the search index for slot 0 of `page`; null for none.
     @Nullable
     Object guide(Object[] page, int stride) {
         return null;
     }
 
-    /// The same for who has one of the page before its entry `i` came.
+    /// Updates the search index `before` after entry `i` was inserted into `page`.
     @Nullable
     Object guideWith(@Nullable Object before, Object[] page, int stride, int i) {
         return null;
     }
 
-    /// The same for who has one of the page before its entry `i` went.
+    /// Updates the search index `before` after entry `i` was removed.
     @Nullable
     Object guideWithout(@Nullable Object before, int i) {
         return null;
@@ -96,7 +96,7 @@ abstract sealed class CopyOnWriteBTree<S extends CopyOnWriteBTree<S>> permits Or
         return page[ENTRIES_AT + stride * i];
     }
 
-    /// The last object of an entry.
+    /// Returns the last slot of entry `i`: its value or its child page.
     static Object value(Object[] page, int stride, int i) {
         return page[ENTRIES_AT + stride * i + stride - 1];
     }
@@ -105,7 +105,7 @@ abstract sealed class CopyOnWriteBTree<S extends CopyOnWriteBTree<S>> permits Or
         return (Object[]) value(page, BRANCH, i);
     }
 
-    /// The last object of the entry that `probe` finds.
+    /// Returns the value of the entry that matches `probe`, or null.
     final @Nullable Object lookUp(Object probe) {
         Object[] page = root;
         for (int level = height; level > 0; level--) {
@@ -116,9 +116,9 @@ abstract sealed class CopyOnWriteBTree<S extends CopyOnWriteBTree<S>> permits Or
         return i < 0 ? null : value(page, stride, i);
     }
 
-    /// Where `probe` finds an entry, to come back to it without another search; `~place` of where one would have to
-    /// be inserted if it finds none. A place is the index in the page of each level, that in the leaf last,
-    /// and good for these pages only.
+    /// Returns the position of the entry that matches `probe`, or `~position` of the insertion point if there
+    /// is none. A position encodes the entry index at each level, with the leaf in the lowest bits. It saves a
+    /// second search, and is valid only for this instance of the tree.
     final long placeOf(Object probe) {
         Object[] page = root;
         long place = 0;
@@ -131,7 +131,8 @@ abstract sealed class CopyOnWriteBTree<S extends CopyOnWriteBTree<S>> permits Or
         return i >= 0 ? (place << PLACE_BITS) | i : ~((place << PLACE_BITS) | ~i);
     }
 
-    /// The same for what is often new and behind all others, as sequential znodes are: one comparison tells.
+    /// Like {@link #placeOf}, but needs only one comparison if `probe` is greater than all keys, as is usual
+    /// for sequential znodes.
     final long placeOfNext(Object probe) {
         Object[] page = root;
         long place = 0;
@@ -158,12 +159,12 @@ abstract sealed class CopyOnWriteBTree<S extends CopyOnWriteBTree<S>> permits Or
         return key(page, leafStride(), indexAt(place, 0));
     }
 
-    /// The index of what `probe` finds among the entries of `page`, or `-1 - index` of where it would be.
+    /// Returns the index of the entry in `page` that matches `probe`, or `-1 - insertionPoint`.
     int search(Object[] page, int stride, Object probe) {
         return search(page, stride, probe, 0, entries(page, stride));
     }
 
-    /// The same among the entries `from` to before `to`.
+    /// Binary search among the entries from `from` to `to` (exclusive).
     final int search(Object[] page, int stride, Object probe, int from, int to) {
         int low = from;
         int high = to - 1;
@@ -188,8 +189,7 @@ abstract sealed class CopyOnWriteBTree<S extends CopyOnWriteBTree<S>> permits Or
         return i >= 0 ? i : Math.max(0, -i - 2);
     }
 
-    /// With `entry` at the place that {@link #placeOf} gave for it: for the equal one that stands there, or as a new
-    /// one.
+    /// Returns a copy with `entry` inserted or replaced at a position from {@link #placeOf}.
     final S withEntryAt(long place, Object... entry) {
         return place < 0 ? inserted(~place, entry) : of(replace(root, height, place, entry), height, size);
     }
@@ -223,7 +223,7 @@ abstract sealed class CopyOnWriteBTree<S extends CopyOnWriteBTree<S>> permits Or
         return entries(page, stride(level)) > PAGE_ENTRIES;
     }
 
-    /// May return a page with one entry too many, which whoever holds it splits.
+    /// May return a page with one entry too many, which the caller must split.
     private Object[] insert(Object[] page, int level, long place, Object[] entry) {
         int i = indexAt(place, level);
         if (level == 0) {
@@ -234,28 +234,29 @@ abstract sealed class CopyOnWriteBTree<S extends CopyOnWriteBTree<S>> permits Or
         return isOverfull(child, level - 1) ? split(copy, i, level - 1, place) : copy;
     }
 
-    /// `page` with two pages in the place of the one below its entry `i`, which is of `level` and too full since
-    /// something was inserted at `place`.
+    /// Returns a copy of `page` with its child `i` split in two. The child is at `level`, and overflowed
+    /// because of an insertion at `position`.
     private Object[] split(Object[] page, int i, int level, long place) {
         Object[] full = below(page, i);
         int stride = stride(level);
         int entries = entries(full, stride);
         int inserted = indexAt(place, level) + (level == 0 ? 0 : 1);
-        // In the middle, unless what came is the last. Keys often come in ascending order (sequential znodes, session
-        // ids), and pages would stay half empty for ever.
+        // Split in the middle, unless the new entry is the last. Keys often arrive in ascending order
+        // (sequential znodes, session ids), which would leave all pages half empty.
         int cut = inserted == entries - 1 ? inserted : entries / 2;
         Object[] left = slice(full, stride, 0, cut);
         Object[] right = slice(full, stride, cut, entries);
         Object[] copy = with(withBelow(page, i, left), i + 1, separator(key(right, stride, 0)), right);
         if (i == 0) {
-            // All that comes before the first separator goes below it as well: it may have been behind the new one.
+            // Keys less than the first separator also go into the first child, so that separator may be greater
+            // than the new one. Recompute it.
             copy[ENTRIES_AT] = separator(key(left, stride, 0));
             guided(copy, BRANCH);
         }
         return copy;
     }
 
-    /// Without the entry at `place`; itself if {@link #placeOf} has found none.
+    /// Returns a copy without the entry at `position`, or this tree if `position` is negative.
     @SuppressWarnings("unchecked")
     final S withoutEntryAt(long place) {
         if (place < 0) {
@@ -293,7 +294,7 @@ abstract sealed class CopyOnWriteBTree<S extends CopyOnWriteBTree<S>> permits Or
         return copy;
     }
 
-    /// Whether nothing has changed: a page that has is another array.
+    /// Whether both are the same array, which implies that the page is unchanged.
     @SuppressWarnings("ReferenceEquality")
     static boolean shared(Object[] page, Object[] other) {
         return page == other;
@@ -303,14 +304,15 @@ abstract sealed class CopyOnWriteBTree<S extends CopyOnWriteBTree<S>> permits Or
         return entries(left, stride) + entries(right, stride) <= ROOMY_ENTRIES;
     }
 
-    /// `page` with one page in the place of those below its entries `i` and `i + 1`, which are of `level`.
+    /// Returns a copy of `page` with its children `i` and `i + 1`, which are at `level`, merged into one.
     private Object[] joined(Object[] page, int i, int level) {
         Object[] left = below(page, i);
         Object[] right = below(page, i + 1);
         Object[] both = Arrays.copyOf(left, left.length + right.length - ENTRIES_AT);
         System.arraycopy(right, ENTRIES_AT, both, left.length, right.length - ENTRIES_AT);
         if (level > 0) {
-            // What was the first of its page may stand behind what is below it.
+            // The first separator of the right page may be greater than keys below it. Use the parent's
+            // separator.
             both[left.length] = key(page, BRANCH, i + 1);
         }
         return withBelow(without(page, BRANCH, i + 1), i, guided(both, stride(level)));
@@ -321,14 +323,14 @@ abstract sealed class CopyOnWriteBTree<S extends CopyOnWriteBTree<S>> permits Or
         return page;
     }
 
-    /// The entries `from` to before `to`.
+    /// Returns a new page with the entries from `from` to `to` (exclusive).
     private Object[] slice(Object[] page, int stride, int from, int to) {
         Object[] slice = new Object[ENTRIES_AT + stride * (to - from)];
         System.arraycopy(page, ENTRIES_AT + stride * from, slice, ENTRIES_AT, slice.length - ENTRIES_AT);
         return guided(slice, stride);
     }
 
-    /// `page` with `entry` before its entry `i`.
+    /// Returns a copy of `page` with `entry` inserted at index `i`.
     private Object[] with(Object[] page, int i, Object... entry) {
         int at = ENTRIES_AT + entry.length * i;
         Object[] copy = new Object[page.length + entry.length];
@@ -348,8 +350,8 @@ abstract sealed class CopyOnWriteBTree<S extends CopyOnWriteBTree<S>> permits Or
         return copy;
     }
 
-    /// The pages of `entries`, one after the other in strictly ascending order; cheaper than inserting one
-    /// by one.
+    /// Builds a tree from `entries`, which must be in strictly ascending order. Cheaper than inserting one by
+    /// one.
     final S loaded(List<Object> entries) {
         int stride = leafStride();
         Object[] page = new Object[ENTRIES_AT + entries.size()];
@@ -362,7 +364,7 @@ abstract sealed class CopyOnWriteBTree<S extends CopyOnWriteBTree<S>> permits Or
         return of(guided(page, stride(level)), level, entries.size() / stride);
     }
 
-    /// The level above `page`, which is cut into pages of nearly equal size.
+    /// Splits `page` into pages of nearly equal size, and returns their parent page.
     private Object[] paginated(Object[] page, int stride) {
         int entries = entries(page, stride);
         int pages = (entries + ROOMY_ENTRIES - 1) / ROOMY_ENTRIES;

@@ -4,22 +4,23 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The znodes at several paths of one tree, looked up together before they are asked for.
+/// Looks up a batch of paths in one tree before their requests are served.
 ///
-/// In a large tree, a lookup mostly waits for memory that no cache holds, one address after the other. Here some
-/// lookups take each step together, and the processor fetches what all of them need at once. That works only where
-/// nothing else is done between one access and the next, hence the many short loops.
+/// In a large tree, a lookup spends most of its time on a chain of cache misses. This class interleaves several
+/// lookups step by step, so that the CPU handles their misses in parallel. That works only if the memory
+/// accesses directly follow each other, hence the many short loops.
 final class Lookahead {
-    /// Lookups that take their steps together. More than a processor can wait for at once bring nothing.
+    /// The number of interleaved lookups. More would exceed the cache misses that a CPU can have in flight.
     private static final int GROUP = 16;
 
-    /// Requests may be answered later than in their order, and some ask for nothing here.
+    /// How far {@link #indexOf} searches ahead: requests may be served out of order, and some never look up
+    /// their path.
     private static final int MOST_SKIPPED = 16;
 
     private final String[] paths;
     private final @Nullable Znode[] found;
 
-    /// Where the next question is expected. Any thread may see an older value.
+    /// The index of the path that is expected next. Not synchronized: a stale value is harmless.
     private int next;
 
     private Lookahead(String[] paths) {
@@ -39,8 +40,8 @@ final class Lookahead {
         return ahead;
     }
 
-    /// Where `path`, the very string, stands among those that were looked up; -1 if it is not expected now.
-    @SuppressWarnings("ReferenceEquality") // an equal one is looked up anew, which costs less than comparing
+    /// Returns the index of this exact string instance among the next expected paths, or -1.
+    @SuppressWarnings("ReferenceEquality") // a second lookup is cheaper than comparing strings
     int indexOf(String path) {
         int from = next;
         for (int i = from; i < Math.min(paths.length, from + MOST_SKIPPED); i++) {
@@ -52,18 +53,18 @@ final class Lookahead {
         return -1;
     }
 
-    /// Null if there is none.
+    /// Returns null if the znode does not exist.
     @Nullable
     Znode at(int index) {
         return found[index];
     }
 
-    /// One lookup, in a page of the children of the last znode that it has come to.
+    /// The state of one lookup: a page in the children of the last znode that it reached.
     private static final class Walk {
         private final int index;
         private final byte[] path;
 
-        /// Where in the path the present name ends.
+        /// The end of the current name in `path`.
         private int end;
 
         private ZnodeName name = ZnodeName.of("");
@@ -74,7 +75,7 @@ final class Lookahead {
         private @Nullable Object prefixes;
         private int slot;
 
-        /// Whether the prefixes alone tell that the slot leads on.
+        /// Whether the prefixes alone prove that `slot` is the right one.
         private boolean sure;
 
         private @Nullable Object candidate;
@@ -84,7 +85,7 @@ final class Lookahead {
             this.path = path;
         }
 
-        /// Goes on below `znode`; false if the path ends here or is malformed.
+        /// Descends into the children of `znode`. Returns false if the path ends here or is malformed.
         boolean enter(Znode znode) {
             int from = end + 1;
             if (end == path.length || path[end] != '/') {
@@ -101,7 +102,7 @@ final class Lookahead {
             return true;
         }
 
-        /// The slot of the page that most probably leads on. Reads nothing but the page's prefixes.
+        /// Returns the slot that most likely matches. Reads only the page's prefixes.
         private int likelySlot() {
             int stride = children.stride(level);
             int entries = CopyOnWriteBTree.entries(page, stride);
@@ -119,11 +120,11 @@ final class Lookahead {
                 }
                 i = Math.max(0, level > 0 && sure ? i - 1 : Math.min(i, entries - 1));
             }
-            // Above the leaves, the page below is wanted and not what it is searched by.
+            // In a branch page, select the slot of the child page, not that of the separator.
             return entries == 0 ? 0 : CopyOnWriteBTree.ENTRIES_AT + stride * i + stride - 1;
         }
 
-        /// Takes the step, with all that it needs at hand; false if the lookup has ended without a znode.
+        /// Descends one level, using the prefetched memory. Returns false if the znode does not exist.
         private boolean step() {
             if (level > 0) {
                 page = sure && candidate instanceof Object[] below
@@ -147,7 +148,7 @@ final class Lookahead {
         private final Walk[] walks = new Walk[GROUP];
         private int open;
 
-        /// Keeps the compiler from leaving out the accesses whose values nobody needs.
+        /// Prevents the JIT compiler from eliminating the prefetching reads.
         @SuppressWarnings("UnusedVariable")
         private int touched;
 
@@ -192,7 +193,7 @@ final class Lookahead {
             }
         }
 
-        /// An array of bytes may lie on several lines of the cache.
+        /// Prefetches `memory`. A byte array may span several cache lines.
         private void touch(@Nullable Object memory) {
             if (memory instanceof byte[] bytes) {
                 touched += bytes[bytes.length - 1] + bytes[bytes.length >> 1];

@@ -5,26 +5,26 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 
-/// What tells the names of one page apart, in one array: how they all begin, and of each the four bytes behind that. A
-/// search mostly needs no other, where each name it looked at would have to come from memory that no cache holds.
+/// A search index for one page of children, in one array: the common prefix of all names, and the next four
+/// bytes of each name. Most searches need only this array, and so avoid a cache miss per compared name.
 ///
 /// ```
-/// byte    length of the common start
-/// bytes   the common start
-/// ints    for each name its next four bytes; behind its end they are 0
+/// byte    length of the common prefix
+/// bytes   the common prefix
+/// ints    the head of each name: its next four bytes, padded with zeros
 /// ```
 final class NamePrefixes {
-    /// Fewer names are looked at as quickly.
+    /// Pages with fewer names are searched just as fast without an index.
     static final int FEWEST_NAMES = 5;
 
-    /// Names that have more in common are told apart by themselves.
+    /// If names share a longer prefix, the search compares the names themselves.
     private static final int LONGEST_START = 100;
 
     private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
 
     private NamePrefixes() {}
 
-    /// For so many names from `first` to `last`, each of which has still to be {@link #set}.
+    /// Allocates an index for `names` names from `first` to `last`. The caller must {@link #set} each of them.
     static byte[] of(ZnodeName first, ZnodeName last, int names) {
         int common = Arrays.mismatch(first.bytes(), first.from(), first.to(), last.bytes(), last.from(), last.to());
         int start = Math.min(common < 0 ? first.length() : common, LONGEST_START);
@@ -38,7 +38,7 @@ final class NamePrefixes {
         INT.set(prefixes, offset(prefixes, i), head(name, prefixes));
     }
 
-    /// The same prefixes and that of `name`, which begins like the others, as the `i`th.
+    /// Returns a copy with `name` inserted at index `i`. The name must start with the common prefix.
     static byte[] with(byte[] prefixes, int i, ZnodeName name) {
         int at = offset(prefixes, i);
         byte[] more = Arrays.copyOf(prefixes, prefixes.length + Integer.BYTES);
@@ -54,14 +54,14 @@ final class NamePrefixes {
         return fewer;
     }
 
-    /// 0 if `name` begins like the others; else how it compares with all of them.
+    /// Returns 0 if `name` starts with the common prefix; otherwise how it compares with all names in the page.
     static int compareStart(ZnodeName name, byte[] prefixes) {
         int start = prefixes[0];
         int to = Math.min(name.to(), name.from() + start);
         return Arrays.compareUnsigned(name.bytes(), name.from(), to, prefixes, 1, 1 + start);
     }
 
-    /// Of a name that begins like the others.
+    /// Returns the four bytes of `name` after the common prefix.
     static int head(ZnodeName name, byte[] prefixes) {
         int from = name.from() + prefixes[0];
         if (name.bytes().length - from >= Integer.BYTES) {
@@ -79,7 +79,7 @@ final class NamePrefixes {
         return (int) INT.get(prefixes, offset(prefixes, i));
     }
 
-    /// The first whose head is not less than `head`.
+    /// Returns the index of the first name whose head is not less than `head`.
     static int firstFrom(byte[] prefixes, int head) {
         int low = 0;
         int high = (prefixes.length - offset(prefixes, 0)) / Integer.BYTES;

@@ -7,9 +7,8 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
-/// A sorted map that never changes: {@link #with} and {@link #without} give another map, which shares
-/// nearly all of its memory with this one. Neither keys nor values are null. Safe to read by any number of
-/// threads.
+/// An immutable, thread-safe sorted map. {@link #with} and {@link #without} return a new map that shares nearly
+/// all its memory with this one. Keys and values must not be null.
 public final class OrderedMap<K extends Comparable<? super K>, V> extends CopyOnWriteBTree<OrderedMap<K, V>>
         implements Iterable<Map.Entry<K, V>> {
     private static final OrderedMap<String, Object> EMPTY = new OrderedMap<>(new Object[ENTRIES_AT], 0, 0);
@@ -18,13 +17,13 @@ public final class OrderedMap<K extends Comparable<? super K>, V> extends CopyOn
         super(root, height, size);
     }
 
-    // It holds nothing whose type could be wrong.
+    // The cast is safe because the map is empty.
     @SuppressWarnings("unchecked")
     public static <K extends Comparable<? super K>, V> OrderedMap<K, V> empty() {
         return (OrderedMap<K, V>) (OrderedMap<?, ?>) EMPTY;
     }
 
-    /// The map of `entries`, which must be in strictly ascending order; cheaper than adding one by one.
+    /// Builds a map from `entries`, which must be in strictly ascending order. Cheaper than adding one by one.
     public static <K extends Comparable<? super K>, V> OrderedMap<K, V> ofSorted(
             List<? extends Map.Entry<K, V>> entries) {
         List<Object> pairs = new ArrayList<>(2 * entries.size());
@@ -65,12 +64,12 @@ public final class OrderedMap<K extends Comparable<? super K>, V> extends CopyOn
         return lookUp(key) != null;
     }
 
-    /// This map, except that `key` has `value`.
+    /// Returns a copy in which `key` maps to `value`.
     public OrderedMap<K, V> with(K key, V value) {
         return withEntryAt(placeOf(key), key, value);
     }
 
-    /// This map, except that `key` is not in it.
+    /// Returns a copy without `key`.
     public OrderedMap<K, V> without(K key) {
         return withoutEntryAt(placeOf(key));
     }
@@ -91,7 +90,7 @@ public final class OrderedMap<K extends Comparable<? super K>, V> extends CopyOn
         return this;
     }
 
-    /// In ascending order.
+    /// The keys in ascending order.
     public Iterable<K> keys() {
         return () -> {
             Iterator<Map.Entry<K, V>> entries = iterator();
@@ -109,7 +108,7 @@ public final class OrderedMap<K extends Comparable<? super K>, V> extends CopyOn
         };
     }
 
-    /// The keys in ascending order, in a list of their own.
+    /// Returns the keys in ascending order, in a new list.
     public List<K> keyList() {
         List<K> keys = new ArrayList<>(size());
         keys().forEach(keys::add);

@@ -4,21 +4,21 @@ import io.quorate.model.Invariant;
 import io.quorate.model.SessionId;
 import io.quorate.protocol.txn.Txn;
 
-/// What the owner field of a znode means. The number alone does not always tell: a session of server 255 may look
-/// like a TTL, and in the layout of ZooKeeper 3.5.3 every session of the servers from 128 on does. So it is decided
-/// once, when the znode comes to be, and kept beside the number.
+/// The meaning of a znode's `ephemeralOwner` field. The value alone is ambiguous: a session id of server 255
+/// can look like a TTL, and in the layout of ZooKeeper 3.5.3 so does every session id of servers 128 and above.
+/// So the type is determined once, when the znode is created or loaded, and stored with the value.
 enum OwnerType {
     NOBODY(0),
     SESSION(1),
     CONTAINER(2),
     TTL(3);
 
-    /// Bits 63 to 40 of the owner field of a znode with a TTL: the mark of extended types, and their feature 0.
+    /// Bits 63 to 40 of a TTL znode's `ephemeralOwner`: the extended type marker and feature number 0.
     private static final long TTL_MARK = Txn.ttlOwner(0) >>> 40;
 
     private static final long TTL_BITS = (1L << 40) - 1;
 
-    /// Of a znode that is being created: the txn says it.
+    /// Returns the type of the znode that `create` creates.
     static OwnerType of(Txn.Create create) {
         return switch (create.type()) {
             case CREATE_CONTAINER -> CONTAINER;
@@ -27,14 +27,15 @@ enum OwnerType {
         };
     }
 
-    /// Of a znode of which nothing but its owner field is known.
+    /// Infers the type from the `ephemeralOwner` value alone.
     static OwnerType of(long owner) {
         return of(owner, TtlForms.MARKED, OrderedMap.empty());
     }
 
-    /// Of a znode in a snapshot.
+    /// Infers the type of a znode in a snapshot.
     ///
-    /// @param sessions those of the snapshot; who is among them is no TTL, whatever the number looks like
+    /// @param sessions the sessions of the snapshot; an owner found here is a session even if it looks like a
+    ///     TTL
     static OwnerType of(long owner, TtlForms forms, OrderedMap<SessionId, Integer> sessions) {
         if (owner == 0) {
             return NOBODY;
@@ -62,7 +63,7 @@ enum OwnerType {
         this.code = (byte) code;
     }
 
-    /// One byte to keep it in.
+    /// The byte that is stored in a {@link ZnodeRecord}.
     byte code() {
         return code;
     }
@@ -73,7 +74,7 @@ enum OwnerType {
             case 1 -> SESSION;
             case 2 -> CONTAINER;
             case 3 -> TTL;
-            default -> throw Invariant.broken("no owner has the code %s", code);
+            default -> throw Invariant.broken("unknown owner type code %s", code);
         };
     }
 }

@@ -6,15 +6,15 @@ import io.quorate.protocol.txn.TxnDigest;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What a tree's digest was at certain zxids. Apache's servers remember the same ones, so what any two servers hold can
-/// be compared while they run. Never changes, as the tree.
+/// An immutable history of the tree's digest at certain zxids. ZooKeeper records the same zxids, so any two
+/// running servers can be compared.
 public final class PastDigests {
-    /// Both are ZooKeeper's.
+    /// The interval and the maximum size are the same as in ZooKeeper.
     private static final int INTERVAL = 128;
 
     private static final int MOST = 1024;
 
-    /// A snapshot may have held effects of later txns, up to here: nothing is remembered of them.
+    /// No digests are recorded up to this zxid, because a fuzzy snapshot may already include later txns.
     private final Zxid since;
 
     private final OrderedMap<Zxid, TxnDigest> digests;
@@ -24,12 +24,12 @@ public final class PastDigests {
         this.digests = digests;
     }
 
-    /// @param since nothing is known of the tree as it was up to here
+    /// @param since no digests are recorded up to and including this zxid
     public static PastDigests none(Zxid since) {
         return new PastDigests(since, OrderedMap.empty());
     }
 
-    /// With what the tree adds up to after the txn `zxid`, if that is one of those to remember.
+    /// Returns a copy with the digest after the txn `zxid`, or this history if that zxid is not one to record.
     public PastDigests and(Zxid zxid, long digest) {
         if (zxid.counter() % INTERVAL != 0 || zxid.isAtMost(since)) {
             return this;
@@ -40,7 +40,7 @@ public final class PastDigests {
         return new PastDigests(since, kept.with(zxid, new TxnDigest(TxnDigest.VERSION, digest)));
     }
 
-    /// The last 1024, oldest first.
+    /// Returns up to 1024 digests, oldest first.
     public List<DigestAt> list() {
         List<DigestAt> list = new ArrayList<>(digests.size());
         digests.entries().forEach(entry -> list.add(new DigestAt(entry.getKey(), entry.getValue())));

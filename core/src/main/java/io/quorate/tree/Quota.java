@@ -2,22 +2,22 @@ package io.quorate.tree;
 
 import org.jspecify.annotations.Nullable;
 
-/// How much there may be in a subtree, and how much there is. Both are kept below `/zookeeper/quota`: what clients
-/// write into a limits znode, and what each server by itself writes into the usage znode beside it.
+/// The limits and the usage of a subtree. Both are stored below `/zookeeper/quota`: clients write the limits
+/// znode, and each server updates its sibling, the usage znode, locally.
 ///
-/// @param prefix the path of the topmost znode that it counts
-/// @param usage of the tree that was asked
+/// @param prefix the path of the subtree's root
+/// @param usage the usage in the tree that returned this quota
 public record Quota(String prefix, QuotaText limits, QuotaText usage) {
     private static final String ROOT = "/zookeeper/quota";
     private static final String LIMITS = "/zookeeper_limits";
     private static final String USAGE = "/zookeeper_stats";
 
-    /// How many znodes there may be, -1 for any number. Where there is a hard limit, the soft one does not count.
+    /// The maximum number of znodes, or -1 for no limit. A hard limit takes precedence over a soft one.
     public long countLimit() {
         return limits.countHardLimit() < 0 ? limits.count() : limits.countHardLimit();
     }
 
-    /// Likewise how long their data may be together.
+    /// The maximum total size of data, or -1 for no limit. A hard limit takes precedence over a soft one.
     public long bytesLimit() {
         return limits.byteHardLimit() < 0 ? limits.bytes() : limits.byteHardLimit();
     }
@@ -30,22 +30,22 @@ public record Quota(String prefix, QuotaText limits, QuotaText usage) {
         return ROOT + prefix + USAGE;
     }
 
-    /// The prefix whose limits are at `path`; null if no limits are there.
+    /// Returns the quota's prefix if `path` is a limits znode, otherwise null.
     static @Nullable String limitedBy(String path) {
         return prefixOf(path, LIMITS);
     }
 
-    /// The prefix whose usage is at `path`; null if no usage is there.
+    /// Returns the quota's prefix if `path` is a usage znode, otherwise null.
     static @Nullable String measuredBy(String path) {
         return prefixOf(path, USAGE);
     }
 
-    /// Whether limits or a usage are at `path`.
+    /// Whether `path` is a limits znode or a usage znode.
     public static boolean isPartOfOne(String path) {
         return limitedBy(path) != null || measuredBy(path) != null;
     }
 
-    /// The whole tree has no quota.
+    /// The root cannot have a quota, so the prefix must not be empty.
     private static @Nullable String prefixOf(String path, String name) {
         boolean fits = path.length() > ROOT.length() + name.length()
                 && path.startsWith(ROOT)
@@ -54,7 +54,7 @@ public record Quota(String prefix, QuotaText limits, QuotaText usage) {
         return fits ? path.substring(ROOT.length(), path.length() - name.length()) : null;
     }
 
-    /// The longest of `prefixes` that is `path` or above it; null if there is none.
+    /// Returns the longest of `prefixes` that is `path` or an ancestor of it, or null if there is none.
     static @Nullable String longest(OrderedMap<String, Boolean> prefixes, String path) {
         if (prefixes.isEmpty()) {
             return null;

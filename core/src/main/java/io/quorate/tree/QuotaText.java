@@ -8,16 +8,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What the znodes of a quota hold: its limits, or what is used of it.
+/// The content of a quota's limits znode or usage znode:
 ///
 /// ```
 /// count=2,bytes=-1=;byteHardLimit=-1;countHardLimit=3
 /// ```
 ///
-/// A number that is missing is -1, which as a limit is none. The equals sign before the semicolon makes ZooKeepers
-/// before 3.7 read the first two numbers and nothing else.
+/// A missing value is -1, which means no limit. The equals sign before the semicolon makes ZooKeeper before 3.7
+/// read the first two values and ignore the rest.
 ///
-/// @param numbers by their names, also such that mean nothing here
+/// @param numbers the values by name, including unknown names
 public record QuotaText(SortedMap<String, Long> numbers) {
     private static final Pattern BETWEEN_NUMBERS = Pattern.compile("[,;]+");
     private static final String COUNT = "count";
@@ -28,9 +28,9 @@ public record QuotaText(SortedMap<String, Long> numbers) {
         return new QuotaText(new TreeMap<>()).with(COUNT, count).with(BYTES, bytes);
     }
 
-    /// Parts that cannot be read are skipped, as ZooKeeper does from 3.9.7 on.
+    /// Skips malformed parts, as ZooKeeper does since 3.9.7.
     ///
-    /// @return null if there is no data
+    /// @return null if `data` is null
     public static @Nullable QuotaText parse(byte @Nullable [] data) {
         if (data == null) {
             return null;
@@ -42,7 +42,7 @@ public record QuotaText(SortedMap<String, Long> numbers) {
         return new QuotaText(Collections.unmodifiableSortedMap(numbers));
     }
 
-    /// Whether servers of every version can read it. ZooKeepers before 3.9.7 fail if a part is malformed.
+    /// Whether all ZooKeeper versions can parse `data`. Versions before 3.9.7 fail on a malformed part.
     public static boolean isValid(byte @Nullable [] data) {
         SortedMap<String, Long> numbers = new TreeMap<>();
         return data != null && Stream.of(parts(data)).allMatch(part -> read(part, numbers));
@@ -69,12 +69,12 @@ public record QuotaText(SortedMap<String, Long> numbers) {
         return numbers.getOrDefault(name, MISSING);
     }
 
-    /// How many znodes there are, or how many there should be at most.
+    /// The number of znodes: the usage, or the soft limit.
     public long count() {
         return number(COUNT);
     }
 
-    /// How long the data of all znodes are together, or should be at most.
+    /// The total size of data: the usage, or the soft limit.
     public long bytes() {
         return number(BYTES);
     }

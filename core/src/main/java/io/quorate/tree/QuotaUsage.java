@@ -4,12 +4,12 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps the usage of quotas in step while a tree changes. Nothing but the data of a usage znode changes by that, not
-/// even its version; neither txns nor digests know of it, so two servers may differ there.
+/// Updates the usage of quotas as the tree changes. Only the data of a usage znode changes, not its version.
+/// Usage is not covered by txns or digests, so it may differ between servers.
 ///
-/// A znode counts for the longest prefix above it alone. Where quotas are nested or a client has written into a usage
-/// znode, a count from the start, as when a snapshot is loaded, may give another number. A usage that cannot be read is
-/// left as it is.
+/// A znode counts only toward the quota with the longest matching prefix. If quotas are nested, or a client has
+/// written to a usage znode, a full recount (as when loading a snapshot) may give a different result. A usage
+/// that cannot be parsed is left unchanged.
 final class QuotaUsage {
     private final TreeEdit edit;
 
@@ -25,7 +25,7 @@ final class QuotaUsage {
         add(path, 1, znode.dataLength());
     }
 
-    /// @param gone with what was below it, if there was something
+    /// @param gone the deleted znode, including any descendants
     void deleted(String path, Znode gone) {
         if (!edit.quotas().isEmpty()) {
             Sum sum = Sum.of(gone);
@@ -46,7 +46,7 @@ final class QuotaUsage {
         }
     }
 
-    /// Of all quotas.
+    /// Recomputes the usage of all quotas.
     void recountAll() {
         edit.quotas().keyList().forEach(this::recount);
     }
@@ -63,7 +63,7 @@ final class QuotaUsage {
         edit.replace(trail, Quota.usagePath(prefix), trail.last().content().withData(usage.toBytes()));
     }
 
-    /// What there is in a subtree.
+    /// The number of znodes and data bytes in a subtree.
     private record Sum(long count, long bytes) {
         static Sum of(@Nullable Znode top) {
             long count = 0;

@@ -12,15 +12,15 @@ import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The last changes of this server's tree, without a hole, kept for watchers that were away for a
-/// moment. Bounded by what they take of memory.
+/// The latest changes to this server's tree, without gaps, for replay to watchers that were briefly
+/// disconnected. Limited by size in bytes.
 ///
-/// They are kept as bytes, in pieces, and whole pieces are forgotten. There are tens of thousands,
-/// all of them young: as objects, each of them would be moved by every collection.
+/// Changes are encoded into segments, which are evicted whole. As objects, tens of thousands of changes would
+/// be copied by every young garbage collection.
 public final class RecentChanges {
     private static final int MOST_PIECE_BYTES = 1 << 16;
 
-    /// So that not too much is forgotten at once.
+    /// Limits the share of the history that one eviction discards.
     private static final int FEWEST_PIECES = 16;
 
     private final long maxBytes;
@@ -28,24 +28,24 @@ public final class RecentChanges {
     private final ArrayDeque<Piece> pieces = new ArrayDeque<>();
     private long bytes;
 
-    /// The last piece that was forgotten, to be filled again.
+    /// The last evicted segment, kept for reuse.
     private @Nullable Piece spare;
 
-    /// Every change after this txn is here.
+    /// All changes after this zxid are retained.
     private Zxid since;
 
-    /// When an older state was put in the place of everything.
+    /// The zxid at which the tree was last replaced by a restored older state.
     private Zxid rewrittenAt = Zxid.ZERO;
 
-    /// @param maxBytes 0: none are kept
-    /// @param since the last txn whose changes are not known
+    /// @param maxBytes the size limit; 0 disables the history
+    /// @param since the zxid after which the history starts
     public RecentChanges(long maxBytes, Zxid since) {
         this.maxBytes = maxBytes;
         this.pieceBytes = (int) Math.min(MOST_PIECE_BYTES, maxBytes / FEWEST_PIECES);
         this.since = since;
     }
 
-    /// Some changes, one behind the other:
+    /// A sequence of changes, each encoded as:
     ///
     /// ```
     /// long zxid, byte type, int length of the path, path
@@ -55,7 +55,7 @@ public final class RecentChanges {
 
         final ByteBuffer bytes;
 
-        /// Two for each change. Trees share equal ones.
+        /// Two ACLs per change: the znode's and the parent's. They are interned, so they take little memory.
         final List<List<Acl>> acls = new ArrayList<>();
 
         long lastZxid;
@@ -83,7 +83,7 @@ public final class RecentChanges {
             ByteBuffer in = bytes.duplicate().flip();
             for (int i = 0; in.hasRemaining(); i += 2) {
                 boolean wanted = in.getLong() > zxid;
-                EventType type = Invariant.present(EventType.of(in.get()), "a change of no type");
+                EventType type = Invariant.present(EventType.of(in.get()), "unknown event type in the change history");
                 int length = in.getInt();
                 if (wanted) {
                     byte[] path = new byte[length];
@@ -96,24 +96,25 @@ public final class RecentChanges {
         }
     }
 
-    /// The tree is another one now: that after `zxid`.
+    /// Clears the history, because the tree was replaced by the state at `zxid`.
     public void restart(Zxid zxid) {
         pieces.clear();
         bytes = 0;
         since = zxid;
     }
 
-    /// What there is now was not made by txns: znodes may have gone back to what they were long before `zxid`.
+    /// Records that the tree was restored at `zxid`. Znodes may have reverted to much older versions.
     public void rewrittenAt(Zxid zxid) {
         rewrittenAt = zxid;
     }
 
-    /// Whether the zxids of znodes do not tell what somebody has missed who has seen all up to `zxid`.
+    /// Whether the tree was restored after `zxid`. If so, the zxids of znodes do not show what a client has
+    /// missed.
     public boolean areRewrittenAfter(long zxid) {
         return zxid < rewrittenAt.value();
     }
 
-    /// What the next txn has changed.
+    /// Appends the changes of the next txn.
     public void add(Zxid zxid, List<Change> changes) {
         if (!areKept()) {
             since = changes.isEmpty() ? since : zxid;
@@ -153,17 +154,17 @@ public final class RecentChanges {
         return known;
     }
 
-    /// Whether any are ever kept.
+    /// Whether the history is enabled.
     public boolean areKept() {
         return maxBytes > 0;
     }
 
-    /// Whether all that has changed after the txn `zxid` is known.
+    /// Whether all changes after `zxid` are retained.
     public boolean reachBackTo(long zxid) {
         return zxid >= since.value();
     }
 
-    /// What has changed after the txn `zxid`, oldest first, as far as it is known.
+    /// Returns the retained changes after `zxid`, oldest first.
     public List<Change> after(long zxid) {
         ArrayDeque<Piece> later = new ArrayDeque<>();
         Iterator<Piece> newestFirst = pieces.descendingIterator();

@@ -10,26 +10,27 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 
-/// Where a snapshot is being read: the znodes from the root to the last one added are open, that is, still
-/// get children; all others are closed, their children sorted and packed.
+/// The current branch of the tree while a snapshot is loaded. The znodes from the root to the last added one
+/// are open: they can still get children. All other znodes are closed, with their children sorted and packed.
 ///
-/// Snapshots come depth first, so each znode is opened and closed once. Any other order with parents before
-/// children works too, at the price of opening znodes again.
+/// Snapshots are in depth-first order, so each znode is opened and closed once. Any other order with parents
+/// before children also works, at the cost of reopening znodes.
 final class SnapshotBranch {
     private final TreeEdit edit;
     private final TtlForms forms;
 
-    /// The open znodes from the root on are the first `depth`; the others are kept to be used again.
+    /// The first `depth` elements are the open znodes, starting at the root. The rest are kept for reuse.
     private final List<Open> levels = new ArrayList<>();
 
     private int depth;
 
-    /// Of the last open znode, and so also of those above it; what is behind its length says nothing.
+    /// The path of the deepest open znode. The paths of its ancestors are prefixes of it. Trailing bytes are
+    /// stale.
     private byte[] path = new byte[128];
 
     private final byte[] scratch = new byte[1024];
 
-    /// @param edit counts what is added, and gets the root when all is done; its sessions are there already
+    /// @param edit counts the added znodes and receives the root at the end; must already contain the sessions
     SnapshotBranch(TreeEdit edit, TtlForms forms) {
         this.edit = edit;
         this.forms = forms;
@@ -38,10 +39,10 @@ final class SnapshotBranch {
     private static final class Open {
         private int pathBytes;
 
-        /// As it has been read, or closed before; {@linkplain Znode#packed packed}.
+        /// The {@linkplain Znode#packed packed} znode, without the children in `added`.
         private Object znode = new byte[0];
 
-        /// The children that have come since, packed as well.
+        /// The packed children added since the znode was opened.
         private final List<Object> added = new ArrayList<>(0);
     }
 
@@ -81,7 +82,7 @@ final class SnapshotBranch {
         open(image, image.pathTo(), znode);
     }
 
-    /// @param to where its path ends in that of `image`
+    /// @param to the end of the znode's path within the path of `image`
     private void open(EncodedZnode image, int to, Object znode) {
         int pathBytes = to - image.pathFrom();
         if (pathBytes > path.length) {
@@ -100,8 +101,8 @@ final class SnapshotBranch {
         return levels.get(depth - 1);
     }
 
-    /// Closes what is open up to the first znode that is at or above the path that `bytes` hold from `from` to before
-    /// `to`.
+    /// Closes znodes until the deepest open one is the given path or an ancestor of it. The path is in `bytes`
+    /// from `from` to `to` (exclusive).
     private void closeUntilAbove(byte[] bytes, int from, int to) {
         int mismatch = Arrays.mismatch(path, 0, last().pathBytes, bytes, from, to);
         int common = mismatch < 0 ? to - from : mismatch;
@@ -120,7 +121,7 @@ final class SnapshotBranch {
         last().added.add(done);
     }
 
-    /// The znode with the children added meanwhile.
+    /// Returns the packed znode including its added children.
     private Object closed(Open done) {
         List<Object> added = done.added;
         if (added.isEmpty()) {
@@ -140,7 +141,7 @@ final class SnapshotBranch {
         return znode.withChildren(children).packed();
     }
 
-    /// As in snapshots of ours.
+    /// Always true for snapshots that Quorate wrote.
     private static boolean isAscending(List<Object> added) {
         for (int i = 1; i < added.size(); i++) {
             if (Znode.nameOfPacked(added.get(i)).compareTo(Znode.nameOfPacked(added.get(i - 1))) <= 0) {
@@ -167,8 +168,8 @@ final class SnapshotBranch {
                 + " occurs twice; expected once");
     }
 
-    /// Opens the closed znodes between the last open one and the parent of `image`, whose path ends at `slash`; in a
-    /// snapshot that comes depth first there are none.
+    /// Reopens the closed znodes between the deepest open one and the parent of `image`, whose path ends at
+    /// `slash`. A depth-first snapshot has none.
     private void reopen(EncodedZnode image, int slash) {
         while (last().pathBytes < slash - image.pathFrom()) {
             Open above = last();
@@ -188,9 +189,9 @@ final class SnapshotBranch {
         }
     }
 
-    /// Closes everything and hands the root over.
+    /// Closes all open znodes and passes the root to the edit.
     ///
-    /// @throws MalformedException if nothing has been added
+    /// @throws MalformedException if no znode was added
     void finish() {
         if (depth == 0) {
             throw new MalformedException("snapshot: there are no znodes; expected the root at least");

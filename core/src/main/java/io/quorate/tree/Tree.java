@@ -16,10 +16,9 @@ import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The replicated state after some txn: the znodes and the table of sessions. It never changes; applying a
-/// txn gives another tree, at the cost of copying the path to what it touches. Safe to read by any number
-/// of threads. Only three caches change, which spare the next txn or the next reads some work: `latest`, `foresight`
-/// and `lookahead`.
+/// The replicated state after some txn: the znodes and the session table. A tree is immutable and thread-safe.
+/// Applying a txn returns a new tree, and copies only the path to each changed znode. The only mutable fields
+/// are three caches that speed up the next txn or reads: `latest`, `precomputed` and `lookahead`.
 public final class Tree implements SnapshotSource {
     private static final String CONFIG = "/zookeeper/config";
 
@@ -39,18 +38,18 @@ public final class Tree implements SnapshotSource {
     private final long ttlsDeleted;
     private final PastDigests pastDigests;
 
-    /// The way to the znode that somebody looked for last who is about to change it. Any thread may see it or not.
+    /// The trail to the znode that was last looked up for a write. Not synchronized: a stale value is harmless.
     private @Nullable ZnodeTrail latest;
 
-    /// What the next txn comes to, if somebody knows that already. Any thread may see it or not.
+    /// The outcome of the next txn, if already computed. Not synchronized: a stale value is harmless.
     private @Nullable Foresight foresight;
 
-    /// What is about to be read. Any thread may see it or not.
+    /// The prefetched znodes for upcoming reads. Not synchronized: a stale value is harmless.
     private @Nullable Lookahead lookahead;
 
     private record Foresight(TxnHeader header, Txn txn, Applied applied) {
-        /// The number of the client's request makes no difference.
-        @SuppressWarnings("ReferenceEquality") // the same txn, not one that is like it
+        /// Ignores the cxid, which does not affect the outcome.
+        @SuppressWarnings("ReferenceEquality") // must be the same instance, not an equal txn
         boolean isOf(TxnHeader other, Txn otherTxn) {
             return txn == otherTxn
                     && header.session().equals(other.session())
@@ -78,7 +77,7 @@ public final class Tree implements SnapshotSource {
         this.latest = edit.known();
     }
 
-    /// The state before the first txn: the system znodes, which no txn created.
+    /// Returns the state before the first txn, which contains only the system znodes.
     public static Tree fresh() {
         byte[] empty = new byte[0];
         TreeBuilder builder = new TreeBuilder();
@@ -93,34 +92,35 @@ public final class Tree implements SnapshotSource {
         return new ZnodeContent(new byte[0], Acl.READ_ONLY, StoredStat.ZERO).withAversion(-1);
     }
 
-    /// The state after `txn`. Total: whatever the txn and whatever the tree, the result says how it ended,
-    /// and doing it again does no harm.
+    /// Applies `txn` and returns the new state. Never throws: errors are reported in the result. Replaying a
+    /// txn that was already applied is harmless.
     public Applied apply(TxnHeader header, Txn txn) {
         Foresight known = foresight;
-        foresight = null; // whoever keeps this tree does not want to keep all that come later
+        foresight = null; // otherwise this tree would keep all later trees in memory
         if (known != null && known.isOf(header, txn)) {
             return known.applied;
         }
         TreeEdit edit = new TreeEdit(this);
         TxnApplier application = new TxnApplier(header, edit);
         TxnResult result = application.apply(txn);
-        // Only now, after the whole of a multi: a snapshot's zxid says that all of it is included.
+        // Advance the zxid only after a whole multi, because a snapshot's zxid implies that the txn is
+        // complete.
         Tree after = new Tree(Zxid.max(zxid, header.zxid()), edit, pastDigests.and(header.zxid(), edit.digest()));
         return new Applied(after, result, application.changes());
     }
 
-    /// Remembers what `members` came to, which have been applied to this tree one after the other, with `header` each:
-    /// `multi`, which consists of them, need not be applied again.
+    /// Caches the outcome of `multi`, whose `members` were already applied to this tree in order with `header`,
+    /// so that {@link #apply} need not repeat the work.
     public void foresee(TxnHeader header, Txn.Multi multi, List<Applied> members) {
         if (!members.isEmpty()) {
             foresight = new Foresight(header, multi, Applied.together(multi, members));
         }
     }
 
-    /// This tree with another text in `/zookeeper/config`. Not a txn: each server writes there by itself
-    /// what configuration it works with. The zxid and the digest stay.
+    /// Returns a copy with new data in `/zookeeper/config`. This is not a txn: each server writes its active
+    /// configuration there locally. The zxid and the digest do not change.
     ///
-    /// @param version of the configuration, becomes the znode's mzxid
+    /// @param version the version of the configuration, which becomes the znode's mzxid
     public Tree withConfig(String configText, long version, long timeMillis) {
         TreeEdit edit = new TreeEdit(this);
         ChildPath path = new ChildPath(CONFIG, "/zookeeper");
@@ -129,7 +129,7 @@ public final class Tree implements SnapshotSource {
             return this;
         }
         if (toParent.child(path) == null) {
-            // Left by a version that did not know of it.
+            // Snapshots of old ZooKeeper versions have no config znode.
             Znode config = Znode.at(CONFIG, freshConfig());
             edit.insert(toParent, path, config, toParent.last().childHistory());
         }
@@ -141,12 +141,12 @@ public final class Tree implements SnapshotSource {
         return new Tree(zxid, edit, pastDigests);
     }
 
-    /// This tree without {@link #pastDigests}: they were those of a snapshot that held more than its zxid says.
+    /// Returns a copy without {@link #pastDigests}, for use when they were computed from a fuzzy snapshot.
     public Tree withoutPastDigests() {
         return new Tree(zxid, new TreeEdit(this), PastDigests.none(zxid));
     }
 
-    /// The same znodes and sessions as the state after another txn.
+    /// Returns a copy with the same znodes and sessions, but the zxid `other`.
     public Tree as(Zxid other) {
         return new Tree(other, new TreeEdit(this), PastDigests.none(other));
     }
@@ -170,33 +170,35 @@ public final class Tree implements SnapshotSource {
         return ahead == null || known < 0 ? ZnodeTrail.find(root, ZnodeTrail.inside(path)) : ahead.at(known);
     }
 
-    /// Looks for all of `paths` together, which takes less time than one after the other if the tree is large. Whoever
-    /// is going to call {@link #find} with these very strings, in this order, gets what was found.
+    /// Looks up `paths` as a batch, which is faster than single lookups in a large tree. Later calls of {@link
+    /// #find} with the same string instances, in the same order, use the results.
     public void lookAhead(List<String> paths) {
         lookahead = Lookahead.of(root, paths);
     }
 
-    /// The same, for who is about to change the znode or its children: {@link #apply} need not look for it again.
+    /// Like {@link #find}, for a znode whose content or children are about to change. Caches the trail, so that
+    /// {@link #apply} need not search again.
     public @Nullable Znode findToChange(String path) {
         ZnodeTrail trail = ZnodeTrail.to(root, ZnodeTrail.inside(path), latest);
         latest = trail;
         return trail == null ? null : trail.last();
     }
 
-    /// The same for a znode that is about to come or to go, below the one that {@link #findToChange} has found last.
+    /// Like {@link #find}, for a znode that is about to be created or deleted. Fastest if its parent was the
+    /// last znode passed to {@link #findToChange}.
     public @Nullable Znode findBelow(String path) {
         ChildPath child = ChildPath.of(path);
         ZnodeTrail toParent = child == null ? null : ZnodeTrail.to(root, child.parent(), latest);
         return child == null || toParent == null ? null : toParent.child(child);
     }
 
-    /// To the znode that {@link #findToChange} has found last; null if there is none.
+    /// The trail to the znode that {@link #findToChange} found last, or null.
     @Nullable
     ZnodeTrail latestTrail() {
         return latest;
     }
 
-    /// The ACLs that znodes have, or have had lately, each once. Of many thousands some are missing.
+    /// The distinct ACLs in current or recent use. The list is incomplete if there are thousands.
     public List<List<Acl>> recentAcls() {
         List<List<Acl>> recent = new ArrayList<>();
         acls.byHash().entries().forEach(kept -> recent.add(kept.getValue()));
@@ -230,12 +232,12 @@ public final class Tree implements SnapshotSource {
         return containers;
     }
 
-    /// How many znodes with a TTL txns have created since the snapshot with which this tree began.
+    /// The number of TTL znodes created since this tree was loaded from a snapshot.
     public long ttlsCreated() {
         return ttlsCreated;
     }
 
-    /// How many they have deleted.
+    /// The number of TTL znodes deleted since this tree was loaded from a snapshot.
     public long ttlsDeleted() {
         return ttlsDeleted;
     }
@@ -250,8 +252,8 @@ public final class Tree implements SnapshotSource {
         return quotas;
     }
 
-    /// The quota that the znode at `path` counts for, whether it is there or not; null if there is none, or none that
-    /// can be read.
+    /// Returns the quota that applies to `path`, whether or not the znode exists. Returns null if there is no
+    /// quota or it cannot be parsed.
     public @Nullable Quota quotaOf(String path) {
         String prefix = Quota.longest(quotas, path);
         if (prefix == null) {
@@ -272,13 +274,12 @@ public final class Tree implements SnapshotSource {
         return new TxnDigest(TxnDigest.VERSION, digest);
     }
 
-    /// What the digest was after each txn whose zxid is a multiple of 128, since the snapshot that this tree began
-    /// with.
+    /// The digests at zxids that are multiples of 128, since this tree was loaded from a snapshot.
     public PastDigests pastDigests() {
         return pastDigests;
     }
 
-    /// The number of znodes as Apache shows it, one more than there are: it has the root under two names.
+    /// The number of znodes plus one, as ZooKeeper reports it: ZooKeeper stores the root under two paths.
     public int znodeCount() {
         return znodeCount + 1;
     }
@@ -287,7 +288,7 @@ public final class Tree implements SnapshotSource {
         return ephemeralCount;
     }
 
-    /// The characters of all paths and the bytes of all data.
+    /// The total length of all paths, in characters, and of all data, in bytes.
     public long approximateDataSize() {
         return dataSize;
     }
@@ -322,7 +323,7 @@ public final class Tree implements SnapshotSource {
         return znodeCount;
     }
 
-    /// Whether the two hold the same: zxid, sessions, and every znode with data, ACL and stat.
+    /// Whether both trees have the same zxid, sessions and znodes, including data, ACLs and stats.
     public boolean sameAs(Tree other) {
         return zxid.equals(other.zxid) && sessions.equals(other.sessions) && sameZnodes(other);
     }

@@ -11,7 +11,7 @@ import io.quorate.protocol.txn.DigestAt;
 import io.quorate.protocol.txn.TxnDigest;
 import org.jspecify.annotations.Nullable;
 
-/// Makes a tree of what a snapshot holds. Used once.
+/// Builds a tree from the content of a snapshot. Cannot be reused.
 public final class TreeBuilder implements SnapshotSink {
     private final TreeEdit edit = new TreeEdit();
     private final SnapshotBranch branch;
@@ -40,7 +40,7 @@ public final class TreeBuilder implements SnapshotSink {
         branch.add(znode);
     }
 
-    /// The same for a znode that nobody has created and everybody may read.
+    /// Adds a read-only znode.
     public TreeBuilder with(String path, byte[] data, StoredStat stat) {
         znode(new ZnodeImage(path, data, Acl.READ_ONLY, stat));
         return this;
@@ -51,14 +51,14 @@ public final class TreeBuilder implements SnapshotSink {
         promise = new DigestAt(zxid, digest);
     }
 
-    /// What the snapshot says of the digest, maybe after a txn that is later than the snapshot itself.
+    /// The digest recorded in the snapshot, or null. Its zxid may be later than the snapshot's.
     public @Nullable DigestAt promise() {
         return promise;
     }
 
-    /// The tree of all that has been received, as the state after `zxid`.
+    /// Builds the tree, with `zxid` as its last applied zxid.
     ///
-    /// @throws io.quorate.protocol.MalformedException if there was no root
+    /// @throws io.quorate.protocol.MalformedException if no root was added
     public Tree build(Zxid zxid) {
         branch.finish();
         new QuotaUsage(edit).recountAll();

@@ -9,9 +9,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// A tree in the making: the parts of one {@link Tree}, replaced one after the other while a txn is applied
-/// or a snapshot loaded, with everything that is counted beside the znodes kept in step. Used once, by one
-/// caller.
+/// A mutable draft of a {@link Tree}, used while a txn is applied or a snapshot is loaded. Keeps the digest,
+/// counters and indexes consistent with the znodes. Not thread-safe, and cannot be reused.
 final class TreeEdit {
     private Znode root;
     private OrderedMap<SessionId, Integer> sessions = OrderedMap.empty();
@@ -27,15 +26,14 @@ final class TreeEdit {
     private long ttlsCreated;
     private long ttlsDeleted;
 
-    /// One that is known already; it may belong to another root.
+    /// A cached trail, which may belong to a different root.
     private @Nullable ZnodeTrail known;
 
-    /// Starts with nothing; the root comes last.
+    /// Starts an empty edit. The caller sets the root at the end.
     TreeEdit() {
         root = Znode.at("", new ZnodeContent(null, null, StoredStat.ZERO));
     }
 
-    /// Starts with `tree`.
     TreeEdit(Tree tree) {
         root = tree.root();
         sessions = tree.sessions();
@@ -57,7 +55,7 @@ final class TreeEdit {
         return root;
     }
 
-    /// The trail to the znode that is at `path` by now, or null if there is none.
+    /// Returns the trail to the znode at `path` in the current draft, or null if there is none.
     @Nullable
     ZnodeTrail trailTo(String path) {
         return ZnodeTrail.to(root, path, known);
@@ -68,13 +66,13 @@ final class TreeEdit {
         root = trail.root();
     }
 
-    /// The last one that has been changed; null if there is none.
+    /// The trail to the most recently changed znode, or null.
     @Nullable
     ZnodeTrail known() {
         return known;
     }
 
-    /// Takes `other` as the root; what differs in it has been counted by its own calls.
+    /// Sets the root. The caller must already have counted its znodes.
     void root(Znode other) {
         root = other;
     }
@@ -92,7 +90,7 @@ final class TreeEdit {
         return owned == null ? OrderedMap.empty() : owned;
     }
 
-    /// Forgets what `session` owns, and returns it. The znodes are still there.
+    /// Removes and returns the ephemeral paths of `session` from the index. Does not delete the znodes.
     OrderedMap<String, Boolean> disown(SessionId session) {
         OrderedMap<String, Boolean> owned = ephemeralsOf(session);
         ephemerals = ephemerals.without(session);
@@ -153,7 +151,7 @@ final class TreeEdit {
         sessions = sessions.without(session);
     }
 
-    /// Puts other content into the last znode of `trail`, which stands at `path`; gives that znode.
+    /// Replaces the content of the last znode of `trail`, which is at `path`, and returns the new znode.
     Znode replace(ZnodeTrail trail, String path, ZnodeContent content) {
         Znode before = trail.last();
         Znode after = before.withContent(path, content);
@@ -163,7 +161,7 @@ final class TreeEdit {
         return after;
     }
 
-    /// Adds a childless znode below the last of `toParent`, which gets `history`.
+    /// Adds a childless znode to the last znode of `toParent`, and sets the parent's `history`.
     void insert(ZnodeTrail toParent, ChildPath path, Znode child, ChildHistory history) {
         replaceChildren(toParent, path, toParent.last().children().withAt(toParent.placeOf(path), child), history);
         enter(path.full(), child);
@@ -172,7 +170,7 @@ final class TreeEdit {
         }
     }
 
-    /// Removes `child`, if there is one, from below the last of `toParent`, which gets `history`.
+    /// Removes `child`, if not null, from the last znode of `toParent`, and sets the parent's `history`.
     void remove(ZnodeTrail toParent, ChildPath path, @Nullable Znode child, ChildHistory history) {
         replaceChildren(toParent, path, toParent.last().children().withoutAt(toParent.placeOf(path)), history);
         if (child != null) {
@@ -187,7 +185,7 @@ final class TreeEdit {
         follow(toParent.with(after));
     }
 
-    /// Counts a znode that has come to be at `path`.
+    /// Adds a new znode at `path` to the digest, counters and indexes.
     void enter(String path, Znode znode) {
         digest += znode.digest();
         dataSize += sizeOf(path, znode);
@@ -207,7 +205,7 @@ final class TreeEdit {
         }
     }
 
-    /// The same for a znode that nobody owns and that is no quota.
+    /// Like {@link #enter}, for a persistent znode that is not part of a quota and so needs no index entry.
     void enterPlain(long znodeDigest, int sizeBytes) {
         digest += znodeDigest;
         dataSize += sizeBytes;
@@ -235,8 +233,8 @@ final class TreeEdit {
         }
     }
 
-    /// A deleted znode has children only while a log is replayed over a fuzzy snapshot: the snapshot then
-    /// has a later znode of the same path, and those children, all created later, come again.
+    /// A deleted znode has children only when a log is replayed over a fuzzy snapshot. The snapshot then
+    /// contains a newer znode with the same path, and later txns recreate its children.
     private void leaveAll(String path, Znode znode) {
         Deque<Map.Entry<String, Znode>> open = new ArrayDeque<>();
         open.push(Map.entry(path, znode));
@@ -249,7 +247,7 @@ final class TreeEdit {
         }
     }
 
-    /// As Apache counts: characters of the path, and of the root's, which is one slash there.
+    /// Counts as ZooKeeper does: the characters of the path (one for the root) plus the bytes of data.
     private static int sizeOf(String path, Znode znode) {
         return Math.max(1, path.length()) + znode.dataLength();
     }

@@ -1,13 +1,12 @@
 package io.quorate.tree;
 
-/// Which owner fields in a snapshot stand for a time to live. New znodes with one are always written in the marked
-/// form.
+/// Which `ephemeralOwner` values in a snapshot are read as a TTL. New TTL znodes always use the marked form.
 public enum TtlForms {
     /// The top byte is 0xFF, as every ZooKeeper since 3.5.4 writes it.
     MARKED,
 
-    /// Besides, every negative number but that of containers, whose low 40 bits are the TTL: what ZooKeeper 3.5.3
-    /// wrote. It is meant for ensembles whose servers all have an id below 128, for the sessions of others are
-    /// negative numbers too.
+    /// Also accepts the format of ZooKeeper 3.5.3: any negative value except the container marker, with the TTL
+    /// in the low 40 bits. Requires all server ids to be below 128, since higher ids produce negative session
+    /// ids.
     MARKED_OR_NEGATIVE
 }

@@ -15,12 +15,12 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The rules of what each txn does.
+/// Applies one txn to a tree.
 ///
-/// A log is replayed over snapshots that may include some of the replayed txns already (Apache writes
-/// snapshots while the tree changes). Hence nothing here counts: versions are those of the txn, and what a
-/// txn raises is raised to a maximum. What is already there, or already gone, is an error for the client
-/// and none for the replay.
+/// ZooKeeper writes fuzzy snapshots, so a replayed txn may already be included in the tree. Applying is
+/// therefore idempotent: versions are taken from the txn rather than incremented, and a parent's cversion and
+/// pzxid never decrease. Creating an existing znode or deleting a missing one gives an error result, which
+/// replay ignores.
 final class TxnApplier {
     private final TxnHeader header;
     private final TreeEdit edit;
@@ -76,9 +76,9 @@ final class TxnApplier {
         return new StoredStat(zxid, zxid, time, time, 0, 0, 0, owner, zxid);
     }
 
-    /// The znode may be a later one of the same path, so it stays; but a fuzzy snapshot may lack its ACL,
-    /// or may hold the parent as it was before this creation. Only the plain create mends the parent, as in
-    /// Apache: the digests of both must agree.
+    /// Keeps the existing znode, which may be a newer one with the same path. Repairs its ACL and its parent's
+    /// stat, which may be outdated in a fuzzy snapshot. As in ZooKeeper, only a plain create repairs the
+    /// parent; otherwise the digests would differ.
     private TxnResult alreadyThere(Txn.Create create, ChildPath path, List<Acl> acl) {
         if (create.type() == OpCode.CREATE) {
             change(
@@ -89,7 +89,7 @@ final class TxnApplier {
         return TxnResult.failed(create.type(), ErrorCode.NODE_EXISTS);
     }
 
-    /// @param cversion the parent's child counter after the creation, or -1 if the txn does not say
+    /// @param cversion the parent's cversion after the creation, or -1 if the txn has none
     private ChildHistory afterCreation(Znode parent, int cversion) {
         ChildHistory before = parent.childHistory();
         int counter = cversion == -1 ? before.cversion() + 1 : cversion;
@@ -109,7 +109,7 @@ final class TxnApplier {
         Znode parent = toParent.last();
         Znode znode = toParent.child(path);
         ChildHistory before = parent.childHistory();
-        // Raised even if the znode is gone: the snapshot may have the parent from before this deletion.
+        // Update the parent's pzxid even if the znode is missing: a fuzzy snapshot may have an older parent.
         edit.remove(toParent, path, znode, changedNow(before, before.cversion()));
         if (znode == null) {
             return ErrorCode.NO_NODE;
@@ -148,7 +148,7 @@ final class TxnApplier {
         ZnodeContent of(Znode znode);
     }
 
-    /// The stat of the changed znode, or null if there is none at `path`.
+    /// Updates the znode at `path` and returns its new stat, or null if it does not exist.
     private @Nullable Stat change(String path, Revision revision) {
         ZnodeTrail trail = edit.trailTo(path);
         if (trail == null) {
@@ -170,7 +170,7 @@ final class TxnApplier {
         return parts;
     }
 
-    /// Nothing is executed; the members before the first failed one get 0, those after it -2.
+    /// Applies nothing. Members before the first failed one get OK, and those after it RUNTIME_INCONSISTENCY.
     private static List<TxnResult> partsOfFailed(Txn.Multi multi) {
         List<TxnResult> parts = new ArrayList<>();
         ErrorCode others = ErrorCode.OK;
@@ -190,13 +190,14 @@ final class TxnApplier {
         return TxnResult.done(createSession.type());
     }
 
-    /// The listed znodes go first, whoever owns them now: one may be a later znode of the same path, and
-    /// its creation comes again. What the session still owns after that goes too.
+    /// First deletes the listed znodes, regardless of their current owner: during replay, one may be a newer
+    /// znode with the same path, which a later txn recreates. Then deletes any other znodes of the session.
     private TxnResult closeSession(Txn.CloseSession closeSession) {
         SessionId session = header.session();
         List<String> listed = closeSession.ephemerals() == null ? List.of() : closeSession.ephemerals();
         Set<String> gone = new HashSet<>(listed);
-        // There may be a hundred thousand: to strike each off the list of its owner costs more than to delete it.
+        // Drop the session's index at once. It may have 100,000 paths, and removing each costs more than the
+        // delete.
         OrderedMap<String, Boolean> owned = edit.disown(session);
         listed.forEach(this::delete);
         for (String path : owned.keys()) {

@@ -7,12 +7,12 @@ import io.quorate.protocol.txn.Txn;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// How one txn ended.
+/// The result of one txn.
 ///
-/// @param error of a multi: that of its first member that has one
-/// @param path the path of a znode that was created, else null
-/// @param stat the stat as clients see it after a creation, setData or setACL, else null
-/// @param parts one for each member of a multi, else empty
+/// @param error for a multi, the first error among its members
+/// @param path the path of the created znode, otherwise null
+/// @param stat the stat as clients see it after a create, setData or setACL, otherwise null
+/// @param parts the result of each member of a multi, otherwise empty
 public record TxnResult(
         OpCode type,
         ErrorCode error,
@@ -27,7 +27,7 @@ public record TxnResult(
         return new TxnResult(type, ErrorCode.OK, null, stat, List.of());
     }
 
-    /// Of a multi whose members ended like that.
+    /// Combines the results of the members of `multi`.
     static TxnResult of(Txn.Multi multi, List<TxnResult> parts) {
         ErrorCode error = ErrorCode.OK;
         for (TxnResult part : parts) {

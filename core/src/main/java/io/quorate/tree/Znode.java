@@ -10,12 +10,11 @@ import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// One znode with all that is below it. It never changes.
+/// An immutable znode, including its subtree. A znode does not know its path.
 ///
-/// There are many of these, so name, stat, digest and data are packed into one array; only long data is kept apart.
-/// A znode does not know its path.
+/// To save memory, name, stat, digest and data are packed into one array. Only large data is stored separately.
 public final class Znode {
-    /// Data longer than this is not copied with every change of the stat or every reading.
+    /// Larger data is stored separately, so that it is not copied on every read or stat change.
     private static final int MOST_PACKED_BYTES = 1024;
 
     private final Children children;
@@ -46,31 +45,31 @@ public final class Znode {
         this.acl = acl;
     }
 
-    /// What {@link #unpacked} makes this znode of again. That is bare bytes, and so an object less, if
-    /// it has no children, no long data and the usual ACL.
-    @SuppressWarnings("ReferenceEquality") // an equal list may stay as it is, at the cost of some memory
+    /// Returns the compact form for storage in {@link Children}; {@link #unpacked} reverses it. If the znode
+    /// has no children, no large data and the open ACL, this is only its byte array, which saves one object.
+    @SuppressWarnings("ReferenceEquality") // an equal list only costs some memory
     Object packed() {
         return acl == Acl.OPEN && bulk == null && children.isEmpty() ? record : this;
     }
 
-    /// The znode of which {@link #packed} has made this.
+    /// The inverse of {@link #packed}.
     static Znode unpacked(Object packed) {
         return packed instanceof byte[] bytes ? new Znode(bytes, null, Acl.OPEN) : (Znode) packed;
     }
 
-    /// Its name, without a look at anything else.
+    /// Returns the name of a packed znode without unpacking it.
     static ZnodeName nameOfPacked(Object packed) {
         return ZnodeRecord.name(recordOf(packed));
     }
 
-    /// What {@link #nameOfPacked} needs, and no more.
+    /// Returns the record of a packed znode, truncated after the name.
     static byte[] startOfPacked(Object packed) {
         return ZnodeRecord.upToName(recordOf(packed));
     }
 
-    /// A childless znode of a snapshot, {@linkplain #packed packed}.
+    /// Creates a childless, {@linkplain #packed packed} znode from a snapshot.
     ///
-    /// @param acl as the tree keeps it
+    /// @param acl the interned ACL
     /// @param scratch as in {@link ZnodeDigest#of(EncodedZnode, byte[])}
     @SuppressWarnings("ReferenceEquality") // as in packed()
     static Object packed(
@@ -88,7 +87,7 @@ public final class Znode {
         return acl == Acl.OPEN && bulk == null ? record : new Znode(record, bulk, acl);
     }
 
-    /// What {@link #digest} gives.
+    /// Returns the {@link #digest} of a packed znode.
     static long digestOfPacked(Object packed) {
         return Integer.toUnsignedLong(ZnodeRecord.digest(recordOf(packed)));
     }
@@ -97,17 +96,17 @@ public final class Znode {
         return packed instanceof byte[] bytes ? bytes : ((Znode) packed).record;
     }
 
-    /// A childless znode that is to stand at `path`, which the digest depends on.
+    /// Creates a childless znode. The path is needed for the digest.
     static Znode at(String path, ZnodeContent content) {
         return at(path, content, OwnerType.of(content.stat().ephemeralOwner()));
     }
 
-    /// The same, where more is known of the owner than the number.
+    /// Creates a childless znode whose owner type is known.
     static Znode at(String path, ZnodeContent content, OwnerType ownership) {
         return new Znode(Children.NONE, ZnodeName.of(ChildPath.nameIn(path)), ownership, content, path);
     }
 
-    /// This znode, which stands at `path`, with other data, ACL or stat.
+    /// Returns a copy of this znode, which is at `path`, with different data, ACL or stat.
     Znode withContent(String path, ZnodeContent content) {
         return new Znode(children, name(), ownership(), content, path);
     }
@@ -116,7 +115,7 @@ public final class Znode {
         return new Znode(others, record, this);
     }
 
-    /// The same after one has come or gone below this znode, which stands at `path`.
+    /// Returns a copy of this znode, which is at `path`, after a child was created or deleted.
     Znode withChildren(Children others, ChildHistory history, String path) {
         int digest = ZnodeDigest.with(history, childHistory(), ZnodeRecord.digest(record), path);
         return new Znode(others, ZnodeRecord.with(history, digest, record), this);
@@ -135,7 +134,7 @@ public final class Znode {
         return ZnodeRecord.name(record);
     }
 
-    /// What this znode adds to the digest of the tree, its children not included.
+    /// This znode's contribution to the tree's digest, excluding its children.
     long digest() {
         return Integer.toUnsignedLong(ZnodeRecord.digest(record));
     }
@@ -144,17 +143,17 @@ public final class Znode {
         return new ChildHistory(ZnodeRecord.cversion(record), ZnodeRecord.pzxid(record));
     }
 
-    /// How often the data has been set.
+    /// The version of the data.
     public int version() {
         return ZnodeRecord.version(record);
     }
 
-    /// The data, null if it was created with null. Nobody may write to the array.
+    /// The data, which may be null. The array must not be modified.
     public byte @Nullable [] data() {
         return bulk == null ? ZnodeRecord.data(record) : bulk;
     }
 
-    /// The data as a jute buffer.
+    /// Writes the data as a jute buffer.
     void writeData(JuteWriter out) {
         if (bulk == null) {
             ZnodeRecord.writeData(record, out);
@@ -171,7 +170,7 @@ public final class Znode {
         return acl == null ? Acl.OPEN : acl;
     }
 
-    /// The ACL as a snapshot keeps it: null if none was ever set, as with the system znodes of a fresh tree.
+    /// The ACL as stored in a snapshot: null if it was never set, as for the system znodes of a new tree.
     public @Nullable List<Acl> storedAcl() {
         return acl;
     }
@@ -194,17 +193,17 @@ public final class Znode {
         return children.get(ZnodeName.of(name));
     }
 
-    /// In ascending order of their names.
+    /// The children in ascending order of name.
     public Iterable<Znode> childZnodes() {
         return children;
     }
 
-    /// What it is called below its parent; empty for the root.
+    /// The last component of the path; empty for the root.
     public String ownName() {
         return name().toString();
     }
 
-    /// In ascending order.
+    /// The names of the children in ascending order.
     public Iterable<String> childNames() {
         return () -> {
             Iterator<Znode> each = children.iterator();
@@ -222,15 +221,15 @@ public final class Znode {
         };
     }
 
-    /// The same as a list.
+    /// The names of the children in ascending order, as a list.
     public List<String> childNameList() {
         return children.names();
     }
 
-    /// The names of children in ascending order, from the first behind `after`, which need not be one, or from the
-    /// first. Costs what it returns.
+    /// Returns the names of the children after `after` in ascending order, or from the start if it is null.
+    /// `after` need not exist. The cost is proportional to the result.
     ///
-    /// @param bytes how much they may take together on the wire; one is returned even if it takes more
+    /// @param bytes the maximum total size on the wire; the first name is returned even if it is larger
     public List<String> childNamesBehind(@Nullable String after, int bytes) {
         return children.namesBehind(after == null ? null : ZnodeName.of(after), bytes);
     }
@@ -243,7 +242,7 @@ public final class Znode {
         return ZnodeRecord.ownership(record);
     }
 
-    /// Whether it goes when a session ends: that of {@link #owner}.
+    /// Whether this znode is deleted when its {@link #owner} session ends.
     public boolean isEphemeral() {
         return ownership() == OwnerType.SESSION;
     }
@@ -261,8 +260,8 @@ public final class Znode {
         return ownership() == OwnerType.TTL;
     }
 
-    /// How long a znode with a TTL may stay childless and unchanged; 0 for others, and for one that stays for
-    /// ever.
+    /// The time after which an unmodified TTL znode without children is deleted; 0 if it never expires or is
+    /// not a TTL znode.
     public long ttlMillis() {
         return isTtl() ? OwnerType.ttlMillis(ownerField()) : 0;
     }

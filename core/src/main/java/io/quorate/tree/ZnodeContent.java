@@ -5,7 +5,7 @@ import io.quorate.model.StoredStat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What a znode holds beside its children: the unit in which it is changed. Short-lived.
+/// The data, ACL and stat of a znode: a temporary value used for updates.
 record ZnodeContent(byte @Nullable [] data, @Nullable List<Acl> acl, StoredStat stat) {
     ZnodeContent withData(byte @Nullable [] other) {
         return new ZnodeContent(other, acl, stat);
@@ -19,7 +19,7 @@ record ZnodeContent(byte @Nullable [] data, @Nullable List<Acl> acl, StoredStat 
         return new ZnodeContent(data, acl, other);
     }
 
-    /// As after setData.
+    /// Returns a copy with the stat fields that setData changes.
     ZnodeContent modified(long mzxid, long mtime, int version) {
         return withStat(new StoredStat(
                 stat.czxid(),
@@ -46,7 +46,7 @@ record ZnodeContent(byte @Nullable [] data, @Nullable List<Acl> acl, StoredStat 
                 stat.pzxid()));
     }
 
-    /// As a parent whose children have changed.
+    /// Returns a copy with the stat fields that change when a child is created or deleted.
     ZnodeContent withChildHistory(ChildHistory history) {
         return withStat(new StoredStat(
                 stat.czxid(),

@@ -7,21 +7,21 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.zip.CRC32;
 
-/// What one znode contributes to the digest of a tree: a CRC-32 over
+/// Computes one znode's contribution to the tree's digest: a CRC-32 over
 ///
 /// ```
 /// path (UTF-8; the root's is empty) | data, unless null |
 /// long czxid, mzxid, pzxid, ctime, mtime | int version, cversion, aversion | long ephemeralOwner
 /// ```
 ///
-/// with the stat as stored. The ACL is not part of it. What is below `/zookeeper` contributes nothing,
-/// since each server maintains some of it by itself; `/zookeeper` itself does contribute.
+/// using the stored stat. The ACL is not included. Znodes below `/zookeeper` are excluded, since each server
+/// updates some of them locally; `/zookeeper` itself is included.
 final class ZnodeDigest {
     private static final String EXEMPT = "/zookeeper/";
     private static final byte[] EXEMPT_BYTES = EXEMPT.getBytes(StandardCharsets.US_ASCII);
     private static final int STAT_BYTES = 60;
 
-    /// One long piece takes less time than three short ones, as long as it need not be copied together for long.
+    /// Data up to this size is copied into one buffer, since one CRC update is faster than three short ones.
     private static final int MOST_COPIED_BYTES = 1024;
 
     private static final byte[] NO_DATA = {};
@@ -55,9 +55,9 @@ final class ZnodeDigest {
         return (int) crc.getValue();
     }
 
-    /// The same from the bytes of a snapshot.
+    /// Computes the digest from the bytes of a snapshot.
     ///
-    /// @param scratch is overwritten; with a kilobyte, most znodes are one piece there
+    /// @param scratch a work buffer; 1 KiB is enough for most znodes to need only one CRC update
     static int of(EncodedZnode znode, byte[] scratch) {
         if (isExempt(znode)) {
             return 0;
@@ -90,15 +90,15 @@ final class ZnodeDigest {
         return (int) crc.getValue();
     }
 
-    /// Whether it is below `/zookeeper`.
+    /// Whether the znode is below `/zookeeper`, and so excluded from the digest.
     static boolean isExempt(EncodedZnode znode) {
         int end = znode.pathFrom() + EXEMPT_BYTES.length;
         return end <= znode.pathTo()
                 && Arrays.equals(znode.path(), znode.pathFrom(), end, EXEMPT_BYTES, 0, EXEMPT_BYTES.length);
     }
 
-    /// The digest of a znode of which nothing but the history of its children has changed. Neither path nor data is
-    /// looked at: the checksums of two texts of one length differ by that of their difference.
+    /// Updates `digest` after only cversion and pzxid have changed, without reading the path or data. CRC-32 is
+    /// linear: the checksums of two inputs of equal length differ by a value that depends only on their XOR.
     static int with(ChildHistory history, ChildHistory before, int digest, String path) {
         if (path.startsWith(EXEMPT)) {
             return 0;

@@ -4,8 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// The name of a znode below its parent: UTF-8 within some bytes, which nobody may write to. Ordered by its
-/// bytes.
+/// The last component of a znode's path, as a range of UTF-8 bytes that must not be modified. Ordered by bytes.
 record ZnodeName(byte[] bytes, int from, int to) implements Comparable<ZnodeName> {
     static ZnodeName of(String text) {
         return of(text.getBytes(StandardCharsets.UTF_8));
@@ -15,12 +14,12 @@ record ZnodeName(byte[] bytes, int from, int to) implements Comparable<ZnodeName
         return new ZnodeName(bytes, 0, bytes.length);
     }
 
-    /// Of the znode whose path `bytes` hold from `from` to before `to`; empty for the root.
+    /// Returns the last component of the path in `bytes` from `from` to `to` (exclusive); empty for the root.
     static ZnodeName lastOf(byte[] bytes, int from, int to) {
         return new ZnodeName(bytes, from == to ? from : lastSlash(bytes, from, to) + 1, to);
     }
 
-    /// `from - 1` if there is none.
+    /// Returns the index of the last slash, or `from - 1` if there is none.
     static int lastSlash(byte[] bytes, int from, int to) {
         int at = to - 1;
         while (at >= from && bytes[at] != '/') {

@@ -9,11 +9,11 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// The name, the stat, the digest and the data of a znode in one array, since there are millions of them and most of
-/// their numbers say nothing:
+/// Packs the name, stat, digest and data of a znode into one array. There are millions of znodes, so fields
+/// with default values are omitted:
 ///
 /// ```
-/// byte    flags: which of the optional fields are there, and whether the data is null
+/// byte    flags: which optional fields are present, and whether the data is null
 /// varint  length of the name
 /// bytes   name
 /// long    czxid
@@ -23,15 +23,15 @@ import org.jspecify.annotations.Nullable;
 /// long    pzxid      if it is not czxid
 /// long    mtime      if it is not ctime
 /// long    owner      if it is not 0
-/// byte    what the owner means, if there is one
+/// byte    owner type, if there is an owner
 /// int     version    if it is not 0
 /// int     cversion   if it is not 0
 /// int     aversion   if it is not 0
 /// bytes   data, to the end
 /// ```
 ///
-/// A persistent znode that has never been changed needs 22 bytes beside its name and its data. The name comes first
-/// because it is what a znode is looked up by, among many.
+/// An unmodified persistent znode needs 22 bytes plus its name and data. The name comes first because lookups
+/// read only the name.
 final class ZnodeRecord {
     private static final int MZXID = 1;
     private static final int PZXID = 1 << 1;
@@ -46,7 +46,7 @@ final class ZnodeRecord {
 
     private static final int NAME_LENGTH_AT = 1;
 
-    /// Behind the name.
+    /// Offsets from the end of the name.
     private static final int CTIME_AT = Long.BYTES;
 
     private static final int DIGEST_AT = CTIME_AT + Long.BYTES;
@@ -62,7 +62,7 @@ final class ZnodeRecord {
         return of(name, stat, ownership, digest, data, 0, data == null ? 0 : data.length);
     }
 
-    /// The same with the data from `dataFrom` on.
+    /// Creates a record with `dataBytes` bytes of `data`, starting at `dataFrom`.
     static byte[] of(
             ZnodeName name,
             StoredStat stat,
@@ -91,7 +91,7 @@ final class ZnodeRecord {
         return bytes;
     }
 
-    /// `record` with another history of its children, which is most often all that changes of a parent.
+    /// Returns a copy of `record` with a new cversion, pzxid and digest: the most common change to a parent.
     static byte[] with(ChildHistory history, int digest, byte[] record) {
         int at = endOfName(record);
         int flags = record[0];
@@ -161,7 +161,7 @@ final class ZnodeRecord {
                 longOr(bytes, at, PZXID, czxid));
     }
 
-    /// As clients see it.
+    /// Returns the stat as clients see it.
     static Stat stat(byte[] bytes, int dataLength, int children) {
         int at = endOfName(bytes);
         long czxid = (long) LONG.get(bytes, at);
@@ -215,7 +215,7 @@ final class ZnodeRecord {
         return (bytes[0] & flag) == 0 ? 0 : (int) INT.get(bytes, at + startOf(bytes[0], flag));
     }
 
-    /// Where the field of `flag` starts, from the end of the name on: behind those of the lower flags.
+    /// Returns the offset of the field for `flag`, relative to the end of the name. Fields are in flag order.
     private static int startOf(int flags, int flag) {
         int before = flags & (flag - 1);
         return OPTIONAL_AT
@@ -229,7 +229,7 @@ final class ZnodeRecord {
         return new ZnodeName(bytes, end - lengthOfName(bytes), end);
     }
 
-    /// A record that ends behind the name and has nothing else to tell.
+    /// Returns the record truncated after the name.
     static byte[] upToName(byte[] bytes) {
         int end = endOfName(bytes);
         return end == bytes.length ? bytes : Arrays.copyOf(bytes, end);
@@ -260,7 +260,7 @@ final class ZnodeRecord {
         return (bytes[0] & NO_DATA) != 0 ? null : Arrays.copyOfRange(bytes, startOfData(bytes), bytes.length);
     }
 
-    /// The data as a jute buffer.
+    /// Writes the data as a jute buffer.
     static void writeData(byte[] bytes, JuteWriter out) {
         if ((bytes[0] & NO_DATA) != 0) {
             out.writeBuffer(null);

@@ -4,21 +4,21 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// The znodes on the way from the root to one of them, to find it and to put another in its place.
+/// The chain of znodes from the root to one znode, used to find that znode and to replace it.
 ///
-/// A path here is as in snapshots: empty for the root, else a slash before each name and none at the end.
+/// Paths have the snapshot format: empty for the root, otherwise a slash before each name and none at the end.
 final class ZnodeTrail {
     private static final int USUAL_DEPTH = 8;
 
     private final String path;
     private final Znode[] znodes;
 
-    /// Where each of them stands among the children of the one before.
+    /// The position of each znode among its parent's children.
     private final long[] places;
 
     private final int depth;
 
-    /// Where somebody has looked last below the last znode. Any thread may see it or not.
+    /// Caches the last child lookup. Not synchronized: a stale value is harmless.
     private @Nullable Site latest;
 
     private record Site(ChildPath path, long place) {}
@@ -57,9 +57,9 @@ final class ZnodeTrail {
         return new ZnodeTrail(path, znodes, places, depth);
     }
 
-    /// The same for who knows a trail already, which may be another one or that of another tree. Often it leads to a
-    /// sibling: then only the last step is looked for.
-    @SuppressWarnings("ReferenceEquality") // of znodes that are equal, each has its own place in a tree
+    /// Returns the trail to `path`, reusing `known` if possible. `known` may lead to another znode or belong to
+    /// another tree. It often leads to a sibling, and then only the last step is searched.
+    @SuppressWarnings("ReferenceEquality") // a trail is valid only for the same root instance
     static @Nullable ZnodeTrail to(Znode root, String path, @Nullable ZnodeTrail known) {
         if (known == null || known.znodes[0] != root) {
             return to(root, path);
@@ -98,8 +98,8 @@ final class ZnodeTrail {
         return znode;
     }
 
-    /// The path as it is meant here of one that a client says: its root is `/`. The empty path, which to
-    /// clients is none, becomes one that no znode has.
+    /// Converts a client path to the internal format, in which the root is empty. The empty client path is
+    /// invalid, and is mapped to a path that matches no znode.
     static String inside(String path) {
         return switch (path) {
             case "/" -> "";
@@ -130,7 +130,7 @@ final class ZnodeTrail {
         return depth == 0 ? null : znodes[depth - 1];
     }
 
-    /// The place of `path` among the children of the last znode, whether one stands there or not.
+    /// Returns the position of `path` among the children of the last znode; negative if it does not exist.
     long placeOf(ChildPath path) {
         Site site = latest;
         if (site == null || !site.path.full().equals(path.full())) {
@@ -140,7 +140,7 @@ final class ZnodeTrail {
         return site.place;
     }
 
-    /// The child of the last znode that stands at `path`.
+    /// Returns the child of the last znode at `path`, or null.
     @Nullable
     Znode child(ChildPath path) {
         long place = placeOf(path);
@@ -151,7 +151,7 @@ final class ZnodeTrail {
         return znodes[0];
     }
 
-    /// The trail in the tree that has `other`, of the same name, in the place of the last znode.
+    /// Replaces the last znode with `other`, which has the same name, and returns the trail in the new tree.
     ZnodeTrail with(Znode other) {
         Znode[] others = new Znode[znodes.length];
         others[depth] = other;

@@ -15,8 +15,7 @@ import java.util.NoSuchElementException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Goes through all znodes from the root on, depth first, each before its children, these in ascending order of their
-/// names.
+/// Traverses all znodes depth first: each znode before its children, and siblings in ascending order of name.
 final class ZnodeWalk implements ZnodeCursor {
     /// A znode with children not yet visited, and the length of its path.
     private record Level(int pathBytes, BTreeCursor children) {}
@@ -24,10 +23,10 @@ final class ZnodeWalk implements ZnodeCursor {
     private final Deque<Level> levels = new ArrayDeque<>();
     private final Znode root;
 
-    /// {@linkplain Znode#packed Packed}: an object for each of millions would keep the collector busy.
+    /// Kept {@linkplain Znode#packed packed}, to avoid allocating an object for each of millions of znodes.
     private @Nullable Object current;
 
-    /// Of the current znode; what is behind `pathBytes` says nothing.
+    /// The path of the current znode. Only the first `pathBytes` bytes are valid.
     private byte[] path = new byte[128];
 
     private int pathBytes;
@@ -36,7 +35,7 @@ final class ZnodeWalk implements ZnodeCursor {
         this.root = root;
     }
 
-    /// The same as images.
+    /// Returns the traversal as an iterator of images.
     static Iterator<ZnodeImage> images(Znode root) {
         ZnodeWalk walk = new ZnodeWalk(root);
         return new Iterator<>() {
@@ -127,7 +126,7 @@ final class ZnodeWalk implements ZnodeCursor {
         return new ZnodeImage(text, current().data(), acl(), stat());
     }
 
-    /// Whether two images are equal, by the content of their data.
+    /// Whether two images are equal, comparing their data by content.
     static boolean same(ZnodeImage a, ZnodeImage b) {
         return a.path().equals(b.path())
                 && Arrays.equals(a.data(), b.data())

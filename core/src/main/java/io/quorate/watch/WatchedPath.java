@@ -6,25 +6,25 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/// A path and who watches it, in one array, since there may be millions of them:
+/// A path and its watchers, packed into one array because there may be millions of watched paths:
 ///
 /// ```
 /// int    entries
-/// int    gaps among them, which watchers have left
+/// int    gaps: entries of removed watchers
 /// int    length of the path
 /// bytes  path
-/// long   watcher << 4 | how it watches    one for each entry, by ascending watcher; a gap watches in no way
-/// bytes  room for more entries
+/// long   watcher << 4 | watch modes    one per entry, sorted by watcher; a gap has no modes
+/// bytes  spare capacity
 /// ```
 ///
-/// Whoever changes a watched path goes on with the array that comes back.
+/// Methods that modify a watched path may return a new array, which the caller must use from then on.
 final class WatchedPath {
     private static final int GAPS_AT = Integer.BYTES;
     private static final int PATH_LENGTH_AT = 2 * Integer.BYTES;
     private static final int PATH_AT = 3 * Integer.BYTES;
     private static final int MODE_BITS = 4;
 
-    /// With fewer entries, no room is kept for more.
+    /// Below this number of entries, the array has no spare capacity.
     private static final int FEW = 8;
 
     private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
@@ -32,7 +32,7 @@ final class WatchedPath {
 
     private WatchedPath() {}
 
-    /// One that nobody watches yet.
+    /// Creates a watched path without watchers.
     static byte[] of(String path) {
         byte[] text = path.getBytes(StandardCharsets.UTF_8);
         byte[] watchedPath = new byte[PATH_AT + text.length];
@@ -49,7 +49,7 @@ final class WatchedPath {
         return Arrays.equals(a, PATH_AT, entriesAt(a), b, PATH_AT, entriesAt(b));
     }
 
-    /// Of the path, for a table that nobody can fill with paths of one hash who does not know `seed`.
+    /// Hashes the path. The secret `seed` prevents clients from choosing paths that collide.
     static int hash(byte[] watchedPath, long seed) {
         int end = entriesAt(watchedPath);
         long hash = seed;
@@ -64,13 +64,13 @@ final class WatchedPath {
         return (int) (mix(hash ^ rest) >>> Integer.SIZE);
     }
 
-    /// Both halves of the product with a number that has no pattern, the fraction of the golden ratio.
+    /// Multiplies by the golden ratio constant and XORs the two halves of the 128-bit product.
     private static long mix(long value) {
         long factor = 0x9E37_79B9_7F4A_7C15L;
         return Math.unsignedMultiplyHigh(value, factor) ^ (value * factor);
     }
 
-    /// The entries, gaps included.
+    /// The number of entries, including gaps.
     static int size(byte[] watchedPath) {
         return (int) INT.get(watchedPath, 0);
     }
@@ -126,7 +126,7 @@ final class WatchedPath {
         return -(low + 1);
     }
 
-    /// From now on `watcher` watches in these ways and no others; with 0, not at all.
+    /// Sets the watch modes of `watcher`. 0 removes the watcher.
     static byte[] with(byte[] watchedPath, long watcher, int modes) {
         int index = indexOf(watchedPath, watcher);
         if (index < 0) {
@@ -135,7 +135,7 @@ final class WatchedPath {
         int gaps = gaps(watchedPath) + (modes == 0 ? 1 : 0) - (modes(watchedPath, index) == 0 ? 1 : 0);
         set(watchedPath, index, watcher, modes);
         INT.set(watchedPath, GAPS_AT, gaps);
-        // Many watchers can go one after the other without moving all the others each time.
+        // Compact only when more than half are gaps, so that a removal does not shift all other entries.
         return gaps > size(watchedPath) / 2 ? without(watchedPath, 0) : watchedPath;
     }
 
@@ -155,7 +155,7 @@ final class WatchedPath {
         return roomy;
     }
 
-    /// Takes `modes` from all watchers, and those away that have no other.
+    /// Clears `modes` for all watchers, and removes the watchers that have no mode left.
     static byte[] without(byte[] watchedPath, int modes) {
         int kept = 0;
         for (int i = 0; i < size(watchedPath); i++) {

@@ -4,8 +4,7 @@ import io.quorate.model.Invariant;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// The watched paths, in a table without an object for each entry. A path stands at the place that its
-/// hash says, or behind it without a hole between.
+/// A hash table of watched paths. It uses open addressing with linear probing, to avoid an object per entry.
 final class WatchedPaths {
     private static final int SMALLEST = 16;
 
@@ -13,7 +12,7 @@ final class WatchedPaths {
     private byte[] @Nullable [] table = new byte[SMALLEST][];
     private int size;
 
-    /// @param seed that whoever chooses the paths does not know
+    /// @param seed the hash seed, which must be unknown to clients
     WatchedPaths(long seed) {
         this.seed = seed;
     }
@@ -34,7 +33,7 @@ final class WatchedPaths {
         return table[placeOf(WatchedPath.of(path))];
     }
 
-    /// Where the entry of the same path is, or would be.
+    /// Returns the slot that holds the same path, or the free slot where it belongs.
     private int placeOf(byte[] watchedPath) {
         int place = hash(watchedPath) & (table.length - 1);
         for (byte[] there = table[place]; there != null; there = table[place]) {
@@ -50,7 +49,7 @@ final class WatchedPaths {
         return (place + 1) & (table.length - 1);
     }
 
-    /// In the place of the one with the same path, if there is one. A watched path that nobody watches goes away.
+    /// Adds or replaces the entry for a path. Removes the entry if `watchedPath` has no watchers.
     void put(byte[] watchedPath) {
         int place = placeOf(watchedPath);
         if (WatchedPath.size(watchedPath) == 0) {
@@ -69,7 +68,7 @@ final class WatchedPaths {
         }
     }
 
-    /// Watched paths behind the hole move up, if that brings them nearer to where they belong.
+    /// Frees a slot, and shifts later entries back if that moves them closer to their home slot.
     private void empty(int emptied) {
         int hole = emptied;
         int place = next(hole);
@@ -86,7 +85,7 @@ final class WatchedPaths {
 
     private void grow() {
         byte[] @Nullable [] before = table;
-        Invariant.check(before.length < 1 << 30, "%s paths are watched, and more do not fit", size);
+        Invariant.check(before.length < 1 << 30, "the watch table is full with %s paths", size);
         table = new byte[2 * before.length][];
         for (byte[] watchedPath : before) {
             if (watchedPath != null) {
@@ -95,7 +94,7 @@ final class WatchedPaths {
         }
     }
 
-    /// One of the watched paths with this hash that `watcher` watches; null if there is none.
+    /// Returns any watched path with this hash that `watcher` watches, or null if there is none.
     byte @Nullable [] watchedBy(long watcher, int hash) {
         int place = hash & (table.length - 1);
         for (byte[] watchedPath = table[place]; watchedPath != null; watchedPath = table[place]) {

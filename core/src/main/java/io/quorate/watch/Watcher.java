@@ -2,8 +2,8 @@ package io.quorate.watch;
 
 import java.util.Arrays;
 
-/// One connection that watches. Knows the hashes of the paths it watches, so that dropping it need not look at anything
-/// else; some may be of paths that it no longer watches, or be here twice, until there are too many of those.
+/// A connection that has watches. It keeps the hashes of its watched paths, so that its watches can be removed
+/// without a full scan. The list may contain stale and duplicate hashes until it is compacted.
 final class Watcher {
     static final int DATA = 1;
     static final int CHILD = 1 << 1;
@@ -15,7 +15,7 @@ final class Watcher {
     static final int IN_DATA_TABLE = DATA | PERSISTENT | RECURSIVE;
     static final int IN_CHILD_TABLE = CHILD | PERSISTENT;
 
-    /// Fewer hashes are not worth tidying.
+    /// Shorter lists are not worth compacting.
     private static final int FEW = 16;
 
     private final long number;
@@ -28,19 +28,19 @@ final class Watcher {
         this.number = number;
     }
 
-    /// Whether nothing is watched.
+    /// Whether this watcher has no watches.
     boolean isIdle() {
         return watched == 0;
     }
 
-    /// Whether `lookup` has not notified this watcher before; from now on it has.
+    /// Marks this watcher as notified by `lookup`. Returns false if it already was.
     boolean claim(long lookup) {
         boolean first = claimedBy != lookup;
         claimedBy = lookup;
         return first;
     }
 
-    /// A watched path where this watcher had no watch has got one, which `watchedPaths` knows already.
+    /// Records the first watch of this watcher on a path. `watchedPaths` must already contain the watch.
     void gained(int hash, WatchedPaths watchedPaths) {
         if (size > FEW && size > 2 * watched) {
             tidy(watchedPaths);
@@ -52,7 +52,7 @@ final class Watcher {
         watched++;
     }
 
-    /// A watched path where this watcher had a watch has none left.
+    /// Records that the last watch of this watcher on a path was removed.
     void lost() {
         watched--;
     }
@@ -66,7 +66,7 @@ final class Watcher {
         size = hashes.length;
     }
 
-    /// At least those of all paths that are watched.
+    /// The hashes of all watched paths, possibly with stale ones.
     int[] hashes() {
         return Arrays.copyOf(hashes, size);
     }

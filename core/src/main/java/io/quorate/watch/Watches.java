@@ -8,13 +8,13 @@ import java.util.Map;
 
 /// All watches of one server.
 ///
-/// One event is looked up in up to two tables (what clients call data and child watches), and a lookup
-/// notifies each watcher at most once. Within a lookup the order is: watchers of the path itself, then
-/// recursive watchers of its ancestors from the nearest to the root; on each path by ascending watcher
-/// number, which for connections is the order in which they came.
+/// An event is looked up in one or both of two logical tables, data watches and child watches. A lookup
+/// notifies each watcher at most once: first the watchers of the path itself, then the recursive watchers of
+/// its ancestors up to the root. Watchers of one path are notified by ascending number, which is the order in
+/// which they connected.
 ///
-/// A path that is watched takes about 30 bytes and its text, and each of its watchers 12 more. Dropping a watcher
-/// visits only what it watches.
+/// A watched path takes about 30 bytes plus its text, and 12 more per watcher. Removing a watcher visits only
+/// its own paths.
 public final class Watches {
     public enum Kind {
         DATA(Watcher.DATA),
@@ -29,35 +29,35 @@ public final class Watches {
         }
     }
 
-    /// Told of each notification while the event is looked up; must not change the watches.
+    /// Receives each notification during a lookup. Must not modify the watches.
     public interface Delivery {
         void deliver(long watcher, EventType type, String path);
     }
 
     private final WatchedPaths watchedPaths;
     private final Map<Long, Watcher> watchers = new HashMap<>();
-    /// Pairs of watcher and path, counted once for each table they are in.
+    /// The number of (watcher, path) pairs, counted once per table.
     private int count;
 
     private int watchersWithWatches;
-    /// Recursive watches; while there is none, nobody asks the ancestors.
+    /// The number of recursive watches. While it is 0, lookups skip the ancestors.
     private int recursiveCount;
-    /// The number of the current event: a watcher that carries it has been notified by the lookup at hand.
+    /// The sequence number of the current lookup. A watcher marked with it has already been notified.
     private long lookup;
 
-    /// @param seed that clients do not know: they choose the paths, and could else choose such as are slow to find
+    /// @param seed the hash seed. It must be unknown to clients, or they could choose paths that collide
     public Watches(long seed) {
         watchedPaths = new WatchedPaths(seed);
     }
 
-    /// Others, of which there are none yet.
+    /// Returns a new, empty instance with the same seed.
     public Watches another() {
         return new Watches(watchedPaths.seed());
     }
 
-    // ---- the contents
+    // ---- adding and removing watches
 
-    /// Setting the same watch twice is one watch.
+    /// Adds a watch. Adding the same watch twice has no effect.
     ///
     /// @param watcher less than 2^59
     public void add(long watcher, String path, Kind kind) {
@@ -76,7 +76,7 @@ public final class Watches {
         }
     }
 
-    /// Whether `selector` is one that clients know: 1 children, 2 data, 3 any, 4 persistent, 5 persistent
+    /// Whether `selector` is a valid watcher type: 1 children, 2 data, 3 any, 4 persistent, 5 persistent
     /// recursive.
     public static boolean isSelector(int selector) {
         return selector >= 1 && selector <= 5;
@@ -89,19 +89,19 @@ public final class Watches {
             case 3 -> Watcher.ALL;
             case 4 -> Watcher.PERSISTENT;
             case 5 -> Watcher.RECURSIVE;
-            default -> throw Invariant.broken("there is no kind of watch with the number %s", selector);
+            default -> throw Invariant.broken("unknown watcher type %s", selector);
         };
     }
 
-    /// Whether the watcher has a watch on exactly this path that `selector` is about.
+    /// Whether `watcher` has a watch of the type `selector` on exactly this path.
     public boolean has(long watcher, String path, int selector) {
         byte[] watchedPath = watchedPaths.at(path);
         return watchedPath != null && (WatchedPath.modesOf(watchedPath, watcher) & modesOf(selector)) != 0;
     }
 
-    /// Removes what {@link #has} asks for.
+    /// Removes the watches of the type `selector` that `watcher` has on exactly this path.
     ///
-    /// @return whether there was anything
+    /// @return whether any watch was removed
     public boolean remove(long watcher, String path, int selector) {
         byte[] watchedPath = watchedPaths.at(path);
         int modes = modesOf(selector);
@@ -112,7 +112,7 @@ public final class Watches {
         return true;
     }
 
-    /// Forgets a watcher and all its watches.
+    /// Removes a watcher and all its watches.
     public void drop(long watcher) {
         Watcher who = watchers.get(watcher);
         if (who != null) {
@@ -144,7 +144,7 @@ public final class Watches {
     }
 
     private Watcher known(long watcher) {
-        return Invariant.present(watchers.get(watcher), "nobody knows watcher %s, who watches something", watcher);
+        return Invariant.present(watchers.get(watcher), "watcher %s has a watch but is not registered", watcher);
     }
 
     private void account(int before, int after) {
@@ -156,7 +156,7 @@ public final class Watches {
         return Integer.signum(modes & Watcher.IN_DATA_TABLE) + Integer.signum(modes & Watcher.IN_CHILD_TABLE);
     }
 
-    /// Pairs of watcher and path in both tables together; a persistent watch is in both.
+    /// The number of (watcher, path) pairs in both tables. A persistent watch counts twice.
     public int count() {
         return count;
     }
@@ -165,12 +165,12 @@ public final class Watches {
         return watchedPaths.size();
     }
 
-    /// How many watchers have a watch.
+    /// The number of watchers that have at least one watch.
     public int watcherCount() {
         return watchersWithWatches;
     }
 
-    /// Told of each pair of watcher and path, once, for people who ask; in no particular order.
+    /// Receives each (watcher, path) pair once, in no particular order. Used for admin commands.
     public interface Visitor {
         void visit(long watcher, String path);
     }
@@ -188,23 +188,23 @@ public final class Watches {
 
     // ---- events
 
-    /// The znode `path` came into being.
+    /// Fires the watches for the creation of `path`.
     public void created(String path, Delivery delivery) {
         lookup++;
         notifyDataWatchers(EventType.CREATED, path, delivery);
         notifyParent(path, delivery);
     }
 
-    /// The znode `path` is gone.
+    /// Fires the watches for the deletion of `path`.
     public void deleted(String path, Delivery delivery) {
         lookup++;
         notifyDataWatchers(EventType.DELETED, path, delivery);
-        // Still the same lookup: who heard of it as a data watcher does not hear of it again as a child watcher.
+        // Use the same lookup, so that a watcher with a data watch and a child watch is notified only once.
         notifySpot(EventType.DELETED, path, Watcher.IN_CHILD_TABLE, delivery);
         notifyParent(path, delivery);
     }
 
-    /// The znode `path` has new data.
+    /// Fires the watches for a change to the data of `path`.
     public void dataChanged(String path, Delivery delivery) {
         lookup++;
         notifyDataWatchers(EventType.DATA_CHANGED, path, delivery);
@@ -229,7 +229,8 @@ public final class Watches {
         }
     }
 
-    /// Notifies the watchers of `path` itself that have any of `modes`, and takes the one-shot ones away.
+    /// Notifies the watchers of `path` itself that have any of `modes`, and removes the one-shot watches that
+    /// fired.
     private void notifySpot(EventType type, String path, int modes, Delivery delivery) {
         byte[] watchedPath = watchedPaths.at(path);
         if (watchedPath != null) {

@@ -1,11 +1,11 @@
-/// Who waits for which change, on this server.
+/// The watches of one server.
 ///
-/// Relies on {@link io.quorate.model} only. A watch belongs to one connection and one path, lives in memory,
-/// and goes with the connection. Promises that the same calls give the same notifications in the same order.
-/// What a newcomer gets wrong: what is looked up here is *whom* an event concerns; whether they may see it is
-/// the caller's question, and a one-shot watch is used up even if the answer is no.
+/// Depends only on {@link io.quorate.model}. A watch belongs to one connection and one path, is kept only in
+/// memory, and is removed when the connection closes. The same calls give the same notifications in the same
+/// order. Note that this package only finds the watchers of an event. The caller checks their read permission,
+/// and a one-shot watch is consumed even if that check fails.
 ///
-/// | kind | set by | one-shot | hears of |
+/// | kind | set by | one-shot | fires on |
 /// | --- | --- | --- | --- |
 /// | data | getData, exists | yes | created, data changed, deleted of the znode |
 /// | child | getChildren | yes | children changed, deleted of the znode |

@@ -18,7 +18,7 @@ class AccessControlTest {
     private static final Identity ALICE = new Identity("digest", "alice:hash");
     private static final Identity BOB = new Identity("digest", "bob:hash");
 
-    // ---- what an ACL grants
+    // ---- permission checks
 
     @Test
     void aZnodeWithoutEntriesIsOpen() {

@@ -111,13 +111,13 @@ class AuthenticationTest {
         assertThat(AuthSettings.DEFAULT.userName(Identity.SUPER)).isEmpty();
     }
 
-    // ---- schemes of others
+    // ---- custom schemes
 
-    /// Knows a word, and otherwise does what it likes.
+    /// A buggy custom scheme that throws on various inputs.
     private static final class Moody implements Scheme {
         @Override
         public String word() {
-            return "moody";
+            return "faulty";
         }
 
         @Override
@@ -126,7 +126,7 @@ class AuthenticationTest {
             if (text.isEmpty()) {
                 throw new IllegalStateException("credentials: none");
             }
-            return accepted(new Identity("moody", text));
+            return accepted(new Identity("faulty", text));
         }
 
         @Override
@@ -152,29 +152,29 @@ class AuthenticationTest {
 
     @Test
     void aSchemeOfOthersJudgesAsBuiltInOnesDo() {
-        List<Identity> who = List.of(new Identity("moody", "1"));
+        List<Identity> who = List.of(new Identity("faulty", "1"));
 
-        assertThat(present(FOREIGN, "moody", "1")).isEqualTo(accepted(who.getFirst()));
-        assertThat(FOREIGN.resolve(List.of(new Acl(Acl.READ, new Identity("moody", "12"))), who))
+        assertThat(present(FOREIGN, "faulty", "1")).isEqualTo(accepted(who.getFirst()));
+        assertThat(FOREIGN.resolve(List.of(new Acl(Acl.READ, new Identity("faulty", "12"))), who))
                 .hasSize(1);
         assertThat(FOREIGN.resolve(List.of(new Acl(Acl.READ, new Identity("auth", ""))), who))
                 .containsExactly(new Acl(Acl.READ, who.getFirst()));
-        assertThat(FOREIGN.allows(List.of(new Acl(Acl.READ, new Identity("moody", "12"))), Acl.READ, who))
+        assertThat(FOREIGN.allows(List.of(new Acl(Acl.READ, new Identity("faulty", "12"))), Acl.READ, who))
                 .isTrue();
-        assertThat(FOREIGN.allows(List.of(new Acl(Acl.READ, new Identity("moody", "2"))), Acl.READ, who))
+        assertThat(FOREIGN.allows(List.of(new Acl(Acl.READ, new Identity("faulty", "2"))), Acl.READ, who))
                 .isFalse();
     }
 
     @Test
     void whateverASchemeOfOthersThrowsIsItsNo() {
-        List<Identity> who = List.of(new Identity("moody", "1"));
+        List<Identity> who = List.of(new Identity("faulty", "1"));
 
-        assertThat(present(FOREIGN, "moody", ""))
-                .isEqualTo(new Authentication.Refused("The authentication scheme \"moody\" cannot judge: it failed by"
-                        + " java.lang.IllegalStateException."));
-        assertThat(FOREIGN.resolve(List.of(new Acl(Acl.READ, new Identity("moody", "x"))), who))
+        assertThat(present(FOREIGN, "faulty", ""))
+                .isEqualTo(new Authentication.Refused(
+                        "The authentication scheme \"faulty\" failed: it threw" + " java.lang.IllegalStateException."));
+        assertThat(FOREIGN.resolve(List.of(new Acl(Acl.READ, new Identity("faulty", "x"))), who))
                 .isNull();
-        assertThat(FOREIGN.allows(List.of(new Acl(Acl.READ, new Identity("moody", "trouble"))), Acl.READ, who))
+        assertThat(FOREIGN.allows(List.of(new Acl(Acl.READ, new Identity("faulty", "trouble"))), Acl.READ, who))
                 .isFalse();
         assertThat(FOREIGN.userName(who.getFirst())).isEmpty();
     }

@@ -8,9 +8,8 @@ import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 import org.apache.zookeeper.server.auth.IPAuthenticationProvider;
 import org.junit.jupiter.api.Test;
 
-/// Ids are put together by chance, mostly almost right; ZooKeeper's own classes say what holds of them.
-/// Only signs are left out: it takes `+1` and `-1` for groups of an address, and here only digits are
-/// digits.
+/// Compares our schemes with ZooKeeper's on random, nearly valid ids. Signs are not tested: ZooKeeper accepts
+/// `+1` and `-1` as groups of an address, and Quorate accepts only digits.
 class SchemesAgainstZooKeeperTest {
     private static final int IDS = 200_000;
     private static final String[] IP_PARTS = {

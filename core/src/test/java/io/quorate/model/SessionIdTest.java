@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SessionIdTest {
-    /// Passwords that stock servers gave out, or that the rule gives for remarkable ids.
+    /// Passwords issued by ZooKeeper servers, and computed ones for edge-case ids.
     @ParameterizedTest
     @CsvSource(textBlock = """
             1000000000000001, 054cc74a37327db215e702e20c73f005

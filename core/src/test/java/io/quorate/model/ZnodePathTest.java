@@ -39,7 +39,7 @@ class ZnodePathTest {
     @Test
     void namesAForbiddenCharacterWithoutShowingIt() {
         assertThat(ZnodePath.problemWith("/a\u0000b"))
-                .isEqualTo("The path \"/a?b\" holds U+0000 at index 2, which is not allowed in a path.");
+                .isEqualTo("The path \"/a?b\" contains U+0000 at index 2, which is not allowed in a path.");
     }
 
     /// Every UTF-16 code unit, compared with ZooKeeper's own check.

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Children in parts, each of which fits into an answer.
+/// Tests paging through the children of a znode.
 class ChildrenPageTest {
     private static final String PAGES = "/zookeeper_children";
 
@@ -40,7 +40,7 @@ class ChildrenPageTest {
         return ((Response.Names) ask(OpCode.GET_CHILDREN, path).response()).names();
     }
 
-    /// So many bytes of names fit into an answer.
+    /// Limits a page to `bytes` of names.
     private void pagesOf(int bytes) {
         service.maxTxnBytes = 8 * bytes;
     }
@@ -55,9 +55,9 @@ class ChildrenPageTest {
         assertThat(names("/p" + PAGES + "/cc")).containsExactly("d");
         assertThat(names("/p" + PAGES + "/d")).isEmpty();
         assertThat(names("/p" + PAGES + "/bb"))
-                .as("behind a name that is not there")
+                .as("after a name that does not exist")
                 .containsExactly("c");
-        assertThat(names("/p")).as("a list of all").hasSize(5);
+        assertThat(names("/p")).as("without paging").hasSize(5);
     }
 
     @Test
@@ -119,7 +119,7 @@ class ChildrenPageTest {
         service.has("/p").has("/p/a").has("/p" + PAGES).has("/p" + PAGES + "/mine");
         assertThat(names("/p" + PAGES)).containsExactly("mine");
         assertThat(names("/p" + PAGES + "/mine")).isEmpty();
-        assertThat(names("/p" + PAGES + PAGES)).as("in parts").containsExactly("mine");
+        assertThat(names("/p" + PAGES + PAGES)).as("with paging").containsExactly("mine");
     }
 
     @Test
@@ -131,7 +131,7 @@ class ChildrenPageTest {
         assertThat(answer.results().getFirst().body()).isEqualTo(new Response.Names(List.of("a")));
     }
 
-    /// Others create and delete between any two parts.
+    /// Other clients create and delete children between pages.
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
     void whatIsThereAllTheTimeIsListedOnce(long seed) {
@@ -169,7 +169,7 @@ class ChildrenPageTest {
         }
     }
 
-    /// The last part costs no more than the first: all 24 megabytes of names take a moment.
+    /// Pages through 24 MB of names, which is fast only if the last page costs no more than the first.
     @Test
     void aMillionChildrenAreListed() {
         byte[] none = {};

@@ -35,7 +35,7 @@ class CreateTest {
         return service.errorOf(new Request.Create(OpCode.CREATE, path, null, List.of(acl), flags, 0));
     }
 
-    // ---- the order of the checks: of several faults, the first one is told
+    // ---- order of checks: the first error is reported
 
     @Test
     void flagsAreCheckedBeforeThePath() {
@@ -144,7 +144,8 @@ class CreateTest {
                 .isEqualTo(ErrorCode.BAD_ARGUMENTS);
     }
 
-    /// As they are logged by ZooKeeper, where the operation decides alone and the flags decide in a multi.
+    /// The expected txns are ZooKeeper's: the operation takes precedence on its own, and the flags do in a
+    /// multi.
     @ParameterizedTest
     @CsvSource(textBlock = """
             CREATE,           4, CREATE,           CREATE_CONTAINER
@@ -213,7 +214,7 @@ class CreateTest {
         assertThat(path(service.write(creation("/", 2)))).isEqualTo("/0000000000");
     }
 
-    // ---- what is created
+    // ---- the created znode
 
     @Test
     void create2AnswersWithTheStatToo() {
@@ -228,7 +229,7 @@ class CreateTest {
         for (int flags : new int[] {1, 3}) {
             assertThat(service.errorOf(creation("/e", flags))).isEqualTo(ErrorCode.EPHEMERAL_ON_LOCAL_SESSION);
             assertThat(service.errorOf(creation("no path", flags)))
-                    .as("before all else")
+                    .as("checked before the path")
                     .isEqualTo(ErrorCode.EPHEMERAL_ON_LOCAL_SESSION);
         }
         service.has("/p").hasContainer("/c");

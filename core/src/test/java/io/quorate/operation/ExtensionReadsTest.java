@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// What the reading operations of ClickHouse Keeper are answered.
+/// Tests ClickHouse Keeper's read operations.
 class ExtensionReadsTest {
     private static final int NO_LIMIT = -1;
     private static final Acl SECRET = grant(Acl.ALL & ~Acl.READ, Identity.ANYONE);
@@ -57,7 +57,7 @@ class ExtensionReadsTest {
         assertThat(list(null, 0).error()).isEqualTo(ErrorCode.MARSHALLING_ERROR);
     }
 
-    /// The names are the parent's to tell, all else is each child's own.
+    /// Names need read permission on the parent. Everything else needs it on each child.
     @Test
     void whatIsToldOfAChildHasToBeGrantedByIt() {
         service.has("/p/s", SECRET);

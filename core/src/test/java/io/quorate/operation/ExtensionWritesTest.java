@@ -22,7 +22,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// What becomes of the writing operations of ClickHouse Keeper, alone and in a multi: txns that ZooKeeper has, too.
+/// Tests ClickHouse Keeper's write operations, on their own and in a multi. They must become standard ZooKeeper
+/// txns.
 class ExtensionWritesTest {
     private static final int NO_LIMIT = -1;
     private static final Acl EVERYTHING_BUT_DELETE = grant(Acl.ALL & ~Acl.DELETE, Identity.ANYONE);
@@ -213,7 +214,7 @@ class ExtensionWritesTest {
                 .isInstanceOf(Txn.Multi.class);
         assertThat(service.prepareWithin(needed - 1, removeRecursive("/t", NO_LIMIT)))
                 .isEqualTo(failure(ErrorCode.NOT_EMPTY));
-        // Each of them fits, both do not.
+        // Each operation fits into a txn, but not both together.
         assertThat(service.prepareWithin(needed, multi(creation("/other", 0), removeRecursive("/t", NO_LIMIT))))
                 .isEqualTo(failure(ErrorCode.MARSHALLING_ERROR));
     }
@@ -224,7 +225,7 @@ class ExtensionWritesTest {
         assertThat(service.errorOf(removeRecursive("/t", NO_LIMIT))).isEqualTo(ErrorCode.NO_AUTH);
         assertThat(service.errorOf(removeRecursive("/t/a/x", NO_LIMIT))).isEqualTo(ErrorCode.NO_AUTH);
         assertThat(service.errorOf(removeRecursive("/t", 3))).isEqualTo(ErrorCode.NOT_EMPTY);
-        // A leaf needs no right of its own, as with delete.
+        // As with delete, the ACL of a leaf does not matter.
         assertThat(service.errorOf(removeRecursive("/t/b", NO_LIMIT))).isEqualTo(ErrorCode.OK);
         assertThat(service.as(Service.SUPER).errorOf(removeRecursive("/t", NO_LIMIT)))
                 .isEqualTo(ErrorCode.OK);
@@ -365,7 +366,7 @@ class ExtensionWritesTest {
         }
     }
 
-    /// A stat with one field that is wrong, and no word on the others.
+    /// Returns a stat in which one field is wrong and all others are -1 (not compared).
     private static Stat onlyWrong(int field, Stat stat) {
         return new Stat(
                 field == 0 ? stat.czxid() + 1 : -1,

@@ -20,7 +20,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// `/keeper`, by which clients learn what operations there are: shown, but in no tree.
+/// Tests the virtual znodes below `/keeper`, from which clients learn the supported operations.
 class FeatureNodesTest {
     private static final String FLAGS = "/keeper/feature_flags";
 
@@ -139,7 +139,7 @@ class FeatureNodesTest {
         assertThat(Service.path(service.write(creation("/keeper", 2)))).isEqualTo("/keeper0000000001");
     }
 
-    /// It was made before extensions were enabled, or under a leader that does not have them.
+    /// A real `/keeper` may have been created before extensions were enabled, or under a leader without them.
     @Test
     void aRealZnodeOfThatNameIsShownInsteadAndBelongsToItsMaker() {
         service.settings = WriteSettings.DEFAULT;

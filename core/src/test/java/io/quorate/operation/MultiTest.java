@@ -150,7 +150,7 @@ class MultiTest {
                 .isEqualTo(Answer.failed(ErrorCode.MARSHALLING_ERROR));
     }
 
-    /// Each member is small; the ACL makes the sum too large for a log record.
+    /// Each member fits into a txn, but together they are too large for a log record.
     @Test
     void aMultiThatGrowsTooLargeFailsAsAWhole() {
         List<Request> creations = new ArrayList<>();
@@ -161,7 +161,8 @@ class MultiTest {
                 .isEqualTo(Answer.failed(ErrorCode.MARSHALLING_ERROR));
     }
 
-    /// Its operations have been applied to check the next ones. That is not done twice, and makes no difference.
+    /// Preparing a multi applies its operations and caches the outcome. The cached outcome must equal a fresh
+    /// one.
     @Test
     void whatWasAppliedWhilePreparingIsTheSameAsTheTxnApplied() {
         service.has("/a").has("/a/b").has("/a/b/c");

@@ -32,12 +32,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Random requests of one client, put to a stock server and to the operations here. Everything must agree:
-/// notifications and their order, zxid, error and body, except for what clocks say and for the order of
-/// names.
+/// Sends random requests of one client to a ZooKeeper server and to our operations. Notifications and their
+/// order, zxids, errors and bodies must be equal, except for timestamps and the order of names.
 ///
-/// What is left out are the differences that are meant: empty paths, addWatch on invalid paths, flags that
-/// belong to another operation.
+/// Intended differences are not tested: empty paths, addWatch on invalid paths, and flags of another operation.
 class OperationsAgainstZooKeeperTest {
     private static final String EXTENDED_TYPES = "zookeeper.extendedTypesEnabled";
     private static final int REQUESTS = 4000;
@@ -102,7 +100,7 @@ class OperationsAgainstZooKeeperTest {
         compare(seed, WriteSettings.DEFAULT, directory);
     }
 
-    /// Apache reads the property with every request, so it is set for the whole of a test.
+    /// ZooKeeper reads the property on every request, so it must stay set during the whole test.
     @ParameterizedTest
     @MethodSource("seeds")
     void everyAnswerIsTheSameWithExtendedTypes(long seed, @TempDir Path directory) throws Exception {
@@ -175,7 +173,7 @@ class OperationsAgainstZooKeeperTest {
         return Operations.answer(request, applied.result());
     }
 
-    // ---- comparable text
+    // ---- formatting for comparison
 
     private static String text(StockServer.Reply reply) {
         return reply.notifications() + " " + reply.zxid() + " " + reply.error() + " " + text(reply.response());

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Limits on `/q`, which holds one byte itself, as do all that are created here.
+/// Tests quotas on `/q`. Each znode created here, including `/q`, has one byte of data.
 class QuotaTest {
     private final Service service = new Service();
 
@@ -156,7 +156,7 @@ class QuotaTest {
         assertThat(service.errorOf(new Request.SetData(usage, new byte[0], -1))).isEqualTo(ErrorCode.OK);
     }
 
-    /// Servers of ZooKeeper before 3.9.7 would fail when they read them.
+    /// ZooKeeper before 3.9.7 fails when it reads malformed limits.
     @Test
     void malformedLimitsAreRefused() {
         limit("count=5");

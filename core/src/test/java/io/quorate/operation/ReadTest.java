@@ -51,7 +51,7 @@ class ReadTest {
         assertThat(service.watches.count()).isZero();
     }
 
-    /// It is on another text than the one that changes.
+    /// The watch is registered for the empty path, but events are reported for `/`.
     @Test
     void aWatchOnTheEmptyPathIsKeptAndNeverFires() {
         assertThat(service.read(watching(OpCode.GET_CHILDREN, "")).error()).isEqualTo(ErrorCode.OK);
@@ -325,7 +325,7 @@ class ReadTest {
         assertThat(service.read(multi)).isEqualTo(Answer.failed(ErrorCode.BAD_ARGUMENTS));
     }
 
-    // ---- what is no read
+    // ---- requests that are not reads
 
     @Test
     void aRequestThatCouldNotBeReadIsAMarshallingError() {
@@ -340,7 +340,7 @@ class ReadTest {
         assertThat(service.read(creation("/a", 0))).isEqualTo(Answer.failed(ErrorCode.UNIMPLEMENTED));
     }
 
-    /// The watch hears of every change after what was read.
+    /// So the watch cannot miss a change after the read.
     @Test
     void aWatchIsLeftInTheSameStepAsTheRead() {
         service.has("/a").read(watching(OpCode.GET_DATA, "/a"));

@@ -21,7 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A service without replication or disk: every write is prepared, applied at once, and answered.
+/// A minimal server without replication or disk: each write is prepared, applied and answered at once.
 final class Service {
     static final Identity HOME = new Identity("ip", "127.0.0.1");
     static final Identity ALICE = new Identity("digest", "alice:hash");
@@ -41,26 +41,26 @@ final class Service {
     final List<String> remarks = new ArrayList<>();
     private Caller caller = new Caller(SESSION, 7, "127.0.0.1", List.of(HOME));
 
-    // ---- who asks
+    // ---- the caller
 
     Service as(Identity... identities) {
         caller = new Caller(caller.session(), caller.watcher(), caller.address(), List.of(identities));
         return this;
     }
 
-    /// As somebody who has read which extension operations there are.
+    /// Acts as a client that has read the feature znodes.
     Service knowing() {
         caller = new Caller(caller.session(), caller.watcher(), caller.address(), caller.identities(), true);
         return this;
     }
 
-    /// In a session that every server knows.
+    /// Switches to a global session, and creates it if needed.
     Service in(SessionId session) {
         tree = tree.sessions().get(session) == null ? with(session, tree) : tree;
         return inLocal(session);
     }
 
-    /// In a session that no txn has told of.
+    /// Switches to a local session.
     Service inLocal(SessionId session) {
         caller = new Caller(session, session.value(), caller.address(), caller.identities());
         return this;
@@ -75,14 +75,14 @@ final class Service {
         return caller.watcher();
     }
 
-    // ---- what is asked
+    // ---- executing requests
 
     Txn prepare(Request request) {
         return Operations.prepare(
                 request, caller, new WriteContext(tree, nowMillis, AuthSettings.DEFAULT, settings, remarks::add));
     }
 
-    /// The same with another limit to the size of txns.
+    /// Prepares a request with a different maximum txn size.
     Txn prepareWithin(int maxTxnBytes, Request request) {
         return Operations.prepare(
                 request,
@@ -90,7 +90,7 @@ final class Service {
                 new WriteContext(tree, nowMillis, AuthSettings.DEFAULT, maxTxnBytes, settings, remarks::add));
     }
 
-    /// The same while a member may be a ZooKeeper.
+    /// Prepares a request as if a member might be a ZooKeeper server.
     Txn prepareForZooKeepers(Request request) {
         return Operations.prepare(
                 request,
@@ -115,7 +115,7 @@ final class Service {
                         }));
     }
 
-    /// The txn goes through its encoding, as it does on the way to a log.
+    /// Executes a write. The txn is encoded and decoded, as it would be for the log.
     Answer write(Request request) {
         TxnHeader header = new TxnHeader(caller.session(), 1, tree.zxid().next(), nowMillis);
         Txn txn =
@@ -137,7 +137,7 @@ final class Service {
                 new ReadContext(tree, watches, recent, AuthSettings.DEFAULT, features, maxTxnBytes, reads));
     }
 
-    // ---- a world to ask about
+    // ---- test data
 
     Service has(String path) {
         return done(creation(path, 0));
@@ -221,7 +221,7 @@ final class Service {
         return new Acl(permissions, identity);
     }
 
-    /// The path that a create was answered with.
+    /// Returns the path in the reply to a create.
     static String path(Answer answer) {
         return switch (answer.response()) {
             case Response.Path(String path) when path != null -> path;

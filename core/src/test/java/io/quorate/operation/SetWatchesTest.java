@@ -20,7 +20,7 @@ import io.quorate.tree.RecentChanges;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// A client comes back after it has lost its connection, and asks for its watches again.
+/// Tests how a client restores its watches after a reconnect.
 class SetWatchesTest {
     private static final int CHILDREN = 1;
     private static final int DATA = 2;

@@ -24,9 +24,9 @@ import org.apache.zookeeper.server.NIOServerCnxnFactory;
 import org.apache.zookeeper.server.ServerCnxnFactory;
 import org.apache.zookeeper.server.ZooKeeperServer;
 
-/// A stock standalone server in this JVM, and one connection to it.
+/// A standalone ZooKeeper server in this JVM, with one connection to it.
 final class StockServer implements Closeable {
-    /// What came back for one request: the notifications before the reply, and the reply.
+    /// The reply to one request, and the notifications that arrived before it.
     record Reply(List<ServerMessage.Notification> notifications, Zxid zxid, int error, Response response) {}
 
     private final ServerCnxnFactory factory;

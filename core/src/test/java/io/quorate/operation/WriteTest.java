@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// delete, setData, setACL, deleteContainer, closeSession, and what is no write at all.
+/// Tests delete, setData, setACL, deleteContainer, closeSession, and requests that are not writes.
 class WriteTest {
     private static final Acl ONLY_READ = grant(Acl.READ, Identity.ANYONE);
     private static final Acl NOTHING = grant(Acl.ALL, ALICE);
@@ -211,7 +211,7 @@ class WriteTest {
         assertThat(service.tree.find("/theirs")).isNotNull();
     }
 
-    /// ZooKeeper writes a txn here that no server can read.
+    /// In this case ZooKeeper writes a txn that no server can read.
     @Test
     void aSessionWithMorePathsThanATxnHasRoomForClosesAllTheSame() {
         String longName = "x".repeat(300_000);
@@ -265,7 +265,7 @@ class WriteTest {
                 .isEqualTo(new Txn.Failed(ErrorCode.MARSHALLING_ERROR));
     }
 
-    // ---- what is no write
+    // ---- requests that are not writes
 
     @Test
     void aRequestThatCouldNotBeReadIsAFailedTxn() {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What would end a ZooKeeper is refused, and what it bears is not.
+/// Writes that would crash a ZooKeeper server must be rejected, and harmless ones accepted.
 class ZooKeeperLimitsTest {
     private static final Txn REFUSED = new Txn.Failed(ErrorCode.BAD_ARGUMENTS);
 
@@ -41,7 +41,7 @@ class ZooKeeperLimitsTest {
         return new Request.Delete(path, -1);
     }
 
-    /// What an earlier leader let through.
+    /// Creates a znode without checks, as an earlier leader might have.
     private void add(String path) throws KeeperException {
         TxnHeader header = new TxnHeader(SessionId.NONE, 0, service.tree.zxid().next(), 0);
         service.tree = service.tree
@@ -73,7 +73,7 @@ class ZooKeeperLimitsTest {
         addParents(deepest);
         assertThat(service.prepareForZooKeepers(creation(deepest))).isInstanceOf(Txn.Create.class);
         add(deepest);
-        // A quota makes it count the tree, by recursion in all releases.
+        // A quota makes ZooKeeper count the subtree, which is recursive in all releases.
         addParents("/zookeeper/quota/a/zookeeper_limits");
         add("/zookeeper/quota/a/zookeeper_limits");
         assertThatCode(() -> add("/zookeeper/quota/a/zookeeper_stats")).doesNotThrowAnyException();
@@ -105,7 +105,7 @@ class ZooKeeperLimitsTest {
         assertThatThrownBy(() -> zooKeeper.deleteNode(limits, 2)).isInstanceOf(NullPointerException.class);
     }
 
-    /// Of the releases up to 3.9.6.
+    /// Affects ZooKeeper up to 3.9.6.
     @Test
     void limitsThatEndAZooKeeperAtItsNextStartAreRefused() throws Exception {
         String limits = "/zookeeper/quota/zookeeper_limits_of_mine/a/zookeeper_limits";

@@ -3,11 +3,11 @@ package io.quorate.protocol;
 import java.util.HexFormat;
 import java.util.function.Consumer;
 
-/// Bytes as tests like to see them.
+/// Converts between bytes and hex text for tests.
 public final class Bytes {
     private Bytes() {}
 
-    /// Of hexadecimal text, in which blanks and bars only help the eye.
+    /// Parses hex text, ignoring whitespace and `|`.
     public static byte[] hex(String text) {
         return HexFormat.of().parseHex(text.replaceAll("[\\s|]", ""));
     }

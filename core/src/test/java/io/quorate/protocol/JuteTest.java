@@ -44,7 +44,7 @@ class JuteTest {
         assertThat(new JuteReader(hex("00000000")).readString()).isEmpty();
     }
 
-    /// The stock writer encodes the two halves of such a character on their own, and nobody can read the outcome.
+    /// ZooKeeper encodes each surrogate separately, and cannot read the result.
     @Test
     void charactersBeyondTheBasicPlaneAreRealUtf8() {
         byte[] bytes = written(out -> out.writeString("a\uD83D\uDE00"));
@@ -65,7 +65,8 @@ class JuteTest {
     void aLengthBeyondTheEndIsMalformed() {
         assertThatThrownBy(() -> new JuteReader(hex("7fffffff 00")).readBuffer())
                 .isInstanceOf(MalformedException.class)
-                .hasMessage("buffer at byte 0 announces 2147483647 bytes; expected -1 to 1, as many as are left");
+                .hasMessage(
+                        "buffer at byte 0 declares 2147483647 bytes; expected -1 to 1, the number of remaining bytes");
         assertThatThrownBy(() -> new JuteReader(hex("fffffffe 00")).readString())
                 .isInstanceOf(MalformedException.class);
     }
@@ -74,7 +75,7 @@ class JuteTest {
     void aCountThatTheRestCannotHoldIsMalformed() {
         assertThatThrownBy(() -> new JuteReader(hex("00000003 0000000000000000")).readCount(4))
                 .isInstanceOf(MalformedException.class)
-                .hasMessage("vector at byte 0 announces 3 elements; expected -1 to 2, as 8 bytes are left");
+                .hasMessage("vector at byte 0 declares 3 elements; expected -1 to 2, as 8 bytes are left");
         assertThat(new JuteReader(hex("00000002 0000000000000000")).readCount(4))
                 .isEqualTo(2);
         assertThat(new JuteReader(hex("ffffffff")).readCount(4)).isEqualTo(-1);

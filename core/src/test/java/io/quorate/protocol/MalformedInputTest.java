@@ -45,16 +45,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Valid bytes are damaged thousands of times, from a seed. A decoder may find what it likes, or throw a
-/// {@link MalformedException}; it may never throw anything else, and never allocate for what is only announced.
+/// Fuzzes the decoders with seeded corruptions of valid input. A decoder may return any result or throw {@link
+/// MalformedException}. It must not throw anything else, or allocate memory for an unchecked length.
 class MalformedInputTest {
     private static final int ROUNDS = 10_000;
     private static final int[] NASTY = {
         0, 1, -1, -2, 2, 7, 1 << 16, 2_097_150, 0x00ff_ffff, 0x1fff_ffff, Integer.MAX_VALUE, Integer.MIN_VALUE
     };
 
-    /// What an exception, its message and the objects for some bytes of input may take. A single trusted length of a
-    /// megabyte or more would break it.
+    /// Enough for an exception and the decoded objects. Allocating for one unchecked length of a megabyte
+    /// exceeds it.
     private static final long ALLOWED_BYTES = 256 * 1024;
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -72,7 +72,7 @@ class MalformedInputTest {
                     new Txn.Failed(ErrorCode.NO_AUTH))),
             new TxnDigest(2, 3));
 
-    /// One decoder, told to read everything.
+    /// Decodes the whole input.
     interface Decoder {
         void decode(byte[] bytes, Random random);
     }
@@ -88,8 +88,8 @@ class MalformedInputTest {
                 Arguments.of("setWatches2", request(setWatches), client()),
                 Arguments.of("reconfig", request(new Request.Reconfig("a", "b", null, 5)), client()),
                 Arguments.of("connect", new byte[45], connect()),
-                Arguments.of("multi answer", multiAnswer(), answer(OpCode.MULTI)),
-                Arguments.of("getACL answer", reply(new Response.AclAndStat(ACL, STAT)), answer(OpCode.GET_ACL)),
+                Arguments.of("multi reply", multiAnswer(), answer(OpCode.MULTI)),
+                Arguments.of("getACL reply", reply(new Response.AclAndStat(ACL, STAT)), answer(OpCode.GET_ACL)),
                 Arguments.of(
                         "children", reply(new Response.Names(List.of("a", "b", "c"))), answer(OpCode.GET_CHILDREN)),
                 Arguments.of("multi txn", TXN.encoded(), txn()),
@@ -286,7 +286,7 @@ class MalformedInputTest {
         }
     }
 
-    /// Listens to nothing.
+    /// Discards everything.
     private static final class Sink implements SnapshotSink {
         @Override
         public void session(SessionId session, int timeoutMillis) {}

@@ -13,7 +13,7 @@ import org.apache.jute.Record;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 
-/// The serialisation of the stock server, which knows better than we do.
+/// Serializes records with ZooKeeper's own classes, as the reference for our codecs.
 public final class Stock {
     private Stock() {}
 
@@ -29,7 +29,7 @@ public final class Stock {
         return bytes.toByteArray();
     }
 
-    /// Fills `blank`, which must take all the bytes.
+    /// Deserializes `bytes` into `blank`, and fails if any bytes are left over.
     public static <R extends Record> R read(byte[] bytes, R blank) {
         ByteArrayInputStream in = new ByteArrayInputStream(bytes);
         try {

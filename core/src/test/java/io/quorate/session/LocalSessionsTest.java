@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.model.SessionId;
 import org.junit.jupiter.api.Test;
 
-/// Ticks last 1000 ms here, and the clock starts at 10 000.
+/// A tick is 1000 ms, and the clock starts at 10,000.
 class LocalSessionsTest {
     private static final SessionId A = new SessionId(0xA);
     private static final SessionId B = new SessionId(0xB);

@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Ticks last 1000 ms here, and the clock starts at 10 000.
+/// A tick is 1000 ms, and the clock starts at 10,000.
 class SessionTrackerTest {
     private static final SessionId A = new SessionId(0xA);
     private static final SessionId B = new SessionId(0xB);
@@ -73,7 +73,7 @@ class SessionTrackerTest {
         assertThat(tracker.expire(16_000)).containsExactly(A, C, B);
     }
 
-    /// A server that has lost a rack of clients goes on serving the others.
+    /// When a whole rack of clients fails, the server must keep serving the others.
     @Test
     void veryManyExpireInPortionsAndTheRestStaysAliveUntilItsTurn() {
         List<SessionId> all = IntStream.rangeClosed(1, 2 * SessionTracker.MOST_AT_ONCE + 1)

@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class AclInternerTest {
-    /// It does not know which lists are still in use.
+    /// The cache cannot tell which lists are still in use, so it must limit their total size.
     @Test
     void longListsAreForgottenSoonerThanShortOnes() {
         assertThat(after(100, 30).byHash().size()).isEqualTo(101);

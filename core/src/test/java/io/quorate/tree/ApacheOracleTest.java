@@ -10,8 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The same txns for our tree and for that of Apache ZooKeeper, which must stay equal: results, stats,
-/// digest, and what is counted.
+/// Applies the same txns to our tree and to ZooKeeper's. Results, stats, digests and counters must stay equal.
 class ApacheOracleTest {
     private static final String EXTENDED_TYPES = "zookeeper.extendedTypesEnabled";
 
@@ -61,10 +60,9 @@ class ApacheOracleTest {
         assertThat(ours.pastDigests().list()).hasSize(3).isEqualTo(apache.pastDigests());
     }
 
-    /// As after a start from a snapshot that is newer than its name. Apache's tree goes wrong when that
-    /// replays the deletion of a znode whose later namesake has children: they stay, without being children
-    /// of anything, and when their creation comes again they are taken to be there. Ours goes with its
-    /// subtree, so only we are compared with the truth then.
+    /// Simulates a restart from a fuzzy snapshot. ZooKeeper's tree becomes inconsistent if the replay deletes a
+    /// znode that was later recreated with children: the children stay as orphans, and their replayed creation
+    /// fails. Our tree deletes the subtree, so in that case it is compared only with the expected final state.
     @ParameterizedTest
     @ValueSource(longs = {11, 12, 13, 14})
     void treesStayEqualWhenReplayStartsTooEarly(long seed) {

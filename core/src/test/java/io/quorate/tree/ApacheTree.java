@@ -25,7 +25,7 @@ import org.apache.zookeeper.server.TxnLogEntry;
 import org.apache.zookeeper.server.util.SerializeUtils;
 import org.jspecify.annotations.Nullable;
 
-/// The tree of Apache ZooKeeper, given the same txns, and its contents in our words.
+/// Wraps ZooKeeper's `DataTree`, to apply our txns to it and compare it with our tree.
 final class ApacheTree {
     private final DataTree tree = new DataTree();
 
@@ -49,7 +49,7 @@ final class ApacheTree {
                 .toList();
     }
 
-    /// Checks that `ours` holds the same znodes, to the last number.
+    /// Asserts that `ours` has exactly the same znodes, digest and counters.
     void assertSame(Tree ours) {
         List<String> paths = History.paths(ours);
         for (String path : paths) {

@@ -2,7 +2,7 @@ package io.quorate.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/// What must hold of the pages of any B-tree.
+/// Checks the structural invariants of a B-tree.
 final class BTreeShape {
     private BTreeShape() {}
 

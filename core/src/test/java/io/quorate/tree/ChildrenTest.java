@@ -22,21 +22,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Random children come, change and go, in the children and in a `java.util.TreeMap`. For names without
-/// surrogates, which have no place in paths, the order of bytes and the order of characters are the same.
+/// Compares {@link Children} with a `java.util.TreeMap` under random changes. Valid names have no surrogates,
+/// so byte order and character order are the same.
 class ChildrenTest {
     private static final String LETTERS = "ab-0129zäß水€";
 
     private Children children = Children.NONE;
     private final TreeMap<String, Znode> expected = new TreeMap<>();
 
-    /// Half of them are packed.
+    /// Znodes with an even version get the open ACL, so that they can be packed.
     private static Znode znode(String name, int version) {
         StoredStat stat = new StoredStat(1, 1, 1, 1, version, 0, 0, 0, 1);
         return Znode.at("/some/" + name, new ZnodeContent(null, version % 2 == 0 ? Acl.OPEN : null, stat));
     }
 
-    /// The same for what stands among children and for what was put there.
+    /// Returns an object whose identity survives storing the znode in {@link Children} and reading it back.
     private static @Nullable Object identity(@Nullable Znode znode) {
         return znode == null ? null : znode.packed();
     }
@@ -66,7 +66,7 @@ class ChildrenTest {
         BTreeShape.check(children);
     }
 
-    /// Whether a client is told of names that were strings, or of bytes that never were.
+    /// The pre-encoded names must give the same reply as a list of strings.
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 500, 20_000})
     void namesGoOutAsThoseOfAnyList(int count) {
@@ -109,7 +109,8 @@ class ChildrenTest {
         assertThat(children).isSameAs(Children.NONE);
     }
 
-    /// Sequential znodes, queues, hosts: names that begin alike, often for longer than anybody remembers.
+    /// The names of sequential znodes, queues and hosts share a prefix, which may be longer than the index
+    /// stores.
     @ParameterizedTest
     @ValueSource(strings = {"", "n-", "lock-of-somebody-", "host-", "host-0000", "äöü"})
     void areFoundByWhatTheirNamesDoNotHaveInCommon(String start) {

@@ -11,7 +11,7 @@ import io.quorate.protocol.txn.TxnHeader;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 
-/// Clients decide how deep a tree is, so nothing may need a stack as deep as that.
+/// Clients control the depth of the tree, so no code may recurse over it.
 final class DeepTreeTest {
     private static final int DEPTH = 5000;
     private static final int STACK_BYTES = 200_000;

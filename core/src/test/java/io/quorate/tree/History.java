@@ -17,8 +17,8 @@ import java.util.Objects;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/// A random past: txns as a leader makes them, each prepared on the tree that the ones before it left. Few
-/// sessions and few names, so that znodes come, go and come again.
+/// A random sequence of valid txns, each prepared on the tree after the previous ones. It uses few sessions and
+/// names, so that znodes are often deleted and recreated.
 final class History {
     record Step(TxnHeader header, Txn txn) {}
 
@@ -195,7 +195,7 @@ final class History {
         return options.get(random.nextInt(options.size()));
     }
 
-    /// All paths as clients say them.
+    /// Returns all paths in client format, with `/` for the root.
     static List<String> paths(Tree tree) {
         List<String> paths = new ArrayList<>();
         for (Iterator<ZnodeImage> znodes = tree.znodes(); znodes.hasNext(); ) {

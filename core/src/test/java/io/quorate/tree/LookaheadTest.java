@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Several lookups together find what each finds alone.
+/// Batched lookups must give the same results as single ones.
 class LookaheadTest {
     private static final String[] NAMES = {"a", "aa", "znode-", "znode-1", "znode-10", "znode-100", "水", "水€"};
 
@@ -87,7 +87,7 @@ class LookaheadTest {
                 .containsExactly(true, true, true, true, false);
     }
 
-    /// The next state must not answer from the one before.
+    /// A new tree must not use the prefetched znodes of the previous one.
     @Test
     void aChangeIsSeen() {
         Tree tree = Tree.fresh();

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Random insertions and removals, done to the map and to a `java.util.TreeMap`, which must stay equal; and
-/// the shape of the pages after each of them.
+/// Compares {@link OrderedMap} with a `java.util.TreeMap` under random insertions and removals, and checks the
+/// B-tree invariants.
 class OrderedMapTest {
     private static final int STEPS = 4000;
 

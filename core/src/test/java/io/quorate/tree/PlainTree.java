@@ -21,8 +21,8 @@ import java.util.TreeMap;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
-/// The dumb version: a map from paths to znodes, changed in place; everything else is counted by looking at
-/// all of it. The root's path is empty.
+/// A simple reference implementation of {@link Tree}: a mutable map from paths to znodes, with all counters
+/// computed by a full scan. The root's path is empty.
 final class PlainTree {
     static final class Node {
         byte @Nullable [] data = new byte[0];

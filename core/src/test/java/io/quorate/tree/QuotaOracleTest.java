@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The usage of quotas, in our tree and in that of Apache ZooKeeper, after the same txns. Quotas come and go, one
-/// inside the other, before and after what they count, and clients write into the znodes of usages.
+/// Compares the quota usage in our tree and in ZooKeeper's after the same txns. Quotas are created and deleted,
+/// nested, and set before or after their subtrees exist. Clients also write to usage znodes.
 class QuotaOracleTest {
     private static final SessionId SESSION = new SessionId(0x1234);
     private static final List<String> COUNTED = List.of("/a", "/a/b", "/a/b/c", "/a/d", "/ab", "/e", "/e/f", "/e/f/g");
@@ -155,7 +155,7 @@ class QuotaOracleTest {
         assertThat(QuotaText.isValid(null)).isFalse();
     }
 
-    /// Whoever leads refuses such a usage; a tree that has it all the same must make do with it.
+    /// The leader rejects a malformed usage, but a tree that already has one must tolerate it.
     @Test
     void aUsageThatCannotBeReadIsRightAfterTheNextStart() {
         quota("/a");
@@ -168,7 +168,7 @@ class QuotaOracleTest {
                 .isEqualTo(QuotaText.usage(1, 3));
     }
 
-    /// Limits that belong to no prefix limit nothing.
+    /// A limits znode without a prefix has no effect.
     @Test
     void theWholeTreeHasNoQuota() {
         for (String name : List.of("zookeeper_limits", "zookeeper_stats")) {

@@ -12,8 +12,8 @@ import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Txns are applied again over a tree that has their effects already, wholly or in part. The end must be as
-/// if each had been applied once.
+/// Replays txns on a tree that already includes some or all of their effects. The result must be the same as
+/// applying each txn once.
 class ReplayTest {
     private static final int LENGTH = 200;
 
@@ -73,8 +73,8 @@ class ReplayTest {
         }
     }
 
-    /// Apache's way to write a snapshot: it names it, takes the sessions, and then visits one znode after
-    /// the other, each with its stat and its children of that moment, while txns go on.
+    /// Writes a fuzzy snapshot as ZooKeeper does: it picks the zxid, copies the sessions, and then copies one
+    /// znode at a time while further txns are applied.
     private static final class Fuzzy {
         private final History history;
         private final Random random;

@@ -28,8 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What is read from a snapshot is what was written, in whatever order the znodes come, as long as parents
-/// come first.
+/// A loaded snapshot must equal the tree that was written, for any order with parents before children.
 class TreeBuilderTest {
     private final TreeBuilder builder = new TreeBuilder();
 
@@ -77,7 +76,8 @@ class TreeBuilderTest {
         assertSame(load(tree, images), tree);
     }
 
-    /// The digests of the source are those of txns or of images, which take another way.
+    /// Loading computes digests from encoded bytes, so this also checks that code against the digests from
+    /// txns.
     private void loadsWhatAFileOfItHolds(Tree tree) {
         SnapshotDecoder decoder = SnapshotDecoder.file(builder);
         SnapshotEncoder.file(tree).forEachRemaining(chunk -> {

@@ -19,9 +19,9 @@ import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The same txns for the tree and for the dumb version of it. Some are such as a leader makes, most are
-/// nonsense: wrong paths, missing parents, zxids that go backwards. After each one both must hold the same,
-/// and a digest computed from scratch must be the one that was kept.
+/// Applies the same txns to the tree and to its reference implementation. Some txns are valid, but most are
+/// not: bad paths, missing parents, decreasing zxids. After each txn the content must be equal, and the
+/// incremental digest must match one computed from scratch.
 class TreeModelTest {
     private static final List<String> PATHS = List.of(
             "",

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/// What each txn does to a tree, one rule at a time.
+/// Tests the effect of each txn type on a tree, one rule at a time.
 class TreeTest {
     private static final SessionId SESSION = new SessionId(0x1000_0000_0000_0001L);
     private static final SessionId OTHER = new SessionId(0x1000_0000_0000_0002L);

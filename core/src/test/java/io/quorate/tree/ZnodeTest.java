@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A znode gives back what was packed into it.
+/// A znode must return the values that were packed into it.
 class ZnodeTest {
     private static Znode packed(String path, byte[] data, StoredStat stat) {
         return Znode.at(path, new ZnodeContent(data, Acl.OPEN, stat));
@@ -53,7 +53,7 @@ class ZnodeTest {
                 longs[random.nextInt(longs.length)]);
     }
 
-    /// Which takes a shorter way than any other change.
+    /// This update has a fast path, which must give the same result as building the znode anew.
     @Test
     void withAnotherHistoryOfItsChildrenItIsAsIfMadeSo() {
         Random random = new Random(2);
@@ -84,7 +84,7 @@ class ZnodeTest {
         assertThat(changed.data()).isEqualTo(data);
     }
 
-    /// Most have no children, little data and the usual ACL.
+    /// The common case: no children, small data and the open ACL.
     @Test
     void packedItIsBareBytesIfTheseTellAll() {
         Znode plain = packed("/a/b", new byte[] {1, 2}, new StoredStat(1, 2, 3, 4, 5, 6, 7, 8, 9));

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// The watch rules written down plainly, without a thought for cost.
+/// A simple, unoptimized reference implementation of {@link Watches}.
 final class PlainWatches {
     private enum Mode {
         STANDARD,
@@ -17,7 +17,7 @@ final class PlainWatches {
         RECURSIVE
     }
 
-    /// Path, watcher, modes.
+    /// The modes by path and watcher.
     private final Map<String, Map<Long, Set<Mode>>> data = new TreeMap<>();
 
     private final Map<String, Map<Long, Set<Mode>>> child = new TreeMap<>();

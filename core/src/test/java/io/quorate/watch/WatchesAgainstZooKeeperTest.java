@@ -19,8 +19,8 @@ import org.apache.zookeeper.server.ServerWatcher;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Random histories on ZooKeeper's own tree and on ours: each watcher must hear the same events in the same
-/// order. (The order among watchers is not compared; ZooKeeper's depends on hash codes.)
+/// Runs random operations on ZooKeeper's tree and on our watches. Each watcher must get the same events in the
+/// same order. The order among watchers is not compared, since ZooKeeper's depends on hash codes.
 class WatchesAgainstZooKeeperTest {
     private static final String[] PATHS = {"/a", "/a/b", "/a/b/c", "/a/d", "/e", "/e/f"};
     private static final int WATCHERS = 4;
@@ -92,7 +92,7 @@ class WatchesAgainstZooKeeperTest {
                 try {
                     stock.statNode(path, watchers[watcher]);
                 } catch (KeeperException.NoNodeException e) {
-                    // The watch is left all the same.
+                    // The watch is set anyway.
                 }
             }
             default -> {

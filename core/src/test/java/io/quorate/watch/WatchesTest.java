@@ -14,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A notification reads `watcher:type path` with the number of the type on the wire: 1 created, 2 deleted, 3
-/// data changed, 4 children changed.
+/// Notifications are written as `watcher:type path`, with the wire type: 1 created, 2 deleted, 3 data changed,
+/// 4 children changed.
 class WatchesTest {
     private static final List<Kind> KINDS = List.of(Kind.values());
     private static final long ME = 1;
@@ -44,8 +44,7 @@ class WatchesTest {
         return List.copyOf(heard);
     }
 
-    /// What a stock server sends to one client with a recursive watch on /, a persistent one on /w and a
-    /// child watch on /.
+    /// The expected events are those that ZooKeeper sends to a client with these three watches.
     @Test
     void severalWatchesOfOneClientAreHeardOnceForEachLookup() {
         watches.add(ME, "/", Kind.PERSISTENT_RECURSIVE);
@@ -249,7 +248,7 @@ class WatchesTest {
         assertThat(byPath.get("/q")).containsExactly(YOU);
     }
 
-    /// Enough for the table of paths to grow, and for many to stand where another belongs.
+    /// Enough paths to make the hash table grow and to cause many collisions.
     @Test
     void thousandsOfPathsComeAndGo() {
         Random random = new Random(1);
@@ -277,7 +276,7 @@ class WatchesTest {
         assertThat(watches.pathCount()).isEqualTo(expected.size());
     }
 
-    /// The compact tables against plain ones, over random histories.
+    /// Compares with the reference implementation on random operations.
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
     void behavesLikeThePlainModel(long seed) {

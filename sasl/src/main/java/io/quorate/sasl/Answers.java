@@ -10,7 +10,7 @@ import javax.security.sasl.AuthorizeCallback;
 import javax.security.sasl.RealmCallback;
 import org.jspecify.annotations.Nullable;
 
-/// What Java's mechanisms ask those who use them.
+/// Handles the callbacks of Java's SASL mechanisms.
 abstract class Answers implements CallbackHandler {
     @Override
     public void handle(Callback[] callbacks) throws IOException, UnsupportedCallbackException {
@@ -37,13 +37,13 @@ abstract class Answers implements CallbackHandler {
         }
     }
 
-    /// @param proposed by the mechanism: on a server's side whom the client says to be
+    /// @param proposed the mechanism's default name; on a server, the user name that the client sent
     abstract String name(@Nullable String proposed) throws IOException;
 
-    /// Null if there is nobody of that name.
+    /// Returns the password of a user, or null if the user is unknown.
     abstract @Nullable String password(@Nullable String name);
 
-    /// What somebody is called from now on who has proved to be `principal`. Whom he would rather be makes no
-    /// difference.
+    /// Returns the authorized id for an authenticated `principal`. An authorization id requested by the client
+    /// is ignored.
     abstract String authorized(String principal) throws IOException;
 }

@@ -5,7 +5,7 @@ import javax.security.sasl.SaslClient;
 import javax.security.sasl.SaslException;
 import org.jspecify.annotations.Nullable;
 
-/// The side that proves who it is.
+/// The client side of a SASL exchange.
 public final class ClientExchange implements Exchange {
     private static final byte[] NOTHING = {};
 
@@ -17,8 +17,8 @@ public final class ClientExchange implements Exchange {
         this.client = client;
     }
 
-    /// @param principal of the server, `service/host`, for Kerberos
-    /// @throws SaslException if the login lacks what the mechanism wants
+    /// @param principal the server's Kerberos principal, `service/host`
+    /// @throws SaslException if the login lacks the credentials that the mechanism needs
     public static ClientExchange begin(Login login, Service service, String principal) throws SaslException {
         var answers = new Answers() {
             @Override
@@ -60,7 +60,7 @@ public final class ClientExchange implements Exchange {
         return user;
     }
 
-    /// What it says first; empty if the other side has to begin.
+    /// Returns the initial token; empty if the mechanism starts with a challenge from the server.
     public byte[] opening() throws SaslException {
         byte[] first = client.hasInitialResponse() ? answer(NOTHING) : null;
         return first == null ? NOTHING : first;

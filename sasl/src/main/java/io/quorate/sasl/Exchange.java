@@ -3,18 +3,18 @@ package io.quorate.sasl;
 import javax.security.sasl.SaslException;
 import org.jspecify.annotations.Nullable;
 
-/// One side of an authentication under way. For one caller at a time.
+/// One side of a SASL authentication in progress. Not thread-safe.
 public interface Exchange extends AutoCloseable {
-    /// The answer to what the other side has said.
+    /// Evaluates a token from the peer.
     ///
-    /// @return the next token for the other side, which may be empty; null if there is nothing more to say
-    /// @throws SaslException if the other side has proved nothing
+    /// @return the next token to send, which may be empty, or null if there is nothing to send
+    /// @throws SaslException if authentication fails
     byte @Nullable [] answer(byte[] token) throws SaslException;
 
-    /// Whether this side has nothing left to hear.
+    /// Whether this side has completed the authentication and expects no more tokens.
     boolean isComplete();
 
-    /// Forgets keys and passwords.
+    /// Discards keys and passwords.
     @Override
     void close();
 }

@@ -16,11 +16,12 @@ import javax.security.auth.kerberos.KerberosTicket;
 import javax.security.sasl.SaslException;
 import org.jspecify.annotations.Nullable;
 
-/// Who this process is, as a section of the JAAS configuration says (`java.security.auth.login.config`).
+/// The credentials of this process, from a section of the JAAS configuration
+/// (`java.security.auth.login.config`).
 ///
-/// As in ZooKeeper, the modules' names do not decide the mechanism. A login that gives a Kerberos
-/// principal uses Kerberos, and its ticket is renewed after four fifths of its lifetime. One that gives
-/// no principal uses the names and passwords of the section.
+/// As in ZooKeeper, the result of the login selects the mechanism, not the module names. A login that yields a
+/// Kerberos principal uses Kerberos, and its ticket is renewed after 80 % of its lifetime. A login without a
+/// principal uses the user names and passwords in the section.
 public final class Login implements AutoCloseable {
     private static final double RENEWAL_AFTER = 0.8;
     private static final double JITTER = 0.05;
@@ -33,10 +34,10 @@ public final class Login implements AutoCloseable {
     private volatile @Nullable Subject subject;
     private @Nullable Thread renewing;
 
-    /// How tickets are renewed.
+    /// The settings for ticket renewal.
     ///
-    /// @param kinit the program that renews a ticket of the system's cache
-    /// @param leastPause between two renewals
+    /// @param kinit the program that renews a ticket in the system's ticket cache
+    /// @param leastPause the minimum time between two renewals
     public record Renewal(String kinit, Duration leastPause) {
         public static final Renewal USUAL = new Renewal("/usr/bin/kinit", Duration.ofMinutes(1));
     }
@@ -48,15 +49,16 @@ public final class Login implements AutoCloseable {
         this.listener = listener;
     }
 
-    /// What a section would log in by; null if no JAAS configuration is named, or it has no such section.
+    /// Returns the mechanism that a section would use, or null if there is no JAAS configuration or no such
+    /// section.
     ///
-    /// @throws LoginFailure if there is one that cannot be read
+    /// @throws LoginFailure if the JAAS configuration cannot be read
     public static @Nullable Mechanism mechanismOf(String section) throws LoginFailure {
         Section found = Section.named(section);
         return found == null ? null : found.expectedMechanism();
     }
 
-    /// A client's login with this password, without a JAAS configuration.
+    /// Creates a client login from a user name and password, without a JAAS configuration.
     public static Login withPassword(String user, String password) {
         return new Login(
                 new Section("(password)", List.of()),
@@ -65,9 +67,9 @@ public final class Login implements AutoCloseable {
                 ignored -> {});
     }
 
-    /// Logs in, as in release 0.1.0.
+    /// Logs in. This overload is kept for compatibility with release 0.1.0.
     ///
-    /// @param news receives a sentence for the log after each renewal of a ticket
+    /// @param news receives a log message after each ticket renewal
     /// @throws LoginFailure if the section is missing or the login fails
     public static Login of(String section, Renewal renewal, Consumer<String> news) throws LoginFailure {
         LoginListener listener = news instanceof LoginListener full ? full : news::accept;
@@ -76,12 +78,12 @@ public final class Login implements AutoCloseable {
 
     /// Logs in.
     ///
-    /// @throws LoginFailure if the section is missing or does not lead anywhere
+    /// @throws LoginFailure if the section is missing or the login fails
     public static Login of(String section, Renewal renewal, LoginListener listener) throws LoginFailure {
         Section found = Section.named(section);
         if (found == null) {
             throw new LoginFailure("There is no section " + section + " in the JAAS configuration ("
-                    + System.getProperty(Section.CONFIG, "-D" + Section.CONFIG + " names none") + ").");
+                    + System.getProperty(Section.CONFIG, "-D" + Section.CONFIG + " is not set") + ").");
         }
         Login login = new Login(found, found.options(), renewal, listener);
         try {
@@ -97,7 +99,7 @@ public final class Login implements AutoCloseable {
     private void begin() throws LoginFailure {
         Subject first = section.login();
         if (first.getPrincipals().isEmpty() && !section.namesKerberos()) {
-            // A module may take name and password from elsewhere than its options.
+            // A custom module may supply the user name and password as credentials instead of options.
             first.getPublicCredentials(String.class).stream()
                     .findFirst()
                     .ifPresent(user -> options.put("username", user));
@@ -110,7 +112,7 @@ public final class Login implements AutoCloseable {
         }
     }
 
-    /// What the section calls itself.
+    /// The name of the JAAS section.
     public String section() {
         return section.name();
     }
@@ -119,19 +121,19 @@ public final class Login implements AutoCloseable {
         return subject == null ? Mechanism.DIGEST_MD5 : Mechanism.GSSAPI;
     }
 
-    /// What the section says to its module; null if it does not say that.
+    /// Returns an option of the section, or null if it is not set.
     @Nullable
     String option(String name) {
         return options.get(name);
     }
 
-    /// The password of a user who may come in; null if nobody is called like that.
+    /// Returns the password of a user that may connect, or null if the user is unknown.
     @Nullable
     String passwordOf(String user) {
         return options.get(Section.USER + user);
     }
 
-    /// Who this process is to Kerberos; null with passwords.
+    /// The Kerberos principal of this process, or null for a password login.
     public @Nullable String principal() {
         Subject known = subject;
         return known == null
@@ -139,7 +141,8 @@ public final class Login implements AutoCloseable {
                 : known.getPrincipals(KerberosPrincipal.class).iterator().next().getName();
     }
 
-    /// Who this process is to others; null if the section only has names and passwords of those.
+    /// The principal or user name of this process, or null if the section only lists the users that may
+    /// connect.
     public @Nullable String user() {
         String known = principal();
         if (known != null) {
@@ -153,15 +156,15 @@ public final class Login implements AutoCloseable {
         T run() throws SaslException;
     }
 
-    /// Does something in the name of this login.
+    /// Runs `action` as the subject of this login.
     <T extends @Nullable Object> T as(Work<T> work) throws SaslException {
         try {
             return Subject.callAs(subject, work::run);
         } catch (CompletionException e) {
-            // Java's mechanisms fail in other ways at some malformed tokens.
+            // Java's mechanisms throw unchecked exceptions for some malformed tokens.
             throw e.getCause() instanceof SaslException failure
                     ? failure
-                    : new SaslException("a token that cannot be read", e.getCause());
+                    : new SaslException("malformed SASL token", e.getCause());
         }
     }
 
@@ -176,7 +179,7 @@ public final class Login implements AutoCloseable {
 
     // ---- renewal
 
-    /// Until it is interrupted. Whoever only accepts others needs no ticket, and nothing is renewed.
+    /// Renews the ticket until interrupted. A login that only accepts connections has no ticket to renew.
     private void renew() {
         try {
             KerberosTicket ticket = ticket();
@@ -186,7 +189,7 @@ public final class Login implements AutoCloseable {
                 ticket = ticket();
             }
         } catch (InterruptedException ignored) {
-            // The login is over.
+            // The login was closed.
         }
     }
 
@@ -195,7 +198,7 @@ public final class Login implements AutoCloseable {
             if (Boolean.parseBoolean(options.get("useTicketCache"))) {
                 renewCache();
             }
-            // Another subject, so that whoever uses the old one just now is not disturbed.
+            // Log in with a new subject, so that exchanges that still use the old one are not affected.
             subject = ofKerberos(section.login());
             listener.attempted(LoginListener.Attempt.TICKET_RENEWAL, user(), true);
             listener.said("The Kerberos ticket of " + principal() + " has been renewed.");
@@ -212,11 +215,11 @@ public final class Login implements AutoCloseable {
                 .start();
         if (!kinit.waitFor(SECONDS_FOR_KINIT, TimeUnit.SECONDS) || kinit.exitValue() != 0) {
             kinit.destroyForcibly();
-            throw new IOException(renewal.kinit() + " -R has not succeeded");
+            throw new IOException(renewal.kinit() + " -R failed or timed out");
         }
     }
 
-    /// That with which other tickets are got.
+    /// Returns the ticket-granting ticket, or null if there is none.
     private @Nullable KerberosTicket ticket() {
         Subject known = subject;
         if (known == null) {

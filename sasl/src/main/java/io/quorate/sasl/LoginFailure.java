@@ -1,6 +1,6 @@
 package io.quorate.sasl;
 
-/// A section of the JAAS configuration that is of no use, told so that its author can mend it.
+/// Thrown when a JAAS login fails or its configuration is unusable. The message is meant for the operator.
 public final class LoginFailure extends Exception {
     private static final long serialVersionUID = 1L;
 

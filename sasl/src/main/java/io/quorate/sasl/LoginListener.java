@@ -3,17 +3,17 @@ package io.quorate.sasl;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Is told what becomes of a {@link Login}. It is a `Consumer` so that a lambda is not ambiguous
-/// between the two forms of `Login.of`.
+/// Receives the events of a {@link Login}. It extends `Consumer` so that a lambda is not ambiguous between the
+/// two overloads of `Login.of`.
 @FunctionalInterface
 public interface LoginListener extends Consumer<String> {
-    /// What a login does to get its credentials.
+    /// The kinds of attempts to obtain credentials.
     enum Attempt {
         LOGIN,
         TICKET_RENEWAL
     }
 
-    /// A sentence for the log: a ticket has been renewed, or could not be.
+    /// Receives a log message about a successful or failed ticket renewal.
     void said(String sentence);
 
     @Override
@@ -21,8 +21,8 @@ public interface LoginListener extends Consumer<String> {
         said(sentence);
     }
 
-    /// For the audit log. With passwords there is one login, which succeeds.
+    /// Reports an attempt, for the audit log. A password login makes one attempt, which succeeds.
     ///
-    /// @param user the Kerberos principal or the name; null if the section of the JAAS configuration has neither
+    /// @param user the Kerberos principal or user name; null if the JAAS section has neither
     default void attempted(Attempt attempt, @Nullable String user, boolean successful) {}
 }

@@ -3,9 +3,9 @@ package io.quorate.sasl;
 import javax.security.sasl.SaslException;
 import org.jspecify.annotations.Nullable;
 
-/// The two ways that ZooKeeper knows.
+/// The two SASL mechanisms that ZooKeeper supports.
 public enum Mechanism {
-    /// A user and a password, which both sides know.
+    /// A user name and a shared password.
     DIGEST_MD5("DIGEST-MD5"),
     /// Kerberos.
     GSSAPI("GSSAPI");
@@ -16,15 +16,16 @@ public enum Mechanism {
         this.word = word;
     }
 
-    /// What the protocol calls it.
+    /// The standard SASL name of the mechanism.
     String word() {
         return word;
     }
 
-    /// @throws SaslException if Java has made nothing: an operator may switch mechanisms off
+    /// @throws SaslException if `exchange` is null, which means that the mechanism is disabled in this JVM
     <T> T made(@Nullable T exchange) throws SaslException {
         if (exchange == null) {
-            throw new SaslException("this Java has " + word + " switched off (jdk.sasl.disabledMechanisms)");
+            throw new SaslException(
+                    "the SASL mechanism " + word + " is disabled in this JVM (jdk.sasl.disabledMechanisms)");
         }
         return exchange;
     }

@@ -2,8 +2,8 @@ package io.quorate.sasl;
 
 import javax.security.sasl.SaslException;
 
-/// What somebody is called from now on who has proved to be a certain principal.
+/// Maps an authenticated principal to its user name.
 public interface Naming {
-    /// @throws SaslException if that one has no business here
+    /// @throws SaslException if the principal is not allowed to connect
     String of(String principal) throws SaslException;
 }

@@ -12,11 +12,11 @@ import org.jspecify.annotations.Nullable;
 record Principal(String service, String host, String realm) {
     private static final Pattern FORM = Pattern.compile("([^/@]+)(?:/([^/@]+))?(?:@([^/@]+))?");
 
-    /// @throws SaslException if it is none
+    /// @throws SaslException if `text` is not a valid principal
     static Principal parse(String text) throws SaslException {
         Matcher matcher = FORM.matcher(text);
         if (!matcher.matches()) {
-            throw new SaslException("\"" + text + "\" is no Kerberos principal; expected name/host@REALM");
+            throw new SaslException("\"" + text + "\" is not a Kerberos principal; expected name/host@REALM");
         }
         return new Principal(matcher.group(1), orEmpty(matcher.group(2)), orEmpty(matcher.group(3)));
     }

@@ -9,27 +9,28 @@ import javax.security.auth.kerberos.KerberosPrincipal;
 import javax.security.sasl.SaslException;
 import org.jspecify.annotations.Nullable;
 
-/// What principals are called in ACLs. By default `app/host@REALM` stays as it is, unless the realm is this
-/// machine's own; rules as Hadoop has them (`auth_to_local`) may make another name of the first part:
+/// Maps Kerberos principals to the user names in ACLs. Rules in Hadoop's `auth_to_local` syntax produce a short
+/// name, to which host and realm can be appended. The `DEFAULT` rule accepts principals of the default realm.
 ///
 /// ```
 /// RULE:[2:$1.$2@$0](.*@EXAMPLE\.COM)s/@.*//   DEFAULT
 /// ```
 ///
-/// A rule is for principals with so many parts before the `@` (2), makes a text of them (`$0` is the realm), and
-/// counts if the text matches what stands in parentheses; then it replaces. The first that counts decides.
+/// A rule applies to principals with the given number of components before the `@` (here 2). It formats them as
+/// a string (`$0` is the realm). If the string matches the pattern in parentheses, the rule applies its
+/// substitution. The first matching rule wins.
 ///
 /// @param rules in the order in which they are tried
-/// @param keepsHost whether `/host` stays behind the name
-/// @param keepsRealm whether `@REALM` does
+/// @param keepsHost whether `/host` is appended to the short name
+/// @param keepsRealm whether `@REALM` is appended to the short name
 public record PrincipalNames(List<Rule> rules, String ownRealm, boolean keepsHost, boolean keepsRealm)
         implements Naming {
     private static final Pattern ANY = Pattern.compile(
             "\\s*(?:(DEFAULT)|RULE:\\[(\\d+):([^]]*)](?:\\(([^)]*)\\))?" + "(?:s/([^/]*)/([^/]*)/(g)?)?)\\s*");
 
-    /// One rule; null parts are missing.
+    /// One mapping rule. Omitted patterns are null.
     ///
-    /// @param parts how many a principal must have before the `@`; 0 in `DEFAULT`
+    /// @param parts the number of components that a principal must have before the `@`; 0 for `DEFAULT`
     public record Rule(
             int parts,
             String text,
@@ -65,8 +66,8 @@ public record PrincipalNames(List<Rule> rules, String ownRealm, boolean keepsHos
         rules = List.copyOf(rules);
     }
 
-    /// @param rules one or more, as above
-    /// @throws IllegalArgumentException naming the place that is no rule
+    /// @param rules one or more rules in the syntax above
+    /// @throws IllegalArgumentException if a rule is malformed; the message quotes it
     public static PrincipalNames parse(String rules, boolean keepsHost, boolean keepsRealm) {
         var all = new ArrayList<Rule>();
         Matcher matcher = ANY.matcher(rules);
@@ -74,7 +75,8 @@ public record PrincipalNames(List<Rule> rules, String ownRealm, boolean keepsHos
         while (at < rules.length()) {
             if (!matcher.find(at) || matcher.start() != at) {
                 throw new IllegalArgumentException("\"" + rules.substring(at)
-                        + "\" is no rule for principals; expected DEFAULT or RULE:[2:$1@$0](condition)s/this/that/");
+                        + "\" is not a valid auth_to_local rule;"
+                        + " expected DEFAULT or RULE:[2:$1@$0](condition)s/this/that/");
             }
             all.add(rule(matcher));
             at = matcher.end();
@@ -96,7 +98,7 @@ public record PrincipalNames(List<Rule> rules, String ownRealm, boolean keepsHos
                     matcher.group(7) != null);
         } catch (PatternSyntaxException e) {
             throw new IllegalArgumentException(
-                    "\"" + matcher.group().strip() + "\" is no rule for principals: " + e.getMessage(), e);
+                    "\"" + matcher.group().strip() + "\" is not a valid auth_to_local rule: " + e.getMessage(), e);
         }
     }
 
@@ -104,7 +106,7 @@ public record PrincipalNames(List<Rule> rules, String ownRealm, boolean keepsHos
         return text == null ? null : Pattern.compile(text);
     }
 
-    /// That of principals without one; empty where Kerberos is not set up.
+    /// Returns the default Kerberos realm; empty if Kerberos is not configured.
     private static String realmOfThisMachine() {
         try {
             return new KerberosPrincipal("anybody").getRealm();
@@ -113,7 +115,7 @@ public record PrincipalNames(List<Rule> rules, String ownRealm, boolean keepsHos
         }
     }
 
-    /// @throws SaslException if no rule counts
+    /// @throws SaslException if no rule matches
     @Override
     public String of(String text) throws SaslException {
         Principal principal = Principal.parse(text);
@@ -131,12 +133,12 @@ public record PrincipalNames(List<Rule> rules, String ownRealm, boolean keepsHos
             String name = rule.apply(principal, ownRealm);
             if (name != null) {
                 if (name.indexOf('/') >= 0 || name.indexOf('@') >= 0) {
-                    throw new SaslException(
-                            "the rules make \"" + name + "\" of " + principal + ", which is no short name");
+                    throw new SaslException("the auth_to_local rules map " + principal + " to \"" + name
+                            + "\", which is not a short name");
                 }
                 return name;
             }
         }
-        throw new SaslException("no rule for principals is about " + principal);
+        throw new SaslException("no auth_to_local rule matches " + principal);
     }
 }

@@ -16,17 +16,17 @@ import org.jspecify.annotations.Nullable;
 record Section(String name, List<AppConfigurationEntry> modules) {
     static final String CONFIG = "java.security.auth.login.config";
 
-    /// The beginning of an option that gives a user's password.
+    /// The prefix of an option that defines a user's password.
     static final String USER = "user_";
 
-    /// ZooKeeper's module, in any package, and Kafka's two. They only pass their options on, so
-    /// their classes need not be on the class path.
+    /// ZooKeeper's module, in any package, and Kafka's two. They only hold options, so their classes need not
+    /// be on the class path.
     private static final List<String> PASSWORD_MODULES = List.of(
             "DigestLoginModule",
             "org.apache.kafka.common.security.plain.PlainLoginModule",
             "org.apache.kafka.common.security.scram.ScramLoginModule");
 
-    /// Null if no JAAS configuration is named, or it has no such section.
+    /// Returns the section, or null if there is no JAAS configuration or no such section.
     ///
     /// @throws LoginFailure if the configuration cannot be read
     static @Nullable Section named(String name) throws LoginFailure {
@@ -42,7 +42,8 @@ record Section(String name, List<AppConfigurationEntry> modules) {
         }
     }
 
-    /// Of all modules. As in ZooKeeper, the last one decides a user's password, and the first one the rest.
+    /// Merges the options of all modules. As in ZooKeeper, the last module wins for a user's password, and the
+    /// first for all other options.
     Map<String, String> options() {
         Map<String, String> options = new HashMap<>();
         for (AppConfigurationEntry module : modules) {
@@ -55,7 +56,7 @@ record Section(String name, List<AppConfigurationEntry> modules) {
         return options;
     }
 
-    /// Without a login, which alone can tell what an unknown module does.
+    /// Guesses the mechanism without logging in. For a custom module, only a login gives a certain answer.
     Mechanism expectedMechanism() {
         boolean hasUsers = options().keySet().stream().anyMatch(key -> key.startsWith(USER));
         return others().findAny().isEmpty() || (hasUsers && !namesKerberos()) ? Mechanism.DIGEST_MD5 : Mechanism.GSSAPI;
@@ -65,7 +66,7 @@ record Section(String name, List<AppConfigurationEntry> modules) {
         return others().anyMatch(module -> module.getLoginModuleName().endsWith("Krb5LoginModule"));
     }
 
-    /// Runs the modules that do more than pass on passwords. The subject is empty if there are none.
+    /// Runs all modules except the password modules. The subject is empty if there are no other modules.
     Subject login() throws LoginFailure {
         Subject subject = new Subject();
         AppConfigurationEntry[] others = others().toArray(AppConfigurationEntry[]::new);
@@ -79,7 +80,7 @@ record Section(String name, List<AppConfigurationEntry> modules) {
             }
         };
         try {
-            // Only the first form uses the security property auth.login.defaultCallbackHandler.
+            // Only the two-argument constructor honors the security property auth.login.defaultCallbackHandler.
             LoginContext context = others.length == modules.size()
                     ? new LoginContext(name, subject)
                     : new LoginContext(name, subject, null, onlyOthers);
@@ -87,11 +88,11 @@ record Section(String name, List<AppConfigurationEntry> modules) {
             return subject;
         } catch (LoginException | SecurityException e) {
             throw new LoginFailure(
-                    "The login of section " + name + " of the JAAS configuration fails: " + e.getMessage(), e);
+                    "The login of section " + name + " of the JAAS configuration failed: " + e.getMessage(), e);
         }
     }
 
-    /// A password module always succeeds, so nothing runs after one that is `sufficient`.
+    /// The modules to run. A password module always succeeds, so none runs after a `sufficient` one.
     private Stream<AppConfigurationEntry> others() {
         return modules.stream()
                 .takeWhile(module -> !isForPasswords(module)

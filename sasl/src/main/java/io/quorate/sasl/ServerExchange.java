@@ -7,7 +7,7 @@ import javax.security.sasl.SaslException;
 import javax.security.sasl.SaslServer;
 import org.jspecify.annotations.Nullable;
 
-/// The side that wants to know who the other one is.
+/// The server side of a SASL exchange.
 public final class ServerExchange implements Exchange {
     private final Login login;
     private final SaslServer server;
@@ -17,16 +17,16 @@ public final class ServerExchange implements Exchange {
         this.server = server;
     }
 
-    /// @param extraPasswords of users whom the login does not name
-    /// @param naming of those who prove who they are
-    /// @throws SaslException if this Java has no such mechanism, or Kerberos no key
+    /// @param extraPasswords the passwords of additional users; they take precedence over the login's
+    /// @param naming maps the authenticated principal to a user name
+    /// @throws SaslException if the mechanism is unavailable, or the Kerberos key is missing
     public static ServerExchange begin(Login login, Service service, Map<String, String> extraPasswords, Naming naming)
             throws SaslException {
         var answers = new Answers() {
             @Override
             String name(@Nullable String proposed) throws IOException {
                 if (proposed == null) {
-                    throw new SaslException("a client without a name");
+                    throw new SaslException("the client sent no user name");
                 }
                 return proposed;
             }
@@ -70,7 +70,7 @@ public final class ServerExchange implements Exchange {
         return server.isComplete();
     }
 
-    /// What the other side is called, once the exchange is complete.
+    /// The user name of the authenticated peer. Valid once the exchange is complete.
     public String name() {
         return server.getAuthorizationID();
     }
@@ -88,7 +88,7 @@ public final class ServerExchange implements Exchange {
         try {
             disposal.run();
         } catch (SaslException ignored) {
-            // There was nothing to forget.
+            // There is nothing left to release.
         }
     }
 }

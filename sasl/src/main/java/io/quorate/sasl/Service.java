@@ -1,9 +1,9 @@
 package io.quorate.sasl;
 
-/// What both sides of an exchange with passwords must call the service alike.
+/// The service name for DIGEST-MD5, which must be the same on both sides.
 ///
-/// @param protocol such as `zookeeper`
-/// @param server stands for the host and is the realm as well
+/// @param protocol for example `zookeeper`
+/// @param server used as both the host name and the realm
 public record Service(String protocol, String server) {
     public static final Service CLIENTS = new Service("zookeeper", "zk-sasl-md5");
     public static final Service PEERS = new Service("zookeeper-quorum", "zk-quorum-sasl-md5");

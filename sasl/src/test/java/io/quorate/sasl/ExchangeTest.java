@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Both sides of an exchange by passwords, in one thread.
+/// Runs both sides of a DIGEST-MD5 exchange in one thread.
 final class ExchangeTest {
     private static final PrincipalNames NAMES = PrincipalNames.parse("DEFAULT", true, true);
 
@@ -57,7 +57,7 @@ final class ExchangeTest {
         return Login.of(section, Login.Renewal.USUAL, _ -> {});
     }
 
-    /// @return what the server calls the client
+    /// @return the user name that the server authenticated
     private static String talk(String clientSection, Map<String, String> more) throws Exception {
         return talk(login("Server"), login(clientSection), more);
     }
@@ -111,23 +111,23 @@ final class ExchangeTest {
                 .hasMessage("the section Nameless of the JAAS configuration has no username");
     }
 
-    /// A client may ask to be authorized as somebody else.
+    /// A client can request a different authorization id, which the server must ignore.
     @Test
     void nobodyIsKnownByAnotherNameThanTheOneHeHasProved() throws Exception {
         Map<String, String> users = Map.of("super", "secret", "eve@OTHER.ORG", "guest");
 
         assertThat(askToBe("super", "alice", "wonder", users, token -> token)).isEqualTo("alice");
         assertThatThrownBy(() -> askToBe("super", "eve@OTHER.ORG", "guest", users, token -> token))
-                .hasMessage("no rule for principals is about eve@OTHER.ORG");
+                .hasMessage("no auth_to_local rule matches eve@OTHER.ORG");
     }
 
-    /// Java's mechanism throws something else at such a number.
+    /// Java's mechanism throws an unchecked exception for this malformed number.
     @Test
     void aTokenThatCannotBeReadIsAFailedLogin() {
         assertThatThrownBy(() ->
                         askToBe("alice", "alice", "wonder", Map.of(), token -> token.replace("maxbuf=", "maxbuf=x")))
                 .isInstanceOf(SaslException.class)
-                .hasMessage("a token that cannot be read");
+                .hasMessage("malformed SASL token");
     }
 
     private static String askToBe(

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Each principal under each set of rules, as Apache's server would call it.
+/// Compares our mapping of principals with ZooKeeper's, for several sets of rules.
 final class PrincipalNamesTest {
     private static final String NOBODY = "(none)";
 
@@ -90,8 +90,8 @@ final class PrincipalNamesTest {
     @Test
     void whatIsNoRuleIsShown() {
         assertThatThrownBy(() -> PrincipalNames.parse("DEFAULT RULE:[x]", true, true))
-                .hasMessageStartingWith("\"RULE:[x]\" is no rule for principals; expected DEFAULT or RULE:");
+                .hasMessageStartingWith("\"RULE:[x]\" is not a valid auth_to_local rule; expected DEFAULT or RULE:");
         assertThatThrownBy(() -> PrincipalNames.parse("RULE:[1:$1](*)", true, true))
-                .hasMessageStartingWith("\"RULE:[1:$1](*)\" is no rule for principals: Dangling");
+                .hasMessageStartingWith("\"RULE:[1:$1](*)\" is not a valid auth_to_local rule: Dangling");
     }
 }

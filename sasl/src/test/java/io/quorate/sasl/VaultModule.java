@@ -5,7 +5,7 @@ import javax.security.auth.Subject;
 import javax.security.auth.callback.CallbackHandler;
 import javax.security.auth.spi.LoginModule;
 
-/// A company's own module: it gives no principal, and a password that is not in the JAAS file.
+/// A custom login module. It yields no principal, and a password that is not in the JAAS file.
 public final class VaultModule implements LoginModule {
     @Override
     public void initialize(Subject subject, CallbackHandler handler, Map<String, ?> state, Map<String, ?> options) {

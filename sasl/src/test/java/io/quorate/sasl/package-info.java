@@ -1,4 +1,4 @@
-/// Logins and exchanges without sockets; names against those that Apache's server gives.
+/// Tests logins and exchanges without sockets, and compares principal mapping with ZooKeeper's.
 @NullMarked
 package io.quorate.sasl;
 

@@ -9,8 +9,8 @@ import io.quorate.protocol.JuteReader;
 import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.MalformedException;
 
-/// The frames of a client's connection, both directions. A frame is handed over without its length, and whole; bytes
-/// left over at its end are ignored, as newer clients may say more than is understood here.
+/// Encodes and decodes the frames of a client connection. Frames are passed whole, without their length prefix.
+/// Trailing bytes are ignored, because newer clients may send additional fields.
 ///
 /// ```
 /// to the server     ConnectRequest     int protocolVersion, long lastZxidSeen, int timeOut, long sessionId,
@@ -24,10 +24,10 @@ public final class ClientCodec {
     /// The xid of notifications.
     public static final int NOTIFICATION_XID = -1;
 
-    /// The xid of pings and of their answers.
+    /// The xid of pings and their replies.
     public static final int PING_XID = -2;
 
-    /// The xid of auth packets and of their answers.
+    /// The xid of auth packets and their replies.
     public static final int AUTH_XID = -4;
 
     private static final int PROTOCOL_VERSION = 0;
@@ -37,16 +37,16 @@ public final class ClientCodec {
 
     private ClientCodec() {}
 
-    /// A request with the number that its answer must bear.
+    /// A request and the xid that its reply must carry.
     public record RequestFrame(int xid, Request request) {}
 
-    /// An answer whose body nobody has read yet. `errorCode` is the number of the wire, known to us or not; unless it
-    /// is 0 there is no body.
+    /// A reply whose body has not been decoded yet. `errorCode` is the raw wire value and may be unknown. There
+    /// is a body only if it is 0.
     public record ReplyFrame(int xid, Zxid zxid, int errorCode, JuteReader body) {}
 
-    /// A null password reads as an empty one, which fits no session.
+    /// A null password is read as an empty one, which matches no session.
     ///
-    /// @throws MalformedException if fields other than the last are missing
+    /// @throws MalformedException if any field except the last is missing
     public static ConnectRequest readConnectRequest(byte[] frame) {
         JuteReader in = new JuteReader(frame);
         int protocolVersion = in.readInt();
@@ -78,7 +78,7 @@ public final class ClientCodec {
 
     public static ConnectResponse readConnectResponse(byte[] frame) {
         JuteReader in = new JuteReader(frame);
-        // The protocol's version, which has been 0 forever.
+        // Skip the protocol version, which is always 0.
         in.readInt();
         int timeoutMillis = in.readInt();
         SessionId session = new SessionId(in.readLong());
@@ -92,15 +92,15 @@ public final class ClientCodec {
                 hasFlag && in.readBoolean());
     }
 
-    /// A body that cannot be decoded gives a {@link Request.Malformed}; an operation that nobody knows or that clients
-    /// may not ask for, a {@link Request.Unknown}.
+    /// Returns {@link Request.Malformed} if the body cannot be decoded, and {@link Request.Unknown} if the
+    /// operation is unknown or not allowed for clients.
     ///
     /// @throws MalformedException if the frame is too short for a header
     public static RequestFrame readRequest(byte[] frame) {
         return readRequest(new JuteReader(frame));
     }
 
-    /// The same for a frame that is all of `in`. The result shares nothing with the bytes of that.
+    /// Reads a request from the remaining bytes of `in`. The result does not share those bytes.
     public static RequestFrame readRequest(JuteReader in) {
         if (in.remaining() < REQUEST_HEADER_BYTES) {
             throw new MalformedException("request of " + in.remaining() + " bytes; expected at least the "
@@ -119,15 +119,15 @@ public final class ClientCodec {
         }
     }
 
-    /// The body alone: of a forwarded request, where operations of servers are allowed too.
+    /// Reads only the body, as in a forwarded request. Server-internal operations are allowed here.
     ///
-    /// @throws MalformedException if it cannot be decoded
+    /// @throws MalformedException if the body cannot be decoded
     public static Request readRequestBody(OpCode op, JuteReader in) {
         return RequestCodec.readBody(op, in);
     }
 
-    /// The inverse of {@link #readRequestBody}. What could not be read, {@link Request.Malformed} and
-    /// {@link Request.Unknown}, is written as no bytes, which a server finds just as malformed.
+    /// The inverse of {@link #readRequestBody}. {@link Request.Malformed} and {@link Request.Unknown} are
+    /// written as an empty body, which the receiving server also rejects.
     public static void writeRequestBody(Request request, JuteWriter out) {
         RequestCodec.writeBody(request, out);
     }
@@ -147,7 +147,7 @@ public final class ClientCodec {
             case ServerMessage.Handshake(ConnectResponse response) -> writeConnectResponse(response, out);
             case ServerMessage.Reply reply -> {
                 writeReplyHeader(reply.xid(), reply.zxid(), reply.error(), out);
-                // Whoever negotiates takes anything for a token, also the news that it was in vain.
+                // A SASL client reads a token from every reply, even from an error reply.
                 if (reply.error() == ErrorCode.OK || reply.body() instanceof Response.Token) {
                     ResponseCodec.write(reply.body(), out);
                 }
@@ -166,23 +166,23 @@ public final class ClientCodec {
         return new ReplyFrame(in.readInt(), new Zxid(in.readLong()), in.readInt(), in);
     }
 
-    /// The body of a reply without error.
+    /// Reads the body of a successful reply.
     ///
-    /// @throws MalformedException if it is no answer to `op`
+    /// @throws MalformedException if it is not a valid reply to `op`
     public static Response readResponse(OpCode op, JuteReader body) {
         return ResponseCodec.read(op, body);
     }
 
-    /// The body of a reply with {@link #NOTIFICATION_XID}; `zxid` is that of its header.
+    /// Reads the body of a reply with {@link #NOTIFICATION_XID}. `zxid` comes from the reply header.
     ///
-    /// @throws MalformedException if it is no event that a server sends
+    /// @throws MalformedException if it is not a valid watch event
     public static ServerMessage.Notification readNotification(Zxid zxid, JuteReader body) {
         int code = body.readInt();
         EventType type = EventType.of(code);
         if (type == null) {
             throw new MalformedException("event of type " + code + "; expected 1 to 4");
         }
-        // The state is that of the connection, which who reads this knows.
+        // Skip the connection state, which the caller already knows.
         body.readInt();
         return new ServerMessage.Notification(type, body.readNonNullString("path of an event"), zxid);
     }

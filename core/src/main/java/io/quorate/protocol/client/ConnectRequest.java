@@ -3,10 +3,10 @@ package io.quorate.protocol.client;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 
-/// The first frame of a client.
+/// The first frame that a client sends.
 ///
-/// @param hasReadOnlyFlag whether the trailing flag was sent at all; clients older than 3.4 omit it, and
-///     then it must be missing in the answer too
+/// @param hasReadOnlyFlag whether the trailing flag was sent. Clients older than 3.4 omit it, and the reply
+///     must then omit it too
 public record ConnectRequest(
         int protocolVersion,
         Zxid lastZxidSeen,

@@ -2,7 +2,7 @@ package io.quorate.protocol.client;
 
 import io.quorate.model.SessionId;
 
-/// The answer to a {@link ConnectRequest}. A timeout of 0 means: refused, the session is over.
+/// The reply to a {@link ConnectRequest}. A timeout of 0 means that the session has expired or was rejected.
 public record ConnectResponse(
         int timeoutMillis, SessionId session, byte[] password, boolean hasReadOnlyFlag, boolean readOnly) {
     public static ConnectResponse refused(boolean hasReadOnlyFlag, boolean readOnly) {

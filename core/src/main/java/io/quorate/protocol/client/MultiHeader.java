@@ -3,8 +3,8 @@ package io.quorate.protocol.client;
 import io.quorate.protocol.JuteReader;
 import io.quorate.protocol.JuteWriter;
 
-/// What stands before each part of a multi, in requests and in answers, and after the last: `int type, boolean done,
-/// int err`.
+/// The header before each operation of a multi request or reply, and after the last one: `int type, boolean
+/// done, int err`.
 record MultiHeader(int type, boolean done, int error) {
     /// The end of the list.
     static final MultiHeader DONE = new MultiHeader(-1, true, -1);

@@ -7,12 +7,12 @@ import io.quorate.model.Stat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What a client asks for, one record per shape of the wire. Nothing is validated here beyond what can
-/// be decoded; a `null` is what the wire calls null.
+/// A decoded client request, with one record per wire format. Fields are not validated, and are `null` if they
+/// were null on the wire.
 public sealed interface Request {
     OpCode op();
 
-    /// The znode that it is about; null if there is none, or not just one.
+    /// The path of the request, or null if it does not have exactly one.
     default @Nullable String path() {
         return null;
     }
@@ -23,13 +23,13 @@ public sealed interface Request {
     /// Answered from the state of the server that receives it.
     sealed interface Read extends Request {}
 
-    /// Not executed: answered with {@link #error()}, whatever the state is.
+    /// A request that is not executed but always answered with {@link #error()}.
     sealed interface Unserved extends Request {
         ErrorCode error();
     }
 
-    /// create, create2, createContainer, createTTL, createIfNotExists. `ttlMillis` is 0 except for createTTL; `flags`
-    /// is the number of the wire, checked when the operation is prepared.
+    /// create, create2, createContainer, createTTL, createIfNotExists. `ttlMillis` is 0 except for createTTL.
+    /// `flags` is the raw wire value, and is validated when the operation is prepared.
     record Create(
             OpCode op,
             @Nullable String path,
@@ -46,7 +46,7 @@ public sealed interface Request {
         }
     }
 
-    /// exists, getData, getChildren, getChildren2: a path and whether to leave a watch.
+    /// exists, getData, getChildren, getChildren2: a path and whether to set a watch.
     record Watchable(OpCode op, @Nullable String path, boolean watch) implements Read {}
 
     record SetData(@Nullable String path, byte @Nullable [] data, int version) implements Write {
@@ -73,7 +73,7 @@ public sealed interface Request {
         }
     }
 
-    /// In a multi, or alone as a read.
+    /// Valid inside a multi, or on its own as a read.
     record CheckNotExists(@Nullable String path, int version) implements Read {
         @Override
         public OpCode op() {
@@ -81,7 +81,7 @@ public sealed interface Request {
         }
     }
 
-    /// In a multi, or alone as a read. A field of `stat` that is -1 is not compared.
+    /// Valid inside a multi, or on its own as a read. Fields of `stat` that are -1 are not compared.
     record CheckStat(@Nullable String path, int version, Stat stat) implements Read {
         @Override
         public OpCode op() {
@@ -112,8 +112,8 @@ public sealed interface Request {
         }
     }
 
-    /// filteredList and listWithStatsAndData; the last two are false for the former. `filter` is the number of the
-    /// wire: 0 for all children, 1 without the ephemeral ones, 2 for these alone.
+    /// filteredList and listWithStatsAndData. `withStats` and `withData` are false for filteredList. `filter`
+    /// is the raw wire value: 0 for all children, 1 for non-ephemeral ones, 2 for ephemeral ones.
     record FilteredList(
             OpCode op, @Nullable String path, boolean watch, int filter, boolean withStats, boolean withData)
             implements Read {}
@@ -138,7 +138,8 @@ public sealed interface Request {
         }
     }
 
-    /// setWatches and setWatches2; the last two lists are empty for the former. Null lists read as empty.
+    /// setWatches and setWatches2. The two persistent lists are empty for setWatches. Null lists are read as
+    /// empty.
     record SetWatches(
             OpCode op,
             long relativeZxid,
@@ -164,7 +165,7 @@ public sealed interface Request {
         }
     }
 
-    /// Made by servers only: the session that a handshake asked for.
+    /// Server-internal: creates the session that a handshake requested.
     record CreateSession(int timeoutMillis) implements Write {
         @Override
         public OpCode op() {
@@ -172,7 +173,7 @@ public sealed interface Request {
         }
     }
 
-    /// Made by the leader only: remove a container or a TTL znode that has served its time.
+    /// Created only by the leader: deletes an empty container or an expired TTL znode.
     record DeleteContainer(String path) implements Write {
         @Override
         public OpCode op() {
@@ -188,8 +189,8 @@ public sealed interface Request {
         }
     }
 
-    /// A request that waited too long for its turn under load and is not looked at; answered with THROTTLED_OP. Made by
-    /// servers only.
+    /// Server-internal: a request that was queued too long under load. It is not executed, and is answered with
+    /// THROTTLED_OP.
     record Throttled(OpCode op) implements Unserved {
         @Override
         public ErrorCode error() {
@@ -197,7 +198,8 @@ public sealed interface Request {
         }
     }
 
-    /// An operation that clients may not send, or that nobody knows; answered with UNIMPLEMENTED, then closed.
+    /// An operation that is unknown or not allowed for clients. The server answers with UNIMPLEMENTED and
+    /// closes the connection.
     record Unknown(int code) implements Unserved {
         @Override
         public OpCode op() {

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The bodies of requests: what follows the header on a client's connection, in a multi, and in a forwarded request.
+/// Encodes and decodes request bodies: on a client connection, inside a multi, and in a forwarded request.
 final class RequestCodec {
     private static final Set<OpCode> IN_MULTI = Collections.unmodifiableSet(EnumSet.of(
             OpCode.CREATE,
@@ -40,7 +40,7 @@ final class RequestCodec {
 
     private RequestCodec() {}
 
-    /// @throws MalformedException if the bytes are no such request
+    /// @throws MalformedException if the bytes are not a valid body for `op`
     static Request readBody(OpCode op, JuteReader in) {
         return switch (op) {
             case CREATE, CREATE2, CREATE_CONTAINER, CREATE_TTL, CREATE_IF_NOT_EXISTS -> readCreate(op, in);
@@ -67,11 +67,11 @@ final class RequestCodec {
             case RECONFIG -> new Request.Reconfig(in.readString(), in.readString(), in.readString(), in.readLong());
             case CREATE_SESSION -> new Request.CreateSession(in.readInt());
             case DELETE_CONTAINER -> new Request.DeleteContainer(in.readNonNullString("path"));
-            case ERROR -> throw new MalformedException("operation -1 is no request; it marks errors in answers");
+            case ERROR -> throw new MalformedException("operation -1 is not a request; it marks errors in replies");
         };
     }
 
-    /// Requests that exist only because they could not be read have no bytes.
+    /// Writes nothing for {@link Request.Unserved} requests.
     static void writeBody(Request request, JuteWriter out) {
         switch (request) {
             case Request.Create create -> writeCreate(create, out);
@@ -168,7 +168,7 @@ final class RequestCodec {
         }
     }
 
-    /// Each operation follows a header of its own; a header that says "done" ends the list.
+    /// Each operation has its own header. A header with `done` set ends the list.
     private static Request readMulti(OpCode op, JuteReader in) {
         List<Request> operations = new ArrayList<>();
         MultiHeader header = MultiHeader.read(in);
@@ -187,8 +187,8 @@ final class RequestCodec {
                     + "; expected one of " + allowed);
         }
         Request operation = readBody(op, in);
-        // Alone, in createTTL and in what ZooKeeper does not have, another flag is a bad argument; otherwise ZooKeeper
-        // cannot even decode it in a multi.
+        // Inside a multi, ZooKeeper fails to decode a create with invalid flags. In createTTL, in extension
+        // operations and outside a multi, invalid flags give BAD_ARGUMENTS instead.
         if (operation instanceof Request.Create create
                 && create.op() != OpCode.CREATE_TTL
                 && create.op() != OpCode.CREATE_IF_NOT_EXISTS

@@ -8,12 +8,12 @@ import io.quorate.model.Stat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The body of a successful answer.
+/// The body of a successful reply.
 public sealed interface Response {
-    /// Takes a few bytes, however much the tree holds.
+    /// A body that is small regardless of the size of the tree.
     sealed interface Brief extends Response {}
 
-    /// No bytes.
+    /// A reply without a body.
     record Empty() implements Brief {}
 
     /// create, createIfNotExists, sync.
@@ -25,7 +25,7 @@ public sealed interface Response {
     /// exists, setData, setACL.
     record StatOnly(Stat stat) implements Brief {}
 
-    /// getData, reconfig. Nobody may write to `data`.
+    /// getData, reconfig. `data` must not be modified.
     record Data(byte @Nullable [] data, Stat stat) implements Response {}
 
     record AclAndStat(List<Acl> acl, Stat stat) implements Response {}
@@ -35,8 +35,8 @@ public sealed interface Response {
 
     record NamesAndStat(List<String> names, Stat stat) implements Response {}
 
-    /// listWithStatsAndData: the children, and of each its stat and its data, or empty lists where they were not asked
-    /// for.
+    /// listWithStatsAndData: the names of the children, with their stats and data. `stats` and `data` are empty
+    /// unless requested.
     record Listing(List<String> names, Stat stat, List<Stat> stats, List<byte @Nullable []> data) implements Response {}
 
     record Count(int count) implements Brief {}
@@ -52,11 +52,11 @@ public sealed interface Response {
     /// multi and multiRead, in the order of the operations.
     record Multi(List<Result> results) implements Response {}
 
-    /// multiRead in the words of ClickHouse Keeper: a part that failed has the type of its operation and no body.
+    /// multiRead in ClickHouse Keeper's format: a failed result has the type of its operation and no body.
     record MultiRead(List<Result> results) implements Response {}
 
-    /// One operation's part of a multi: on failure `error` with no body, else the body; `op` is the type
-    /// word of the result header (create2 for all creations that return a stat).
+    /// The result of one operation in a multi: a body, or an `error` without a body. `op` is the type in the
+    /// result header (create2 for all creates that return a stat).
     record Result(OpCode op, ErrorCode error, Response body) {
         public static Result failed(ErrorCode error) {
             return new Result(OpCode.ERROR, error, new Empty());

@@ -15,14 +15,13 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The bodies of answers: what follows the header of a reply without error, and each header in the
-/// answer to a multi.
+/// Encodes and decodes the bodies of successful replies, including the results inside a multi reply.
 final class ResponseCodec {
     private static final int STAT_BYTES = 68;
 
     private ResponseCodec() {}
 
-    /// @throws MalformedException if the bytes are no answer to `op`
+    /// @throws MalformedException if the bytes are not a valid reply to `op`
     static Response read(OpCode op, JuteReader in) {
         return switch (op) {
             case CREATE, CREATE_IF_NOT_EXISTS, SYNC -> new Response.Path(in.readString());
@@ -167,7 +166,7 @@ final class ResponseCodec {
         Identity[] identities = new Identity[count];
         for (int i = 0; i < count; i++) {
             String scheme = in.readNonNullString("scheme of an identity");
-            // The stock server has no name for the identities of schemes that it has no provider for.
+            // ZooKeeper sends a null user name if it has no provider for the scheme.
             String user = in.readString();
             identities[i] = new Identity(scheme, user == null ? "" : user);
         }
@@ -184,7 +183,7 @@ final class ResponseCodec {
     private static Response readWatchAdded(JuteReader in) {
         int error = in.readInt();
         if (error != ErrorCode.OK.code()) {
-            throw new MalformedException("answer to addWatch without error holds error " + error + "; expected 0");
+            throw new MalformedException("successful addWatch reply contains error " + error + "; expected 0");
         }
         return new Response.WatchAdded();
     }
@@ -198,8 +197,8 @@ final class ResponseCodec {
         }
         boolean inOtherWords = results.stream().anyMatch(ResponseCodec::isFailedInOtherWords);
         if (inOtherWords && results.stream().anyMatch(result -> result.op() == OpCode.ERROR)) {
-            throw new MalformedException("answer to " + multi + " before byte " + in.position()
-                    + " says in two ways that parts have failed; expected one");
+            throw new MalformedException("reply to " + multi + " before byte " + in.position()
+                    + " mixes ZooKeeper's and ClickHouse Keeper's error formats; expected only one");
         }
         List<Response.Result> all = Collections.unmodifiableList(results);
         return inOtherWords ? new Response.MultiRead(all) : new Response.Multi(all);
@@ -213,8 +212,8 @@ final class ResponseCodec {
         int type = header.type();
         OpCode op = OpCode.of(type);
         if (op == null || op == OpCode.MULTI || op == OpCode.MULTI_READ) {
-            throw new MalformedException("result of type " + type + " in the answer to a multi before byte "
-                    + in.position() + "; expected an operation that a multi may hold, or -1");
+            throw new MalformedException("result of type " + type + " in a multi reply before byte " + in.position()
+                    + "; expected an operation that is allowed in a multi, or -1");
         }
         if (multi == OpCode.MULTI_READ && op != OpCode.ERROR && header.error() != ErrorCode.OK.code()) {
             return new Response.Result(op, ErrorCode.of(header.error()), new Response.Empty());
@@ -226,7 +225,7 @@ final class ResponseCodec {
 
     private static void writeMultiRead(List<Response.Result> results, JuteWriter out) {
         for (Response.Result result : results) {
-            // There a filtered list is answered like any other.
+            // ClickHouse Keeper reports a filtered list as getChildren2.
             OpCode word = result.op() == OpCode.FILTERED_LIST ? OpCode.GET_CHILDREN2 : result.op();
             new MultiHeader(word.code(), false, result.error().code()).write(out);
             if (result.error() == ErrorCode.OK) {
@@ -236,7 +235,7 @@ final class ResponseCodec {
         MultiHeader.DONE.write(out);
     }
 
-    /// In a failed multi, the operations before the one that failed are errors too, with code 0.
+    /// In a failed multi, the operations before the failed one are also written as errors, with code 0.
     private static void writeMulti(List<Response.Result> results, JuteWriter out) {
         for (Response.Result result : results) {
             int code = result.error().code();

@@ -4,13 +4,12 @@ import io.quorate.model.ErrorCode;
 import io.quorate.model.EventType;
 import io.quorate.model.Zxid;
 
-/// What a server puts on a client's connection, each one frame.
+/// A message from a server to a client. Each is sent as one frame.
 public sealed interface ServerMessage {
-    /// The answer to the first frame.
+    /// The reply to the connect request.
     record Handshake(ConnectResponse response) implements ServerMessage {}
 
-    /// An answer. `body` is left out on the wire when `error` is not OK, unless it is a token of
-    /// SASL.
+    /// A reply to a request. If `error` is not OK, `body` is not sent, unless it is a SASL token.
     record Reply(int xid, Zxid zxid, ErrorCode error, Response body) implements ServerMessage {
         public static Reply failed(int xid, Zxid zxid, ErrorCode error) {
             return new Reply(xid, zxid, error, new Response.Empty());

@@ -4,8 +4,8 @@ import io.quorate.protocol.EncodedNames;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// About how much memory an answer takes while it waits to be read by its client. It counts the values as well, which
-/// are the tree's until somebody replaces them.
+/// Estimates the memory that a reply holds until its client has read it. The estimate includes znode data,
+/// although that is shared with the tree until the znode changes.
 public final class Weight {
     private static final int MESSAGE_BYTES = 100;
     private static final int NAME_BYTES = 56;
@@ -25,12 +25,12 @@ public final class Weight {
         };
     }
 
-    /// One part of an answer to a multi.
+    /// The size of one result in a multi reply.
     public static long of(Response.Result result) {
         return MESSAGE_BYTES + of(result.body());
     }
 
-    /// What one child adds to a list, with its stat or its data if they are asked for.
+    /// The size of one child in a list, including its stat and data if requested.
     public static long ofChild(String name, boolean withStat, byte @Nullable [] data) {
         return NAME_BYTES + name.length() + (withStat ? MESSAGE_BYTES : 0) + NAME_BYTES + ofData(data);
     }

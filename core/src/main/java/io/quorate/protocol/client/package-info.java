@@ -1,8 +1,8 @@
-/// What clients and servers say to each other: one record per shape of the wire, and their codecs.
+/// The client protocol: one record per wire format, and their codecs.
 ///
-/// Relies on the jute primitives of {@link io.quorate.protocol}. Decoding copies what outlives the call; nothing
-/// here keeps a caller's buffer. What a newcomer gets wrong: a decoded request is only well-formed, not
-/// valid; the operation that prepares it decides whether it makes sense.
+/// Depends on the jute primitives in {@link io.quorate.protocol}. Decoding copies all values, so no result
+/// keeps the caller's buffer. Note that a decoded request is well-formed but not necessarily valid: the
+/// operation validates it.
 @NullMarked
 package io.quorate.protocol.client;
 

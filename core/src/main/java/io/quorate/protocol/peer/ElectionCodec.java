@@ -11,18 +11,18 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// What is said on the election port. The dialler begins with a hello; then both send notifications, each with its
-/// length as an int in front, which this codec neither reads nor writes.
+/// Encodes and decodes the messages of the election port. The connecting server first sends a hello; then both
+/// sides send notifications. The caller handles the int length prefix of each notification.
 ///
 /// ```
 /// hello          long version (-65536, or -65535 with several addresses), long server, int length, addresses in UTF-8,
-///                separated by '|'; of very old servers only the server's id, which is not negative
+///                separated by '|'; very old servers send only their id, which is not negative
 ///
 /// notification   int state, long leader, long zxid, long round, long peerEpoch, int version, int length,
-///                configuration in UTF-8, and perhaps what {@link ReadLimit} says
+///                configuration in UTF-8, optionally a {@link ReadLimit}
 /// ```
 public final class ElectionCodec {
-    /// The longest notification, and so the largest length in front of one, that is accepted.
+    /// The maximum accepted length of a notification.
     public static final int MAX_NOTIFICATION_BYTES = 512 * 1024;
 
     private static final int WITH_VERSION = 1;
@@ -40,12 +40,12 @@ public final class ElectionCodec {
 
     private ElectionCodec() {}
 
-    /// Who has dialled, and where it listens for elections: `host:port`, IPv6 literals in brackets. Empty if it did
-    /// not say, or only that it listens everywhere.
+    /// The id of the connecting server and its election addresses: `host:port`, with IPv6 literals in brackets.
+    /// `addresses` is empty if the server sent none, or only wildcard addresses.
     public record Hello(ServerId server, List<String> addresses) {}
 
-    /// The notification without its length; in the format of 3.5 and later, or without a configuration if
-    /// `formatVersion` says so.
+    /// Encodes a notification without its length prefix: in the format of ZooKeeper 3.5 and later, or without
+    /// the configuration if `formatVersion` is older.
     public static byte[] write(ElectionNotification notification) {
         JuteWriter out = new JuteWriter(256);
         Vote vote = notification.vote();
@@ -64,9 +64,10 @@ public final class ElectionCodec {
         return out.toByteArray();
     }
 
-    /// The length decides which of the formats it is. Of 40 bytes the last four are ignored and the version is 0.
+    /// Decodes a notification. Its length determines the format. In a 40-byte notification, the last four bytes
+    /// are ignored and the version is 0.
     ///
-    /// @throws MalformedException if it is none of them; the sender may stay connected
+    /// @throws MalformedException if no format matches; the connection can stay open
     public static ElectionNotification read(byte[] body) {
         boolean old = body.length == BYTES_WITHOUT_PEER_EPOCH;
         if (!old && body.length < BYTES_WITHOUT_CONFIG) {
@@ -109,10 +110,10 @@ public final class ElectionCodec {
         return out.toByteArray();
     }
 
-    /// How many bytes the hello that begins at `offset` takes; more than `length` if its rest is still to come, -1 if
-    /// more must come before this can be told.
+    /// Returns the size of the hello at `offset`. The size exceeds `length` if the hello is incomplete, and is
+    /// -1 if more bytes are needed to determine it.
     ///
-    /// @throws MalformedException if it is no hello that is understood here
+    /// @throws MalformedException if the hello is invalid or has an unknown version
     public static int sizeOfHello(byte[] bytes, int offset, int length) {
         if (length < Long.BYTES) {
             return -1;
@@ -133,9 +134,9 @@ public final class ElectionCodec {
         return extent.size();
     }
 
-    /// Wildcard addresses are left out: they tell where a server listens, not where it can be reached.
+    /// Decodes a hello. Drops wildcard addresses, since other servers cannot connect to them.
     ///
-    /// @throws MalformedException if it is no hello, or if an address is not `host:port`
+    /// @throws MalformedException if the hello is invalid, or an address is not `host:port`
     public static Hello readHello(byte[] hello) {
         int size = sizeOfHello(hello, 0, hello.length);
         if (size < 0 || size > hello.length) {

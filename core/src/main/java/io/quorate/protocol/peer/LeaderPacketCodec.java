@@ -11,14 +11,14 @@ import io.quorate.protocol.txn.TxnCodec;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/// What a leader sends:
+/// The packets that a leader sends:
 ///
 /// ```
 /// type                zxid                    data
-/// LEADERINFO          start of the new epoch  int protocolVersion, and perhaps long EXTENSIONS,
+/// LEADERINFO          start of the new epoch  int protocolVersion, optionally long EXTENSIONS,
 ///                                              or from LONG_COUNTERS on the epoch in which they began
 /// DIFF                last of the diff        -
-/// TRUNC               where to cut            -
+/// TRUNC               last txn to keep        -
 /// SNAP                of the snapshot         - or a SnapshotPart, and the snapshot or its rest follows
 /// NEWLEADER           start of the new epoch  the configuration's text
 /// UPTODATE            -1                      -
@@ -31,8 +31,9 @@ import java.util.List;
 /// SYNC                0                       -
 /// ```
 final class LeaderPacketCodec {
-    /// Says that the leader makes txns of the extension operations. Stock learners read the version and no further,
-    /// but those that know long counters take whatever follows for an epoch, and must not get it.
+    /// Signals that the leader supports the extension operations. ZooKeeper learners ignore data after the
+    /// version. Learners that support long counters would read this marker as an epoch, so it must not be sent
+    /// to them.
     private static final long EXTENSIONS = 0x51756f7261746531L;
 
     private LeaderPacketCodec() {}
@@ -119,7 +120,7 @@ final class LeaderPacketCodec {
         Packet.endData(begin, List.of(), out);
     }
 
-    /// Leaders send no text to learners of an older protocol.
+    /// The configuration is absent if the learner uses an older protocol version.
     private static String readConfig(Packet packet) {
         JuteReader data = packet.data();
         return data == null ? "" : new String(data.readRest(), StandardCharsets.UTF_8);
@@ -139,7 +140,7 @@ final class LeaderPacketCodec {
         LoggedTxn txn = TxnCodec.decode(packet.someData().readRest());
         if (!txn.zxid().equals(packet.zxid())) {
             throw new MalformedException("packet of type " + packet.type() + " for zxid " + packet.zxid()
-                    + " holds a txn with zxid " + txn.zxid() + "; expected the same");
+                    + " contains a txn with zxid " + txn.zxid() + "; expected the same");
         }
         return txn;
     }
@@ -164,7 +165,7 @@ final class LeaderPacketCodec {
     }
 
     private static PeerMessage.FromLeader readInformAndActivate(Packet packet) {
-        // Takes the leader's id off the data; the txn is what is left.
+        // Consumes the leader's id; the remaining data is the txn.
         ServerId designatedLeader = readDesignatedLeader(packet);
         return new PeerMessage.InformAndActivate(readTxn(packet), designatedLeader);
     }

@@ -15,19 +15,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 
-/// What a learner sends:
+/// The packets that a learner sends:
 ///
 /// ```
 /// type                        zxid                         data
 /// FOLLOWERINFO, OBSERVERINFO  start of the accepted epoch  long server, int protocolVersion, long configVersion
-/// ACKEPOCH                    last in the log              int currentEpoch, or -1; perhaps a SnapshotPart
-/// ACK                         of what is acknowledged      -
+/// ACKEPOCH                    last in the log              int currentEpoch, or -1; optional SnapshotPart
+/// ACK                         of the acknowledged packet   -
 /// PING                        that of the leader's ping    { long session, int timeoutMillis }...
 /// REVALIDATE                  -1                           long session, int timeoutMillis
 /// REQUEST                     -1                           long session, int cxid, int type, the request's body
 /// ```
 ///
-/// Only REQUEST has identities: those of the client. Behind the first kind may follow what {@link ReadLimit} says.
+/// Only REQUEST carries identities, the client's. FOLLOWERINFO and OBSERVERINFO may end with a {@link ReadLimit}.
 final class LearnerPacketCodec {
     private static final int TOUCH_BYTES = 12;
     private static final int OLDEST_PROTOCOL_VERSION = 1;
@@ -70,7 +70,7 @@ final class LearnerPacketCodec {
         }
     }
 
-    /// Each field was added by a later release.
+    /// Older ZooKeeper releases send fewer fields.
     private static PeerMessage.FromLearner readLearnerInfo(Packet packet, boolean observer) {
         JuteReader data = packet.someData();
         ServerId server = new ServerId(data.readLong());
@@ -99,13 +99,13 @@ final class LearnerPacketCodec {
                 SnapshotPart.read(data));
     }
 
-    /// In the order of the packet.
+    /// Keeps the order of the packet.
     private static Map<SessionId, Integer> readTouched(Packet packet) {
         JuteReader data = packet.data();
         Map<SessionId, Integer> touched = new LinkedHashMap<>();
         if (data != null) {
             if (data.remaining() % TOUCH_BYTES != 0) {
-                throw new MalformedException("answer to a ping with " + data.remaining()
+                throw new MalformedException("ping reply with " + data.remaining()
                         + " bytes of data; expected a multiple of " + TOUCH_BYTES);
             }
             while (data.remaining() > 0) {
@@ -115,7 +115,8 @@ final class LearnerPacketCodec {
         return Collections.unmodifiableMap(touched);
     }
 
-    /// A stock leader drops a learner whose data is null, so an empty table is an empty buffer.
+    /// Writes an empty buffer if no session was touched: a ZooKeeper leader drops a learner that sends null
+    /// data.
     private static void writePing(PeerMessage.LearnerPing ping, JuteWriter out) {
         int begin = Packet.beginData(Packet.PING, ping.echoed(), out);
         ping.touched().forEach((session, timeoutMillis) -> {
@@ -129,7 +130,7 @@ final class LearnerPacketCodec {
         return new PeerMessage.Revalidate(new SessionId(data.readLong()), data.readInt());
     }
 
-    /// What a client got wrong is answered to the client: it is no reason to drop the learner.
+    /// A malformed client request causes an error reply to the client. It must not disconnect the learner.
     private static PeerMessage.FromLearner readForward(Packet packet) {
         JuteReader data = packet.someData();
         SessionId session = new SessionId(data.readLong());
@@ -138,7 +139,8 @@ final class LearnerPacketCodec {
         return new PeerMessage.Forward(session, cxid, readRequest(type, data), packet.identities());
     }
 
-    /// ZooKeepers before 3.9.6 forward whatever a client asks for, also what only a leader may do by itself.
+    /// ZooKeeper before 3.9.6 forwards any client request, including operations that only the leader may
+    /// create.
     private static Request readRequest(int type, JuteReader body) {
         OpCode op = OpCode.of(type);
         if (op == null || op == OpCode.ERROR || op == OpCode.DELETE_CONTAINER) {
@@ -154,7 +156,7 @@ final class LearnerPacketCodec {
     private static void writeForward(PeerMessage.Forward forward, JuteWriter out) {
         int begin = Packet.beginData(Packet.REQUEST, Packet.NO_ZXID, out);
         out.writeLong(forward.session().value());
-        // A request on the wire is its number, its type and its body, here as on a client's connection.
+        // Xid, type and body have the same format as on a client connection.
         ClientCodec.writeRequest(forward.cxid(), forward.request(), out);
         Packet.endData(begin, forward.identities(), out);
     }

@@ -9,7 +9,7 @@ import io.quorate.protocol.MalformedException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A packet of the quorum port whose data has not been looked at yet. `identities` is empty if there are none.
+/// A quorum packet whose data has not been decoded yet. `identities` may be empty.
 record Packet(int type, Zxid zxid, @Nullable JuteReader data, List<Identity> identities) {
     static final int REQUEST = 1;
     static final int PROPOSAL = 2;
@@ -33,10 +33,10 @@ record Packet(int type, Zxid zxid, @Nullable JuteReader data, List<Identity> ide
 
     static final int TYPE_AND_ZXID_BYTES = 12;
 
-    /// A packet with neither data nor identities.
+    /// The size of a packet without data and identities.
     static final int EMPTY_BYTES = TYPE_AND_ZXID_BYTES + 2 * Integer.BYTES;
 
-    /// The zxid of packets to which none belongs.
+    /// The zxid field of packets that have no zxid.
     static final Zxid NO_ZXID = new Zxid(-1);
 
     static Packet read(JuteReader in) {
@@ -58,12 +58,12 @@ record Packet(int type, Zxid zxid, @Nullable JuteReader data, List<Identity> ide
     JuteReader someData() {
         if (data == null) {
             throw new MalformedException(
-                    "packet of type " + type + " with zxid " + zxid + " has no data; expected some");
+                    "packet of type " + type + " with zxid " + zxid + " has no data; this type requires data");
         }
         return data;
     }
 
-    /// A packet without data.
+    /// Writes a packet without data.
     static void write(int type, Zxid zxid, JuteWriter out) {
         out.writeInt(type);
         out.writeLong(zxid.value());
@@ -71,16 +71,17 @@ record Packet(int type, Zxid zxid, @Nullable JuteReader data, List<Identity> ide
         out.writeInt(-1);
     }
 
-    /// The beginning of a packet, up to its data.
+    /// Writes the start of a packet, up to its data.
     ///
-    /// @return what {@link #endData} wants to know
+    /// @return the position to pass to {@link #endData}
     static int beginData(int type, Zxid zxid, JuteWriter out) {
         out.writeInt(type);
         out.writeLong(zxid.value());
         return out.beginBuffer();
     }
 
-    /// The end of a packet, behind its data. No identities are written as null, like the stock server does.
+    /// Writes the end of a packet, after its data. An empty list of identities is written as null, as in
+    /// ZooKeeper.
     static void endData(int begin, List<Identity> identities, JuteWriter out) {
         out.endBuffer(begin);
         out.writeInt(identities.isEmpty() ? -1 : identities.size());

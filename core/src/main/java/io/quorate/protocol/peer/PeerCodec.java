@@ -6,7 +6,7 @@ import io.quorate.protocol.JuteExtent;
 import io.quorate.protocol.JuteReader;
 import io.quorate.protocol.JuteWriter;
 
-/// The packets of the quorum port, one after the other without a length in front:
+/// Encodes and decodes the packets of the quorum port. They have no length prefix:
 ///
 /// ```
 /// int type, long zxid, buffer data, vector<Id> authinfo
@@ -14,26 +14,26 @@ import io.quorate.protocol.JuteWriter;
 ///
 /// What `zxid` and `data` mean depends on the type and the direction.
 public final class PeerCodec {
-    /// What this release calls the protocol between leader and learner; in use since 3.4.
+    /// The version of the leader-learner protocol that this server sends; unchanged since ZooKeeper 3.4.
     public static final int PROTOCOL_VERSION = 0x10000;
 
-    /// What servers call themselves that know zxids with counters of 40 bits.
+    /// The protocol version of servers that support zxids with 40-bit counters.
     public static final int LONG_COUNTERS_VERSION = 0x11000;
 
-    /// What {@link #writeCommitted} writes besides the txn.
+    /// The number of bytes that {@link #writeCommitted} writes in addition to the txn.
     public static final int COMMITTED_HEAD_BYTES = 2 * Packet.EMPTY_BYTES;
 
     private PeerCodec() {}
 
-    /// How many bytes the packet that begins at `offset` takes; more than `length` if its rest is still to come, -1 if
-    /// more must come before this can be told.
+    /// Returns the size of the packet at `offset`. The size exceeds `length` if the packet is incomplete, and
+    /// is -1 if more bytes are needed to determine it.
     ///
-    /// @throws io.quorate.protocol.MalformedException if it announces an unreasonable length
+    /// @throws io.quorate.protocol.MalformedException if a length in the packet is out of range
     public static int sizeOfPacket(byte[] bytes, int offset, int length) {
         return sizeOfPacket(bytes, offset, length, JuteReader.MAX_BUFFER_BYTES);
     }
 
-    /// The same, for servers that are configured to accept more or less.
+    /// Returns the size of the packet at `offset`, with a configured maximum buffer size.
     public static int sizeOfPacket(byte[] bytes, int offset, int length, int maxBufferBytes) {
         JuteExtent extent = new JuteExtent(bytes, offset, length, maxBufferBytes);
         extent.skip(Packet.TYPE_AND_ZXID_BYTES);
@@ -54,21 +54,23 @@ public final class PeerCodec {
         }
     }
 
-    /// Appends the proposal and the commit of a txn from the log.
+    /// Appends the PROPOSAL and the COMMIT for a logged txn.
     ///
-    /// @param txn its bytes, as the log has them
+    /// @param txn the encoded txn, as stored in the log
     public static void writeCommitted(Zxid zxid, byte[] txn, JuteWriter out) {
         LeaderPacketCodec.writeCommitted(zxid, txn, out);
     }
 
-    /// @throws io.quorate.protocol.MalformedException if it is no packet, or one of a known type with data that does
-    ///     not fit
+    /// @throws io.quorate.protocol.MalformedException if the packet is malformed, or its data is invalid for
+    ///     its type
     public static PeerMessage.FromLeader readFromLeader(JuteReader in) {
         return LeaderPacketCodec.read(Packet.read(in));
     }
 
-    /// @throws io.quorate.protocol.MalformedException if it is no packet, or one of a known type with data that does
-    ///     not fit. A client's request that cannot be decoded is none of these, but a request that says so
+    /// A forwarded request that cannot be decoded does not throw, but is returned as a malformed request.
+    ///
+    /// @throws io.quorate.protocol.MalformedException if the packet is malformed, or its data is invalid for
+    ///     its type
     public static PeerMessage.FromLearner readFromLearner(JuteReader in) {
         return LearnerPacketCodec.read(Packet.read(in));
     }

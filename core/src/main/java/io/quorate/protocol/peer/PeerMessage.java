@@ -10,20 +10,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 
-/// What a leader and its learners say to each other, one record per packet type and direction.
+/// The messages between a leader and its learners, one record per packet type and direction.
 public sealed interface PeerMessage {
-    /// What a learner sends.
+    /// A message from a learner to the leader.
     sealed interface FromLearner extends PeerMessage {}
 
-    /// What a learner that is in step sends for its clients.
+    /// A message that a synchronized learner sends on behalf of its clients.
     sealed interface OfSessions extends FromLearner {}
 
-    /// What a leader sends.
+    /// A message from the leader to a learner.
     sealed interface FromLeader extends PeerMessage {}
 
     /// FOLLOWERINFO or OBSERVERINFO: the first packet of a learner.
     ///
-    /// @param readsBytes the longest txn that it can read; 0 if it does not say
+    /// @param readsBytes the largest txn that the learner can read; 0 if not sent
     record LearnerInfo(
             boolean observer,
             long acceptedEpoch,
@@ -38,10 +38,10 @@ public sealed interface PeerMessage {
         }
     }
 
-    /// LEADERINFO: the epoch the leader proposes.
+    /// LEADERINFO: the epoch that the leader proposes.
     ///
-    /// @param extensions whether the leader takes extension operations; a ZooKeeper never does
-    /// @param longCounters whether the zxids of the ensemble have counters of 40 bits, as is proposed for ZooKeeper
+    /// @param extensions whether the leader supports the extension operations; ZooKeeper never does
+    /// @param longCounters whether the ensemble uses zxids with 40-bit counters, as proposed for ZooKeeper
     record LeaderInfo(long newEpoch, int protocolVersion, boolean extensions, boolean longCounters)
             implements FromLeader {
         public LeaderInfo(long newEpoch, int protocolVersion, boolean extensions) {
@@ -53,10 +53,10 @@ public sealed interface PeerMessage {
         }
     }
 
-    /// ACKEPOCH. `currentEpoch` is empty (-1 on the wire) for a learner that had promised this epoch before and must
-    /// not be counted again.
+    /// ACKEPOCH. `currentEpoch` is empty (-1 on the wire) if the learner had already accepted this epoch and
+    /// must not be counted again.
     ///
-    /// @param held what the learner has of a snapshot that broke off
+    /// @param held the part of an interrupted snapshot that the learner already has
     record AckEpoch(Zxid lastZxid, OptionalLong currentEpoch, SnapshotPart held) implements FromLearner {
         public AckEpoch(Zxid lastZxid, OptionalLong currentEpoch) {
             this(lastZxid, currentEpoch, SnapshotPart.NONE);
@@ -67,9 +67,9 @@ public sealed interface PeerMessage {
 
     record Trunc(Zxid zxid) implements FromLeader {}
 
-    /// SNAP; the raw snapshot stream follows on the connection.
+    /// SNAP. The raw snapshot stream follows on the connection.
     ///
-    /// @param held is left out of the stream
+    /// @param held the part that the learner already has, which the stream omits
     record Snap(Zxid zxid, SnapshotPart held) implements FromLeader {
         public Snap(Zxid zxid) {
             this(zxid, SnapshotPart.NONE);
@@ -89,7 +89,7 @@ public sealed interface PeerMessage {
     /// INFORMANDACTIVATE: a committed reconfiguration for an observer.
     record InformAndActivate(LoggedTxn txn, ServerId designatedLeader) implements FromLeader {}
 
-    /// NEWLEADER; `config` is the text of the configuration the leader has seen last, empty if it sent none.
+    /// NEWLEADER. `config` is the text of the leader's last seen configuration, or empty if it sent none.
     record NewLeader(Zxid zxid, String config) implements FromLeader {}
 
     record UpToDate() implements FromLeader {}
@@ -98,20 +98,21 @@ public sealed interface PeerMessage {
 
     record LeaderPing(Zxid lastProposed) implements FromLeader {}
 
-    /// The answer to a ping: the sessions that were heard of since the last, with their timeouts in milliseconds.
+    /// The reply to a ping: the sessions that were active since the last ping, with their timeouts in
+    /// milliseconds.
     record LearnerPing(Zxid echoed, Map<SessionId, Integer> touched) implements OfSessions {}
 
-    /// REVALIDATE: may this session go on here?
+    /// REVALIDATE: asks the leader whether a session is still valid and may resume on this learner.
     record Revalidate(SessionId session, int timeoutMillis) implements OfSessions {}
 
     record Revalidated(SessionId session, boolean valid) implements FromLeader {}
 
-    /// SYNC: everything that was in flight when a sync was asked for has been sent.
+    /// SYNC: the leader has sent all txns that were in flight when the sync was requested.
     record Synced() implements FromLeader {}
 
     /// REQUEST: a client's write, forwarded with the identities of its connection.
     record Forward(SessionId session, int cxid, Request request, List<Identity> identities) implements OfSessions {}
 
-    /// A type this release does not know; both sides ignore it.
+    /// An unknown packet type. Both sides ignore it.
     record Unrecognised(int type) implements FromLearner, FromLeader {}
 }

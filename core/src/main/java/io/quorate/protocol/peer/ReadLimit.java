@@ -3,13 +3,13 @@ package io.quorate.protocol.peer;
 import io.quorate.protocol.JuteReader;
 import io.quorate.protocol.JuteWriter;
 
-/// The longest txn that a server can read, which it says behind the last field of a message:
+/// The size of the largest txn that a server can read, appended after the last field of a message:
 ///
 /// ```
 /// long MARK, int bytes
 /// ```
 ///
-/// ZooKeeper's servers read what they know and no further, and say nothing of the kind.
+/// ZooKeeper ignores these trailing bytes, and never sends them.
 final class ReadLimit {
     private static final long MARK = 0x51756f7261746532L;
 
@@ -22,7 +22,7 @@ final class ReadLimit {
         }
     }
 
-    /// 0 if nothing is said.
+    /// Returns 0 if the message has no limit.
     static int read(JuteReader in) {
         boolean said = in.remaining() >= Long.BYTES + Integer.BYTES && in.readLong() == MARK;
         return said ? Math.max(0, in.readInt()) : 0;

@@ -1,6 +1,6 @@
 package io.quorate.protocol.peer;
 
-/// What a server says of itself in an election.
+/// The state that a server reports in election notifications.
 public enum ServerState {
     LOOKING(0),
     FOLLOWING(1),

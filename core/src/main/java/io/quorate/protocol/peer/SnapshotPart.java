@@ -6,16 +6,16 @@ import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.MalformedException;
 import org.jspecify.annotations.Nullable;
 
-/// The beginning of a snapshot's stream, which a learner received before its link broke. The learner names it behind
-/// the last field of ACKEPOCH, and a leader that sends only the rest repeats it as the data of SNAP:
+/// The prefix of a snapshot stream that a learner received before its connection broke. The learner appends it
+/// to ACKEPOCH. A leader that resumes the transfer echoes it as the data of SNAP:
 ///
 /// ```
 /// long MARK, long zxid, long bytes, int checksum
 /// ```
 ///
-/// Other leaders do not read that far, and send a whole snapshot.
+/// Leaders without this feature ignore the extra bytes and send the whole snapshot.
 ///
-/// @param checksum the CRC-32C of those bytes
+/// @param checksum the CRC-32C of the received bytes
 public record SnapshotPart(Zxid zxid, long bytes, int checksum) {
     public static final SnapshotPart NONE = new SnapshotPart(Zxid.UNKNOWN, 0, 0);
 
@@ -40,7 +40,7 @@ public record SnapshotPart(Zxid zxid, long bytes, int checksum) {
         }
         var part = new SnapshotPart(new Zxid(in.readLong()), in.readLong(), in.readInt());
         if (part.bytes <= 0) {
-            throw new MalformedException("part of a snapshot has " + part.bytes + " bytes; expected 1 or more");
+            throw new MalformedException("partial snapshot has " + part.bytes + " bytes; expected 1 or more");
         }
         return part;
     }

@@ -6,8 +6,8 @@ import io.quorate.model.Zxid;
 /// A vote: the preferred leader, the last zxid of its history, the round in which the vote was cast
 /// (`electionEpoch` on the wire), and the epoch of the preferred leader's history.
 public record Vote(ServerId leader, Zxid zxid, long round, long peerEpoch) {
-    /// Whether the zxid can only be one with a counter of 40 bits: read as ours, it is of an epoch far ahead of the one
-    /// that the history belongs to.
+    /// Whether the zxid must have a 40-bit counter: read with a 32-bit counter, its epoch is far ahead of
+    /// `peerEpoch`.
     public boolean hasLongCounter() {
         return peerEpoch > 0 && zxid.epoch() > peerEpoch + 1;
     }

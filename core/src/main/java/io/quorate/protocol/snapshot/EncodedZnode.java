@@ -9,12 +9,12 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// One znode as the bytes of a snapshot, which may be overwritten as soon as whoever was told of it returns. Loading
-/// millions of znodes takes a quarter less CPU time than with an object for each of their fields.
+/// A view of one znode in the bytes of a snapshot. The bytes may be overwritten as soon as the sink returns.
+/// Loading millions of znodes this way takes 25 % less CPU time than allocating an object per field.
 ///
-/// @param path holds the path, in UTF-8, from `pathFrom` to before `pathTo`
-/// @param pathChars the length of the path as a string
-/// @param bytes hold the data, with its length before it, from `dataAt` on; then the index of the ACL and the stat
+/// @param path contains the UTF-8 path from `pathFrom` to `pathTo` (exclusive)
+/// @param pathChars the length of the path in characters
+/// @param bytes contains, starting at `dataAt`, the length-prefixed data, the ACL index and the stat
 /// @param acl as in {@link ZnodeImage}
 public record EncodedZnode(
         byte[] path,
@@ -24,13 +24,13 @@ public record EncodedZnode(
         byte[] bytes,
         int dataAt,
         @Nullable List<Acl> acl) {
-    /// What `bytes` hold from `at` on, which is complete.
+    /// Wraps the complete znode record that starts at `at` in `bytes`.
     static EncodedZnode at(int at, byte[] bytes, @Nullable List<Acl> acl) {
         int from = at + Integer.BYTES;
         int to = from + JuteReader.intAt(bytes, at);
         for (int i = from; i < to; i++) {
             if (bytes[i] < 0) {
-                // What is no UTF-8 becomes replacement characters, here as wherever a path is read.
+                // Replace invalid UTF-8 with replacement characters, as for every other path.
                 String text = new String(bytes, from, to - from, StandardCharsets.UTF_8);
                 byte[] path = text.getBytes(StandardCharsets.UTF_8);
                 return new EncodedZnode(path, 0, path.length, text.length(), bytes, to, acl);
@@ -48,7 +48,7 @@ public record EncodedZnode(
         return at(0, out.toByteArray(), image.acl());
     }
 
-    /// Of this, whatever becomes of the bytes.
+    /// Returns a copy that stays valid after the bytes are overwritten.
     public ZnodeImage image() {
         return new ZnodeImage(pathText(), data(), acl, stat());
     }
@@ -57,7 +57,7 @@ public record EncodedZnode(
         return new String(path, pathFrom, pathTo - pathFrom, StandardCharsets.UTF_8);
     }
 
-    /// -1 if it is null.
+    /// Returns -1 if the data is null.
     public int dataLength() {
         return JuteReader.intAt(bytes, dataAt);
     }
@@ -71,8 +71,8 @@ public record EncodedZnode(
         return length < 0 ? null : Arrays.copyOfRange(bytes, dataFrom(), dataFrom() + length);
     }
 
-    /// Where the stat begins: `long czxid, mzxid, ctime, mtime; int version, cversion, aversion; long ephemeralOwner,
-    /// pzxid`.
+    /// The offset of the stat: `long czxid, mzxid, ctime, mtime; int version, cversion, aversion; long
+    /// ephemeralOwner, pzxid`.
     public int statFrom() {
         return dataFrom() + Math.max(0, dataLength()) + Long.BYTES;
     }

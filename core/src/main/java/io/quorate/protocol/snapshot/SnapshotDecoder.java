@@ -15,16 +15,16 @@ import java.util.Map;
 import java.util.zip.Adler32;
 import org.jspecify.annotations.Nullable;
 
-/// Reads a snapshot from pieces that may be cut anywhere and tells a sink what is in it. A record that has come only in
-/// part is kept until the rest is there; nothing larger than what came is ever allocated. One thread at a time, and of
-/// no use after an exception.
+/// Decodes a snapshot from chunks of any size and passes its content to a sink. An incomplete record is
+/// buffered until the rest arrives; allocations are bounded by the bytes received. Not thread-safe, and
+/// unusable after an exception.
 ///
-/// The sink hears of znodes before the seal behind them has been checked: until {@link #finished()}, what it has
-/// gathered may be wrong.
+/// The sink receives znodes before the checksum (seal) after them is verified. Its content is not reliable
+/// until {@link #finished()} returns true.
 public final class SnapshotDecoder {
     private static final int MORE = -1;
     private static final int MIN_ACL_BYTES = 12;
-    /// How far one must look to tell the digest's section from the last zxid's.
+    /// The number of bytes needed to distinguish the digest section from the last-zxid section.
     private static final int SECTION_HEAD_BYTES = 12;
 
     private static final byte[] NOTHING = {};
@@ -51,7 +51,7 @@ public final class SnapshotDecoder {
     private final Adler32 checksum = new Adler32();
     private final Map<Long, List<Acl>> acls = new HashMap<>();
 
-    /// That of the last znode: neighbours mostly share one.
+    /// Caches the ACL of the previous znode, since neighbors usually share one.
     private long lastAclIndex = SnapshotFormat.NO_ACL_INDEX;
 
     private @Nullable List<Acl> lastAcl;
@@ -59,11 +59,11 @@ public final class SnapshotDecoder {
     private int sessionsLeft;
     private int aclsLeft;
     private @Nullable Zxid lastZxid;
-    /// The beginning of a record whose end has not come.
+    /// The start of an incomplete record.
     private byte[] pending = NOTHING;
 
     private int pendingSize;
-    /// Where in the present piece the checksum has got to.
+    /// The position in the current chunk up to which the checksum is computed.
     private int summed;
 
     private SnapshotDecoder(SnapshotSink sink, boolean file, int maxBufferBytes) {
@@ -73,30 +73,30 @@ public final class SnapshotDecoder {
         this.stage = file ? Stage.HEADER : Stage.SESSION_COUNT;
     }
 
-    /// Of a file; whether it is complete is known when all of it has been fed.
+    /// Creates a decoder for a snapshot file. Feed the whole file, then check {@link #finished()}.
     public static SnapshotDecoder file(SnapshotSink sink) {
         return file(sink, JuteReader.MAX_BUFFER_BYTES);
     }
 
-    /// The same, for servers that are configured to accept longer or only shorter buffers.
+    /// Creates a decoder for a snapshot file, with a configured maximum buffer size.
     public static SnapshotDecoder file(SnapshotSink sink, int maxBufferBytes) {
         return new SnapshotDecoder(sink, true, maxBufferBytes);
     }
 
-    /// Of what follows a SNAP packet.
+    /// Creates a decoder for the stream that follows a SNAP packet.
     public static SnapshotDecoder stream(SnapshotSink sink) {
         return stream(sink, JuteReader.MAX_BUFFER_BYTES);
     }
 
-    /// The same, for servers that are configured to accept longer or only shorter buffers.
+    /// Creates a decoder for the stream that follows a SNAP packet, with a configured maximum buffer size.
     public static SnapshotDecoder stream(SnapshotSink sink, int maxBufferBytes) {
         return new SnapshotDecoder(sink, false, maxBufferBytes);
     }
 
-    /// Takes the next bytes; they may be overwritten afterwards.
+    /// Decodes the next bytes. The caller may overwrite them afterwards.
     ///
-    /// @return how many were taken: all, unless the snapshot ends before
-    /// @throws MalformedException if this is no snapshot, or a damaged one
+    /// @return the number of bytes consumed: all of them, unless the snapshot ends earlier
+    /// @throws MalformedException if the input is not a snapshot or is corrupt
     public int feed(byte[] bytes, int offset, int length) {
         if (pendingSize == 0) {
             int used = parse(bytes, offset, length);
@@ -118,8 +118,8 @@ public final class SnapshotDecoder {
         return length;
     }
 
-    /// Whether the snapshot may end here. A stream then has; a file may still go on, as older releases write fewer
-    /// sections.
+    /// Whether the input so far is a complete snapshot. A stream ends at that point. A file may continue,
+    /// because its last sections are optional: older releases do not write them.
     public boolean finished() {
         return switch (stage) {
             case DONE -> true;
@@ -129,7 +129,7 @@ public final class SnapshotDecoder {
         };
     }
 
-    /// The last zxid that a file says of itself; null if it does not (before 3.9).
+    /// The last zxid recorded in the file, or null if it has none (before ZooKeeper 3.9).
     public @Nullable Zxid lastZxid() {
         return lastZxid;
     }
@@ -143,7 +143,7 @@ public final class SnapshotDecoder {
         pendingSize = needed;
     }
 
-    /// Takes all records that are complete.
+    /// Decodes all complete records and returns the number of bytes consumed.
     private int parse(byte[] bytes, int offset, int length) {
         int position = offset;
         int end = offset + length;
@@ -159,9 +159,9 @@ public final class SnapshotDecoder {
         return position - offset;
     }
 
-    /// Takes one record.
+    /// Decodes one record.
     ///
-    /// @return its size, {@link #MORE} if it is not complete
+    /// @return its size, or {@link #MORE} if more bytes are needed
     private int step(byte[] bytes, int offset, int length) {
         return switch (stage) {
             case HEADER -> length < SnapshotFormat.HEADER_BYTES ? MORE : header(bytes, offset);
@@ -238,7 +238,7 @@ public final class SnapshotDecoder {
         return size;
     }
 
-    /// A path of one byte can only be the root's proper name, and that is the mark behind the last znode.
+    /// The only valid one-byte path is `/`, which marks the end of the znodes.
     private int znode(byte[] bytes, int offset, int length) {
         JuteExtent extent = new JuteExtent(bytes, offset, length, maxBufferBytes);
         int pathBytes = extent.skipBuffer("path of a znode in a snapshot");
@@ -270,7 +270,7 @@ public final class SnapshotDecoder {
         return EncodedZnode.at(offset, bytes, aclAt(new JuteReader(bytes, aclAt, Long.BYTES).readLong()));
     }
 
-    /// A fuzzy snapshot may refer to lists that are not in its table; the replay of the log puts them right.
+    /// A fuzzy snapshot may refer to ACLs that are missing from its table. Replaying the log repairs them.
     private @Nullable List<Acl> aclAt(long index) {
         if (index != lastAclIndex) {
             lastAcl = index == SnapshotFormat.NO_ACL_INDEX ? null : acls.getOrDefault(index, Acl.OPEN);
@@ -286,8 +286,8 @@ public final class SnapshotDecoder {
         }
         String signature = new JuteReader(bytes, offset, size).readString();
         if (!SnapshotFormat.SIGNATURE.equals(signature)) {
-            throw new MalformedException(
-                    "snapshot stream is signed '" + signature + "'; expected '" + SnapshotFormat.SIGNATURE + "'");
+            throw new MalformedException("snapshot stream ends with signature '" + signature + "'; expected '"
+                    + SnapshotFormat.SIGNATURE + "'");
         }
         stage = Stage.DONE;
         return size;
@@ -309,7 +309,7 @@ public final class SnapshotDecoder {
         if (in.remaining() < Long.BYTES) {
             return MORE;
         }
-        // A snapshot of a stock server in which no txn had a digest yet.
+        // ZooKeeper writes zxid 0 if no txn had a digest yet.
         if (!zxid.equals(Zxid.ZERO)) {
             sink.digest(zxid, new TxnDigest(version, in.readLong()));
         }
@@ -317,7 +317,7 @@ public final class SnapshotDecoder {
         return SECTION_HEAD_BYTES + Long.BYTES;
     }
 
-    /// The first scheme wrote a number as text; nobody can compute it any more.
+    /// Skips a version 1 digest, which was stored as text and can no longer be computed.
     private int oldDigest(byte[] bytes, int offset, int length) {
         JuteExtent extent = new JuteExtent(bytes, offset, length, maxBufferBytes);
         extent.skip(SECTION_HEAD_BYTES);
@@ -346,7 +346,7 @@ public final class SnapshotDecoder {
         String mark = in.readString();
         if (sealed != checksum.getValue() || !SnapshotFormat.SEAL_MARK.equals(mark)) {
             throw new MalformedException(
-                    "snapshot is sealed with Adler-32 " + Long.toHexString(sealed) + " and '" + mark + "'; expected "
+                    "snapshot has Adler-32 checksum " + Long.toHexString(sealed) + " and '" + mark + "'; expected "
                             + Long.toHexString(checksum.getValue()) + " and '" + SnapshotFormat.SEAL_MARK + "'");
         }
         stage = next;
@@ -363,7 +363,7 @@ public final class SnapshotDecoder {
     private static int count(byte[] bytes, int offset, String what) {
         int count = new JuteReader(bytes, offset, Integer.BYTES).readInt();
         if (count < 0) {
-            throw new MalformedException("snapshot announces " + count + " " + what + "; expected 0 or more");
+            throw new MalformedException("snapshot declares " + count + " " + what + "; expected 0 or more");
         }
         return count;
     }

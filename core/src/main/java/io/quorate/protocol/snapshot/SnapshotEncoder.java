@@ -15,10 +15,10 @@ import java.util.NoSuchElementException;
 import java.util.zip.Adler32;
 import org.jspecify.annotations.Nullable;
 
-/// Writes a snapshot in chunks, each made when it is asked for. A chunk is about 64 KiB, or more by one znode; whoever
-/// gets it owns it. One thread at a time.
+/// Encodes a snapshot in chunks, on demand. A chunk has about 64 KiB, plus at most one znode, and belongs to
+/// the caller. Not thread-safe.
 ///
-/// The znodes are visited twice: the table of distinct ACLs, which they refer to, stands before them.
+/// The znodes are traversed twice, because the table of distinct ACLs precedes them in the output.
 public final class SnapshotEncoder implements Iterator<byte[]> {
     private static final int CHUNK_BYTES = 64 * 1024;
     private static final int SLACK_BYTES = 4 * 1024;
@@ -33,8 +33,8 @@ public final class SnapshotEncoder implements Iterator<byte[]> {
         DONE
     }
 
-    /// What stands behind the znodes of a file. A server of Apache's reads what its own settings say, not what is
-    /// there.
+    /// The optional sections after the znodes in a file. ZooKeeper reads the sections that its own settings
+    /// enable, regardless of what the file contains.
     public record Sections(boolean digest, boolean lastZxid) {
         public static final Sections ALL = new Sections(true, true);
     }
@@ -50,9 +50,10 @@ public final class SnapshotEncoder implements Iterator<byte[]> {
     private ZnodeCursor znodes = ZnodeCursor.of(Collections.emptyIterator());
     private Stage stage = Stage.HEADER;
     private int sessionsWritten;
-    /// Where in the chunk the checksum has got to.
+    /// The position in the current chunk up to which the checksum is computed.
     private int summed;
-    /// The list of the last znode and its index: neighbours mostly share one, and hashing a list takes a while.
+    /// Caches the ACL of the previous znode and its index: neighbors usually share an ACL, and hashing one is
+    /// slow.
     private @Nullable List<Acl> lastAcl;
 
     private long lastAclIndex = SnapshotFormat.NO_ACL_INDEX;
@@ -64,17 +65,17 @@ public final class SnapshotEncoder implements Iterator<byte[]> {
         this.sessions = source.sessions().iterator();
     }
 
-    /// A whole file, with its header, seals, digest and last zxid.
+    /// Creates an encoder for a complete file: header, checksums, digest and last zxid.
     public static SnapshotEncoder file(SnapshotSource source) {
         return file(source, Sections.ALL);
     }
 
-    /// A file with such sections behind the znodes as whoever is to read it expects.
+    /// Creates an encoder for a file with only the given optional sections.
     public static SnapshotEncoder file(SnapshotSource source, Sections sections) {
         return new SnapshotEncoder(source, true, sections);
     }
 
-    /// What follows a SNAP packet.
+    /// Creates an encoder for the stream that follows a SNAP packet.
     public static SnapshotEncoder stream(SnapshotSource source) {
         return new SnapshotEncoder(source, false, Sections.ALL);
     }
@@ -89,8 +90,8 @@ public final class SnapshotEncoder implements Iterator<byte[]> {
         return nextInPlace().toByteArray();
     }
 
-    /// The same without a copy: the next call overwrites it. Copies of a whole tree would make the collector pause the
-    /// server three times as often.
+    /// Returns the next chunk without copying it; the next call overwrites it. Copying the chunks of a whole
+    /// tree triples the number of GC pauses.
     public JuteWriter nextInPlace() {
         if (!hasNext()) {
             throw new NoSuchElementException("the snapshot has been written");
@@ -136,7 +137,7 @@ public final class SnapshotEncoder implements Iterator<byte[]> {
         }
         Invariant.check(
                 sessionsWritten == source.sessionCount(),
-                "a snapshot of %s sessions holds %s of them",
+                "the snapshot declares %s sessions but contains %s",
                 source.sessionCount(),
                 sessionsWritten);
         stage = Stage.ACL_TABLE;
@@ -185,7 +186,7 @@ public final class SnapshotEncoder implements Iterator<byte[]> {
         if (!acl.equals(lastAcl)) {
             Long index = aclIndexes.get(acl);
             if (index == null) {
-                throw Invariant.broken("the ACL %s was not there when the znodes were first visited", acl);
+                throw Invariant.broken("the ACL %s was not seen in the first pass over the znodes", acl);
             }
             lastAcl = acl;
             lastAclIndex = index;
@@ -218,7 +219,7 @@ public final class SnapshotEncoder implements Iterator<byte[]> {
         }
     }
 
-    /// Earlier seals are part of what a seal covers.
+    /// Writes the checksum of all bytes so far, including earlier seals.
     private void writeSeal() {
         sum();
         out.writeLong(checksum.getValue());

@@ -1,9 +1,9 @@
 package io.quorate.protocol.snapshot;
 
-/// The fixed points of a snapshot.
+/// The layout and constants of a snapshot.
 ///
 /// ```
-/// file      int magic, int version, long database              the database is -1 and checked by nobody
+/// file      int magic, int version, long database              the database is -1 and never checked
 /// both      int sessions, { long session, int timeoutMillis }...
 ///           int lists, { long index, vector<ACL> }...
 ///           { ustring path, buffer data, long index, stat }...  the root first, its path empty
@@ -16,9 +16,9 @@ package io.quorate.protocol.snapshot;
 /// seal      long Adler-32 of everything before it, ustring "/"
 /// ```
 ///
-/// Releases before 3.6 stop after the first seal, those before 3.9 after the second, and each section can be
-/// switched off. Since an Adler-32 leaves the upper half of its long empty, and the version of a digest is never 0,
-/// the third int after a seal tells which section it is.
+/// ZooKeeper before 3.6 stops after the first seal, and before 3.9 after the second. Each section can also be
+/// disabled. The third int after a seal identifies the section: it is either the version of a digest, which is
+/// never 0, or the upper half of an Adler-32, which is always 0.
 final class SnapshotFormat {
     static final int MAGIC = 0x5A4B534E;
     static final int VERSION = 2;
@@ -31,7 +31,7 @@ final class SnapshotFormat {
     static final String END_OF_ZNODES = "/";
     static final String SIGNATURE = "BenWasHere";
 
-    /// The ACL index of znodes that were made without an ACL; it is not in the table.
+    /// The ACL index of znodes that have no ACL. It is not in the table.
     static final long NO_ACL_INDEX = -1;
 
     static final long FIRST_ACL_INDEX = 1;

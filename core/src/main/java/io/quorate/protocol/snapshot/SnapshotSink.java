@@ -4,7 +4,7 @@ import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.TxnDigest;
 
-/// Receives what a snapshot holds, in the order of the stream.
+/// Receives the content of a snapshot in stream order.
 public interface SnapshotSink {
     void session(SessionId session, int timeoutMillis);
 
@@ -13,7 +13,7 @@ public interface SnapshotSink {
     /// @throws io.quorate.protocol.MalformedException if the parent has not been seen
     void znode(ZnodeImage znode);
 
-    /// The same for who can do with the bytes.
+    /// Receives a znode in encoded form. A sink can override this to avoid decoding it.
     default void znode(EncodedZnode znode) {
         znode(znode.image());
     }

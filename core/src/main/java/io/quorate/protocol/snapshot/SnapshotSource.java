@@ -6,9 +6,9 @@ import io.quorate.protocol.txn.TxnDigest;
 import java.util.Iterator;
 import java.util.Map;
 
-/// A state that does not change while it is written out, by whatever thread.
+/// An immutable state that any thread can write out as a snapshot.
 public interface SnapshotSource {
-    /// The last txn whose effect is included; nothing later is.
+    /// The zxid of the last txn included. No later txn is included.
     Zxid zxid();
 
     /// The sessions, with their timeouts in milliseconds.
@@ -16,10 +16,10 @@ public interface SnapshotSource {
 
     int sessionCount();
 
-    /// The znodes, the root first, parents before children. Each call starts anew.
+    /// Returns a new iterator over the znodes: the root first, parents before children.
     Iterator<ZnodeImage> znodes();
 
-    /// The same for whoever writes them out. Each call starts anew.
+    /// Returns a new cursor over the znodes, in the same order as {@link #znodes}.
     default ZnodeCursor znodeCursor() {
         return ZnodeCursor.of(znodes());
     }

@@ -8,24 +8,24 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Goes from znode to znode, the root first and parents before children. Of the one that it stands at it makes only
-/// what is asked for: a snapshot is written while clients are served, and should cost them little.
+/// Iterates over znodes, the root first and parents before children. It decodes only the fields that the caller
+/// asks for, so that writing a snapshot has little effect on clients.
 public interface ZnodeCursor {
-    /// Goes to the next znode, at first to the root.
+    /// Moves to the next znode. The first call moves to the root.
     ///
-    /// @return false if there is none
+    /// @return false if there are no more znodes
     boolean advance();
 
-    /// As {@link ZnodeImage} has it.
+    /// The ACL of the current znode; null as in {@link ZnodeImage}.
     @Nullable
     List<Acl> acl();
 
     StoredStat stat();
 
-    /// `ustring path, buffer data`.
+    /// Writes `ustring path, buffer data`.
     void writePathAndData(JuteWriter out);
 
-    /// Through znodes that are there as images already.
+    /// Returns a cursor over `images`.
     static ZnodeCursor of(Iterator<ZnodeImage> images) {
         return new ZnodeCursor() {
             private @Nullable ZnodeImage current;

@@ -5,7 +5,7 @@ import io.quorate.model.StoredStat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// One znode as a snapshot holds it. The root's path is empty. `acl` is null for the system znodes of a fresh tree,
-/// which everybody may use; nobody may write to `data`.
+/// One znode in a snapshot. The root's path is empty. `acl` is null for the system znodes of a new tree, which
+/// are open to anyone. `data` must not be modified.
 public record ZnodeImage(
         String path, byte @Nullable [] data, @Nullable List<Acl> acl, StoredStat stat) {}

@@ -1,8 +1,8 @@
-/// A snapshot as a stream: in files and on the wire between leader and learner.
+/// The snapshot format, for files and for transfers from leader to learner.
 ///
-/// Relies on the jute primitives. Encoding and decoding go in steps over byte arrays, so that the caller decides on
-/// threads, files and back-pressure. What a newcomer gets wrong: Apache's snapshots are fuzzy, the file's name is the
-/// only zxid that all of it includes; ours are exact.
+/// Depends on the jute primitives. Encoding and decoding are incremental and work on byte arrays, so the caller
+/// controls threads, files and back-pressure. Note that ZooKeeper's snapshots are fuzzy: they include all txns
+/// up to the zxid in the file name, and parts of later ones. Quorate's snapshots are exact.
 @NullMarked
 package io.quorate.protocol.snapshot;
 

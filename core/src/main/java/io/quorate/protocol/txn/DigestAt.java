@@ -2,5 +2,5 @@ package io.quorate.protocol.txn;
 
 import io.quorate.model.Zxid;
 
-/// What the whole tree adds up to right after the txn `zxid`.
+/// The digest of the tree right after the txn `zxid`.
 public record DigestAt(Zxid zxid, TxnDigest digest) {}

@@ -3,8 +3,8 @@ package io.quorate.protocol.txn;
 import io.quorate.model.Zxid;
 import org.jspecify.annotations.Nullable;
 
-/// A txn with its place in the order, and the bytes that stand for it in the log, in proposals and on every
-/// server alike. `encoded` is never written to.
+/// A txn with its header and its encoded form, which is identical in the log, in proposals and on every server.
+/// `encoded` must not be modified.
 public record LoggedTxn(TxnHeader header, Txn txn, @Nullable TxnDigest digest, byte[] encoded) {
     public Zxid zxid() {
         return header.zxid();

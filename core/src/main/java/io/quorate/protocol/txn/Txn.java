@@ -7,18 +7,18 @@ import io.quorate.model.SessionId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A change that has been decided: everything it needs (time, sequence number, ACL) is resolved, so
-/// applying it cannot fail and cannot ask.
+/// A prepared change. Time, sequence number and ACL are already resolved, so applying it needs no further input
+/// and cannot fail.
 public sealed interface Txn {
     OpCode type();
 
-    /// About one znode.
+    /// A txn with exactly one path.
     sealed interface OfZnode extends Txn {
         String path();
     }
 
     /// create, create2 (`ttlMillis` 0), createTTL, createContainer. `parentCversion` is the parent's stored
-    /// child counter after this creation, or -1 in logs of 3.2 and before.
+    /// cversion after this creation, or -1 in logs of ZooKeeper 3.2 and older.
     record Create(
             OpCode type,
             String path,
@@ -51,7 +51,7 @@ public sealed interface Txn {
         }
     }
 
-    /// All or nothing: if any member is an {@link Failed}, none is executed.
+    /// Atomic: if any member is {@link Failed}, none is applied.
     record Multi(List<Txn> txns) implements Txn {
         @Override
         public OpCode type() {
@@ -66,8 +66,8 @@ public sealed interface Txn {
         }
     }
 
-    /// The session of the header ends. `ephemerals` is null in logs older than 3.6, where whatever the session
-    /// owns goes.
+    /// Closes the session named in the header. `ephemerals` is null in logs older than ZooKeeper 3.6; all
+    /// ephemeral znodes of the session are then deleted.
     record CloseSession(@Nullable List<String> ephemerals) implements Txn {
         @Override
         public OpCode type() {
@@ -75,7 +75,7 @@ public sealed interface Txn {
         }
     }
 
-    /// A request that failed; it has a zxid like any other.
+    /// A failed request. It has a zxid like any other txn.
     record Failed(ErrorCode error) implements Txn {
         @Override
         public OpCode type() {
@@ -83,18 +83,19 @@ public sealed interface Txn {
         }
     }
 
-    /// The owner field of containers.
+    /// The `ephemeralOwner` value of containers.
     long CONTAINER_OWNER = Long.MIN_VALUE;
 
-    /// About 34 years: what the owner field has room for.
+    /// The largest TTL that fits into `ephemeralOwner`: about 34 years.
     long LONGEST_TTL_MILLIS = (1L << 40) - 1;
 
-    /// The owner field of a znode with a time to live: the top byte marks it, the low 40 bits are the TTL.
+    /// Returns the `ephemeralOwner` value of a TTL znode: the top byte is 0xFF, and the low 40 bits are the
+    /// TTL.
     static long ttlOwner(long ttlMillis) {
         return 0xFF00_0000_0000_0000L | ttlMillis;
     }
 
-    /// The owner field that a creation by `session` stores.
+    /// Returns the `ephemeralOwner` value to store when `session` executes `create`.
     static long ownerOf(Create create, SessionId session) {
         return switch (create.type()) {
             case CREATE_CONTAINER -> CONTAINER_OWNER;

@@ -15,17 +15,17 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The bytes of a txn, the same in the log and in proposals:
+/// Encodes and decodes txns. The format is the same in the log and in proposals:
 ///
 /// ```
 /// header   long session, int cxid, long zxid, long time, int type
-/// body     by type; of an error, its code
+/// body     depends on the type; for an error, its code
 /// digest   int version, long treeDigest          none after the error of a single operation
 /// ```
 ///
 /// A multi's body is `vector<{int type, buffer body}>`.
 public final class TxnCodec {
-    /// Where the zxid stands in the bytes of a txn.
+    /// The offset of the zxid in an encoded txn.
     public static final int ZXID_AT = Long.BYTES + Integer.BYTES;
 
     private static final int HEADER_BYTES = 32;
@@ -48,9 +48,9 @@ public final class TxnCodec {
 
     private TxnCodec() {}
 
-    /// The result keeps `entry`, which nobody may write to any more.
+    /// The result keeps a reference to `entry`, which must not be modified afterwards.
     ///
-    /// @throws MalformedException if it is no txn
+    /// @throws MalformedException if `entry` is not a valid txn
     public static LoggedTxn decode(byte[] entry) {
         JuteReader in = new JuteReader(entry);
         SessionId session = new SessionId(in.readLong());
@@ -58,7 +58,7 @@ public final class TxnCodec {
         Zxid zxid = new Zxid(in.readLong());
         TxnHeader header = new TxnHeader(session, cxid, zxid, in.readLong());
         Txn txn = readBody(in.readInt(), in);
-        // Before 3.6, and where an ensemble has switched digests off, nothing follows.
+        // There is no digest before ZooKeeper 3.6, or if digests are disabled.
         TxnDigest digest = in.remaining() < DIGEST_BYTES ? null : new TxnDigest(in.readInt(), in.readLong());
         return new LoggedTxn(header, txn, digest, entry);
     }
@@ -78,7 +78,7 @@ public final class TxnCodec {
         return out.finish();
     }
 
-    /// Encodes a txn and keeps the bytes with it.
+    /// Encodes a txn and returns it together with its bytes.
     public static LoggedTxn seal(TxnHeader header, Txn txn, @Nullable TxnDigest digest) {
         TxnDigest written = txn instanceof Txn.Failed ? null : digest;
         return new LoggedTxn(header, txn, written, encode(header, txn, written));
@@ -97,8 +97,8 @@ public final class TxnCodec {
             case CLOSE_SESSION -> readCloseSession(in);
             case ERROR -> new Txn.Failed(ErrorCode.of(in.readInt()));
             case null, default ->
-                throw new MalformedException("txn of type " + type + "; expected one of those that "
-                        + "change the tree or the sessions, or -1");
+                throw new MalformedException(
+                        "txn of type " + type + "; expected a type that " + "changes the tree or the sessions, or -1");
         };
     }
 
@@ -137,7 +137,7 @@ public final class TxnCodec {
         byte[] data = in.readBuffer();
         List<Acl> acl = readAcl(in);
         boolean ephemeral = hasEphemeralFlag(op) && in.readBoolean();
-        // Releases up to 3.2 ended here.
+        // ZooKeeper 3.2 and older wrote no parentCversion.
         boolean old = op == OpCode.CREATE && in.remaining() < Integer.BYTES;
         int parentCversion = old ? UNKNOWN_PARENT_CVERSION : in.readInt();
         long ttlMillis = op == OpCode.CREATE_TTL ? in.readLong() : 0;
@@ -187,9 +187,9 @@ public final class TxnCodec {
         }
     }
 
-    /// `vector<ustring> ephemerals`, or nothing: before 3.6, and where `closeSessionTxn.enabled` is off. In the latter
-    /// case a digest may follow. It cannot be mistaken: it begins with its version, 2, and two paths do not fit
-    /// into its length.
+    /// The body is `vector<ustring> ephemerals`. It is absent before ZooKeeper 3.6 and if
+    /// `closeSessionTxn.enabled` is false; in the latter case a digest may follow. A digest cannot be mistaken
+    /// for the vector: it starts with its version, 2, and is too short to hold two paths.
     private static Txn readCloseSession(JuteReader in) {
         boolean absent = in.remaining() == 0 || (in.remaining() == DIGEST_BYTES && in.peekInt() == TxnDigest.VERSION);
         int count = absent ? -1 : in.readCount(Integer.BYTES);
@@ -218,14 +218,14 @@ public final class TxnCodec {
         return in.readNonNullString("path of a txn");
     }
 
-    /// To ZooKeeper, no list means that everybody may do everything.
+    /// ZooKeeper treats a null ACL as open to anyone.
     private static List<Acl> readAcl(JuteReader in) {
         List<Acl> acl = AclCodec.readStored(in);
         return acl == null ? Acl.OPEN : acl;
     }
 
-    /// What the body of a txn about one znode takes if its path is plain ASCII, so that the bytes need not be copied
-    /// again; a guess for others.
+    /// Estimates the size of the body. The estimate is exact for most znode txns with ASCII paths, which saves
+    /// a copy of the encoded bytes.
     private static int usualSize(Txn txn) {
         return switch (txn) {
             case Txn.Create create ->

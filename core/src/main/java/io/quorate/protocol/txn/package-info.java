@@ -1,7 +1,7 @@
-/// The txns: what is proposed, logged and applied, and their codec.
+/// Txns, the changes that are proposed, logged and applied, and their codec.
 ///
-/// Relies on {@link io.quorate.model} and the jute primitives. A txn is immutable and complete. What a newcomer gets
-/// wrong: versions in a txn are the *new* ones, not the ones a client compared with.
+/// Depends on {@link io.quorate.model} and the jute primitives. A txn is immutable and self-contained. Note
+/// that the versions in a txn are the *new* ones, not the ones that the client expected.
 @NullMarked
 package io.quorate.protocol.txn;
 

@@ -96,11 +96,11 @@ class ClientCodecTest {
         assertThat(request.xid()).isEqualTo(7);
         assertThat(request.request()).isInstanceOfSatisfying(Request.Malformed.class, malformed -> {
             assertThat(malformed.op()).isEqualTo(OpCode.CREATE);
-            assertThat(malformed.why()).contains("string at byte 8 announces 9 bytes");
+            assertThat(malformed.why()).contains("string at byte 8 declares 9 bytes");
         });
     }
 
-    /// Otherwise a client could make sessions for others, or remove znodes past every ACL.
+    /// Otherwise a client could create arbitrary sessions, or delete znodes without an ACL check.
     @Test
     void whatOnlyServersMayAskForIsUnknownFromAClient() {
         for (int type : new int[] {0, -1, -10, 13, 20, 23, 99, 108}) {

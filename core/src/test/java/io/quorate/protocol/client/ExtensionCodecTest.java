@@ -18,8 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The operations of ClickHouse Keeper on the wire. The bytes follow from what that service's public sources say of the
-/// order of the fields.
+/// The wire format of ClickHouse Keeper's operations. The expected bytes follow the field order in its public
+/// source code.
 class ExtensionCodecTest {
     private static final String PATH = "00000002 2f61";
     private static final Stat STAT = new Stat(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11);
@@ -50,7 +50,7 @@ class ExtensionCodecTest {
         return new Request.Create(op, "/a", new byte[0], null, flags, 0);
     }
 
-    /// The data of a creation is an array, which equals nothing but itself.
+    /// Creates are compared only by their bytes, because a record compares its array by identity.
     @ParameterizedTest
     @MethodSource("requests")
     void eachRequestHasItsFieldsInOrder(String bytes, Request request) {
@@ -135,7 +135,7 @@ class ExtensionCodecTest {
         assertThat(read.data().get(1)).isNull();
     }
 
-    /// The type word of a part is that of its own operation.
+    /// Each result header has the type of the requested operation.
     @Test
     void aMultiSaysWhichOperationAPartBelongsTo() {
         Response multi = new Response.Multi(List.of(

@@ -65,7 +65,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Each record of the stock client beside ours: the same bytes, and what they mean.
+/// Checks that each request and reply has the same bytes as ZooKeeper's own record, in both directions.
 class StockClientTest {
     private static final byte[] DATA = {1, 2, 3};
     private static final List<Acl> ACL =

@@ -26,8 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The bytes of the first two lists were seen between two stock servers, but for those of types that were not: these
-/// follow from their layout.
+/// Most bytes in the first two lists were captured between two ZooKeeper servers. The others are derived from
+/// the packet layout.
 class PeerCodecTest {
     private static final SessionId SESSION = new SessionId(0x1000011f7cc0000L);
     private static final SessionId OTHER_SESSION = new SessionId(0x20000131b670000L);
@@ -38,7 +38,8 @@ class PeerCodecTest {
     private static final String TXN_BYTES = "01000011f7cc0000 00000000 0000000100000005 000001a203ebefbf fffffff6"
             + "00001f40 00000002 00000001e1709df8";
 
-    /// As a pull request for ZooKeeper proposes it. A leader that has not switched over sends the version alone.
+    /// The format of a proposed change to ZooKeeper. A leader that has not switched to long counters sends only
+    /// the version.
     @Test
     void longCountersAreNotTakenForExtensions() {
         assertThat(PeerCodec.readFromLeader(
@@ -198,7 +199,7 @@ class PeerCodecTest {
         assertThat(forwarded(unknown)).isEqualTo(new Request.Unknown(999));
     }
 
-    /// Followers of ZooKeeper before 3.9.6 forward it, and it would pass every ACL.
+    /// ZooKeeper followers before 3.9.6 forward deleteContainer, which would bypass all ACLs.
     @Test
     void whatOnlyLeadersDoByThemselvesIsUnknownFromALearner() {
         PeerMessage forward =
@@ -207,11 +208,11 @@ class PeerCodecTest {
         assertThat(forwarded(written(out -> PeerCodec.write(forward, out)))).isEqualTo(new Request.Unknown(20));
     }
 
-    /// A stock leader must find it malformed too, so that it becomes the same failed txn.
+    /// A ZooKeeper leader must also reject the request as malformed, so that it becomes the same failed txn.
     @Test
     void aMalformedRequestIsForwardedWithoutABody() {
         PeerMessage forward = new PeerMessage.Forward(
-                SESSION, 10, new Request.Malformed(OpCode.CREATE, "string at byte 8 announces 9 bytes"), List.of());
+                SESSION, 10, new Request.Malformed(OpCode.CREATE, "string at byte 8 declares 9 bytes"), List.of());
 
         byte[] packet = written(out -> PeerCodec.write(forward, out));
 

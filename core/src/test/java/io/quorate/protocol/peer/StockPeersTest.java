@@ -24,7 +24,7 @@ import org.apache.zookeeper.server.quorum.QuorumCnxManager;
 import org.apache.zookeeper.server.quorum.QuorumPacket;
 import org.junit.jupiter.api.Test;
 
-/// What the stock servers' own classes make of our bytes, and we of theirs.
+/// Checks that ZooKeeper's own classes read our packets, and that we read theirs.
 class StockPeersTest {
     @Test
     void aForwardedRequestIsThePacketOfAStockLearner() {

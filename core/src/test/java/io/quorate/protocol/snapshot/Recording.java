@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// A snapshot in plain collections: what is written, and what has been read.
+/// An in-memory snapshot that serves as both source and sink.
 final class Recording implements SnapshotSource, SnapshotSink {
     final Map<SessionId, Integer> sessions = new LinkedHashMap<>();
     final List<ZnodeImage> znodes = new ArrayList<>();

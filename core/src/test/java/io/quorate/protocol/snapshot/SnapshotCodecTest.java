@@ -69,7 +69,7 @@ class SnapshotCodecTest {
             SnapshotDecoder decoder = SnapshotDecoder.file(read);
             for (int position = 0; position < bytes.length; ) {
                 int length = Math.min(1 + random.nextInt(most), bytes.length - position);
-                // What was fed may be overwritten at once.
+                // The decoder must not keep a reference to the input.
                 byte[] piece = Arrays.copyOfRange(bytes, position, position + length);
                 assertThat(decoder.feed(piece, 0, length)).isEqualTo(length);
                 Arrays.fill(piece, (byte) 0x55);
@@ -119,8 +119,8 @@ class SnapshotCodecTest {
         }
     }
 
-    /// Where digests are switched off but the last zxid is not. The stock server can read this only if it is
-    /// configured in the same way.
+    /// Written if digests are disabled but the last zxid is enabled. ZooKeeper can read it only with the same
+    /// settings.
     @Test
     void theDigestMayBeMissingBeforeTheLastZxid() {
         byte[] whole = encoded(SnapshotEncoder.file(sample(3)));
@@ -153,7 +153,7 @@ class SnapshotCodecTest {
         assertThat(read.digest).isNull();
     }
 
-    /// As a stock server writes it when no txn has had a digest yet; the tail was seen in a file.
+    /// ZooKeeper writes this if no txn has had a digest yet, as seen in a real file.
     @Test
     void aDigestOfZxidZeroIsNone() {
         Recording snapshot = sample(0);
@@ -184,7 +184,7 @@ class SnapshotCodecTest {
     @Test
     void aFlippedBitBreaksASeal() {
         byte[] bytes = encoded(SnapshotEncoder.file(sample(3)));
-        // The version and the database of the header are covered by the seals too.
+        // The checksums also cover the version and database fields of the header.
         for (int bit = 0; bit < 8 * bytes.length; bit++) {
             byte[] damaged = bytes.clone();
             damaged[bit / 8] ^= (byte) (1 << (bit % 8));

@@ -30,7 +30,7 @@ import org.apache.zookeeper.txn.TxnHeader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The stock server's tree is written by its own code and read by ours, and the other way round.
+/// Checks that we read the snapshots that ZooKeeper's code writes, and vice versa.
 class StockSnapshotsTest {
     private static final List<Acl> CREATOR_ONLY = List.of(new Acl(Acl.ALL, new Identity("digest", "j\u00fcrgen:x=")));
 
@@ -73,7 +73,8 @@ class StockSnapshotsTest {
     @Test
     void aStockServerReadsOurFiles() throws Exception {
         Recording snapshot = ours();
-        // A name below the digest's zxid, so that the stock server keeps the digest for later.
+        // The zxid in the name is lower than the digest's, so that ZooKeeper keeps the digest for a later
+        // check.
         Path file = directory.resolve("snapshot.100000008");
         Files.write(file, SnapshotCodecTest.encoded(SnapshotEncoder.file(snapshot)));
         DataTree tree = new DataTree();
@@ -134,7 +135,7 @@ class StockSnapshotsTest {
     }
 
     private static void assertIsTheTree(Recording snapshot, DataTree tree) {
-        // The stock tree knows its root by two names.
+        // ZooKeeper counts the root twice.
         assertThat(snapshot.znodes).hasSize(tree.getNodeCount() - 1);
         List<String> seen = new ArrayList<>();
         for (ZnodeImage znode : snapshot.znodes) {

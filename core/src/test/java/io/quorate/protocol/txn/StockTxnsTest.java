@@ -32,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Each txn of the stock server beside ours: the same bytes, and each reads the other's.
+/// Checks that each txn has the same bytes as in ZooKeeper, and that each side reads the other's.
 class StockTxnsTest {
     private static final byte[] DATA = {1, 2, 3};
     private static final List<Acl> ACL =
@@ -132,7 +132,7 @@ class StockTxnsTest {
                 .isEqualTo(new Txn.Create(OpCode.CREATE, "/a", DATA, ACL, true, -1, 0));
     }
 
-    /// As `closeSessionTxn.enabled=false` leaves it, with and without a digest.
+    /// Written with `closeSessionTxn.enabled=false`, with or without a digest.
     @Test
     void closeSessionWithoutABodyIsUnderstood() throws IOException {
         org.apache.zookeeper.txn.TxnHeader header = new org.apache.zookeeper.txn.TxnHeader(

@@ -13,7 +13,7 @@ import io.quorate.protocol.MalformedException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// The entries with a session 0x1000011f7cc0000 were seen in the log of a stock server.
+/// The entries of session 0x1000011f7cc0000 come from the log of a ZooKeeper server.
 class TxnCodecTest {
     private static final String CREATE_SESSION = "01000011f7cc0000 00000000 0000000100000005 000001a203ebefbf fffffff6"
             + "| 00001f40 | 00000002 00000001e1709df8";
@@ -101,7 +101,7 @@ class TxnCodecTest {
         assertThat(decoded.digest()).isNull();
     }
 
-    /// The stock server takes the digest for the body if it is not configured as the writer of the log was.
+    /// ZooKeeper misreads the digest as the body unless it has the same settings as the log's writer.
     @Test
     void closeSessionWithoutBodyMayStillHaveADigest() {
         LoggedTxn decoded = TxnCodec.decode(hex(CLOSE_SESSION + "00000002 000000026c64850d"));

@@ -12,7 +12,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// The walls between the rooms that touch the world: only the runtime knows more than one of them.
+/// Enforces the dependencies between the server's packages: only `runtime` may use storage, transport and admin.
 final class ServerArchitectureTest {
     private static final JavaClasses SERVER = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)

@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The clients' connections at the moment of a question.
+/// A snapshot of the client connections and their statistics.
 ///
-/// @param received packets since the start or the last reset, of connections that are gone as well; likewise `sent`
-///     and `latencies`
-/// @param latencies of each operation that there has been, in microseconds
-/// @param responses how large answers were since then
-/// @param counters what else there is to tell of clients, by their names and in the order to show them in: `Total`s,
-///     `Long`s, `Double`s, and `Distribution`s of numbers that are no times
+/// @param received packets since the start or the last reset, including closed connections; likewise `sent` and
+///     `latencies`
+/// @param latencies per operation that has occurred, in microseconds
+/// @param responses the reply sizes in the same period
+/// @param counters further client metrics by name, in display order: `Total`s, `Long`s, `Double`s, and
+///     `Distribution`s of sizes
 public record Connections(
         List<Row> rows,
         long received,
@@ -33,20 +33,19 @@ public record Connections(
         counters = Collections.unmodifiableMap(new LinkedHashMap<>(counters));
     }
 
-    /// In a millisecond.
     private static final long MICROS = 1000;
 
-    /// Where nobody listens.
+    /// The statistics before the client port is open.
     public static final Connections NONE =
             new Connections(List.of(), 0, 0, 0, Map.of(), ServerStats.Sizes.NONE, Map.of());
 
-    /// Of all operations together.
+    /// Returns the latency over all operations.
     public Latency latency() {
         Distribution all = Distribution.of(latencies.values());
         return new Latency(all.min() / MICROS, all.average() / MICROS, all.max() / MICROS);
     }
 
-    /// Of those that only read, or of those that write, in microseconds.
+    /// Returns the latency of either reads or writes, in microseconds.
     public Distribution latency(boolean ofWrites) {
         return Distribution.of(latencies.entrySet().stream()
                 .filter(entry -> isWrite(entry.getKey()) == ofWrites)
@@ -62,10 +61,10 @@ public record Connections(
 
     /// One connection.
     ///
-    /// @param session `NONE` without one
-    /// @param reading whether its requests are being read
-    /// @param dueMillis when its session ends if the client says nothing more, since 1970
-    /// @param lastOp null before the first request; the other `last...` mean nothing then
+    /// @param session `NONE` if the connection has no session
+    /// @param reading whether the server is reading its requests, that is, not throttling it
+    /// @param expiryMillis when its session expires if the client stays silent, in Unix time
+    /// @param lastOp null before the first request; the other `last...` values are then undefined
     public record Row(
             InetSocketAddress remote,
             SessionId session,

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.LongSupplier;
 
-/// What a server knows about its disk without accessing it. For any thread.
+/// The known state of the disk. Queries do not access the disk. Thread-safe.
 public final class DiskCondition {
     /// Background work whose failure does not end the server.
     public enum Housekeeping {
@@ -28,12 +28,12 @@ public final class DiskCondition {
         this.nanoClock = nanoClock;
     }
 
-    /// Of a disk about which nothing is reported.
+    /// Returns an instance that reports no problems.
     public static DiskCondition healthy() {
         return new DiskCondition(Duration.ZERO, () -> 0);
     }
 
-    /// Publishes what the replica has found.
+    /// Publishes whether the replica considers the disk stalled.
     public void setStalled(boolean now) {
         stalled = now;
     }
@@ -58,7 +58,7 @@ public final class DiskCondition {
         return stalled || (began != NOT_FLUSHING && nanoClock.getAsLong() - began >= limitNanos);
     }
 
-    /// @param sentence for the operator; shown until the same work succeeds
+    /// @param message for the operator; shown until the same task succeeds
     public void failed(Housekeeping work, String sentence) {
         failures.put(work, sentence);
     }

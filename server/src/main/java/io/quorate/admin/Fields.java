@@ -4,11 +4,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// An object of an answer in JSON, its fields in the order in which they were added.
+/// A JSON object whose fields keep their insertion order.
 public final class Fields {
     private final Map<String, @Nullable Object> values = new LinkedHashMap<>();
 
-    /// @param value a text, a number, a truth, a `Collection`, a `Map`, another object or null
+    /// @param value a string, number, boolean, `Collection`, `Map`, nested `Fields`, or null
     public Fields with(Object name, @Nullable Object value) {
         values.put(name.toString(), value);
         return this;

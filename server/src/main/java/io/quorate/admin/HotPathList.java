@@ -5,7 +5,7 @@ import io.quorate.metrics.PathUses;
 import java.util.List;
 import java.util.Locale;
 
-/// The paths that are read and written most: for the HTTP command, and in lines for the four-letter word.
+/// Formats the most read and most written paths, for the HTTP command `hot_paths` and the four-letter word `hotp`.
 public final class HotPathList {
     private static final int MOST = 20;
 
@@ -21,7 +21,7 @@ public final class HotPathList {
                 .toList();
     }
 
-    /// The path comes last, as there may be anything in it.
+    /// The path is the last column, because it may contain any character.
     public static String text(ServerStats stats) {
         return lines("read", stats.reads()) + lines("write", stats.writes());
     }

@@ -12,7 +12,7 @@ import java.util.Collection;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Answers as JSON, laid out as ZooKeeper's HTTP commands lay it out, and what is posted to them.
+/// Writes JSON in the layout of ZooKeeper's HTTP commands, and parses their request bodies.
 public final class Json {
     private static final JsonFactory FACTORY = new JsonFactory();
 
@@ -24,15 +24,15 @@ public final class Json {
             generator.setPrettyPrinter(new DefaultPrettyPrinter());
             write(generator, fields);
         } catch (IOException e) {
-            throw new UncheckedIOException("a text in memory cannot be written", e);
+            throw new UncheckedIOException("writing to a string failed", e);
         }
         return text.toString();
     }
 
-    /// The number that the object `text` has in `field`, also if it is written as a text; null without the field, and
-    /// not a number for other values.
+    /// Reads a numeric field of a JSON object; the number may be quoted. Returns null if the field is missing,
+    /// and NaN if it has another type.
     ///
-    /// @throws IOException if that is no JSON
+    /// @throws IOException if `text` is not valid JSON
     public static @Nullable Double number(byte[] text, String field) throws IOException {
         try (JsonParser parser = FACTORY.createParser(text)) {
             if (parser.nextToken() != JsonToken.START_OBJECT) {

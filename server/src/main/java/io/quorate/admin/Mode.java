@@ -4,7 +4,7 @@ import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Status;
 import java.util.Locale;
 
-/// What a server is, in the words that tools look for.
+/// The names of a server's role, as ZooKeeper prints them and tools parse them.
 public final class Mode {
     private Mode() {}
 

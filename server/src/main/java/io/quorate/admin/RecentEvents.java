@@ -11,8 +11,8 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// What this server has seen lately of elections: its roles, the votes, and which servers went away and came back. The
-/// events carry values, so that pages can tell them in the language of their reader. From any thread.
+/// Recent election events: role changes, votes, and lost or restored connections to other servers. Each event
+/// keeps its values separately, so that the console can translate it. Thread-safe.
 public final class RecentEvents {
     private static final int MOST = 200;
 
@@ -27,7 +27,7 @@ public final class RecentEvents {
         add("start", Sentence.of("The server starts."), new Fields());
     }
 
-    /// After each batch of the replica, which seldom changes anything here.
+    /// Called after each batch of the replica. Records an event only if the role has changed.
     public void became(Status now) {
         Status before = last;
         if (before == null
@@ -57,12 +57,13 @@ public final class RecentEvents {
         return status.serving() ? "clients" : "no clients";
     }
 
-    /// A step of an election.
+    /// Records a step of an election.
     public void told(Sentence sentence) {
         add("election", sentence, fields(sentence));
     }
 
-    /// The connection to another server has ended. That one has not begun is no news while an ensemble starts.
+    /// Records a lost connection to another server. Servers that were never connected are ignored, as that is
+    /// normal while an ensemble starts.
     public synchronized void lost(ServerId server) {
         if (known.contains(server) && away.add(server)) {
             add(
@@ -72,7 +73,7 @@ public final class RecentEvents {
         }
     }
 
-    /// Another server has said something.
+    /// Called for each election notification from another server.
     public synchronized void heard(ServerId server) {
         known.add(server);
         if (away.remove(server)) {
@@ -97,7 +98,7 @@ public final class RecentEvents {
                                 .toList());
     }
 
-    /// The newest last.
+    /// Returns the events, oldest first.
     public synchronized List<Fields> fields() {
         return items.stream()
                 .map(item -> new Fields()

@@ -11,14 +11,14 @@ import java.util.regex.Pattern;
 public final class Secrets {
     private static final String HIDDEN = "(not shown)";
 
-    /// What the names of settings have in them whose values are secrets.
+    /// A setting is secret if its name contains one of these words.
     private static final List<String> TELLING =
             List.of("password", "passwd", "secret", "token", "credential", "superdigest");
 
     /// Up to the last `@`, since people write passwords into URLs without escaping them.
     private static final Pattern USER_AND_PASSWORD = Pattern.compile("^(.*?://)?.*@", Pattern.DOTALL);
 
-    /// Some services take their API key there.
+    /// Some services take their API key in the query.
     private static final Pattern QUERY = Pattern.compile("\\?.*", Pattern.DOTALL);
 
     /// The end of a line that continues on the next one: an odd number of backslashes.
@@ -26,7 +26,7 @@ public final class Secrets {
 
     private static final Pattern COMMENT = Pattern.compile("\\s*[#!]");
 
-    /// A key that only blanks separate from its value, which properties files allow.
+    /// A key that is separated from its value only by whitespace, which properties files allow.
     private static final Pattern KEY_BEFORE_BLANKS = Pattern.compile("[\\s#!]*+[^\\s=:]++(?=\\s++[^=:])");
 
     private Secrets() {}

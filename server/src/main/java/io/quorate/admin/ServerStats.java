@@ -16,68 +16,65 @@ import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/// The server that is asked about. Every method may be called from any thread, and all but {@link #survey},
-/// {@link #ephemeralsOf} and {@link #isResponsive} answer at once.
+/// The view of a server that the admin interfaces use. Thread-safe. Only {@link #sessionsAndWatches},
+/// {@link #ephemeralsOf} and {@link #isResponsive} may wait for the replica thread.
 public interface ServerStats {
     /// Such as `3.9.6-quorate-0.1.0, built on 2026-11-22 00:00 UTC`.
     String version();
 
     Status status();
 
-    /// Waits for the replica's turn, and takes from it as long as there are sessions and watches; null if the server is
-    /// about to end.
+    /// Lists all sessions and watches. Runs on the replica thread, for a time proportional to their number.
+    /// Returns null if the server is stopping.
     @Nullable
     Survey survey();
 
-    /// The paths of its ephemeral znodes. Waits for the replica's turn, as {@link #survey} does, but takes nothing from
-    /// it.
+    /// Returns the paths of a session's ephemeral znodes.
     List<String> ephemeralsOf(SessionId session);
 
-    /// Those of all ports together, at this moment.
+    /// Returns the current connections of all client ports.
     Connections connections();
 
     Configured configured();
 
-    /// Settings that have been changed since the start and count, by their keys, beside those of {@link #configured}.
+    /// Returns the settings that a reload has changed, except those that {@link #configured} reports.
     SortedMap<String, String> changedSettings();
 
-    /// The text of the file that the server was started with, without its secrets; empty if there was none.
+    /// Returns the configuration file as it was at start-up, without secrets; empty if there was no file.
     String initialConfiguration();
 
-    /// Who belongs to the ensemble by the configuration in force; empty for a server alone.
+    /// Returns the members of the current configuration; empty for a standalone server.
     List<Peer> peers();
 
-    /// All that can be read.
+    /// Returns all quotas that can be parsed.
     List<Quota> quotas();
 
     /// Null if there is none.
     @Nullable
     LastSnapshot lastSnapshot();
 
-    /// What has been counted and timed besides.
+    /// Returns the counters and histograms of this server.
     Measurements measurements();
 
-    /// What this server's clients have read.
+    /// Returns the read statistics of this server's clients, by path.
     PathUses reads();
 
-    /// What has been written in the whole ensemble.
+    /// Returns the write statistics of the whole ensemble, by path.
     PathUses writes();
 
     long uptimeMillis();
 
-    /// Since this server became the leader; 0 if it is not.
+    /// Returns the time since this server became the leader; 0 if it is not the leader.
     long leaderUptimeMillis();
 
     Sizes proposalSizes();
 
-    /// Waits for the replica's turn, for some seconds at most.
-    ///
-    /// @return whether that came
+    /// Whether the replica thread answers a query within a few seconds.
     boolean isResponsive();
 
     long snapshotBytes();
 
-    /// What the disk has left for the log.
+    /// Returns the free space of the log's file system.
     long freeLogBytes();
 
     /// Never waits for the disk.
@@ -87,38 +84,38 @@ public interface ServerStats {
 
     long logBytes();
 
-    /// ZooKeeper's bits for what is traced. Tools read and set them; nothing here is switched by them.
+    /// ZooKeeper's trace mask. Tools can read and set it, but it has no effect here.
     AtomicLong traceMask();
 
-    /// Forgets counters and latencies of the server as a whole.
+    /// Resets the server-wide counters and latencies.
     void resetTotals();
 
-    /// Forgets counters and latencies of each connection.
+    /// Resets the counters and latencies of each connection.
     void resetConnections();
 
-    /// Ends the session of a client that is connected here.
+    /// Closes the session of a client that is connected to this server.
     void terminateSession(SessionId session);
 
-    /// Ends the connection from `remote`. Its session may go on over another one.
+    /// Closes the connection from `remote`. The client can resume its session on another connection.
     void terminateConnection(InetSocketAddress remote);
 
-    /// Forgets counters and latencies of the connection from `remote`.
+    /// Resets the counters and latencies of the connection from `remote`.
     void resetConnection(InetSocketAddress remote);
 
-    /// Those that learn from this server and are in step.
+    /// Returns the synchronized observers that are connected to this server.
     List<Observer> observers();
 
-    /// How long each server takes that learns from this one, or has done so.
+    /// Returns the latencies of this server's current and former learners.
     LearnerTimes learnerTimes();
 
-    /// Forgets what has passed between this server and each of them.
+    /// Resets the traffic counters of the observers.
     void resetObservers();
 
     /// The settings `conf` shows.
     ///
-    /// @param clientPort the bound port, -1 for none; likewise that for TLS alone
-    /// @param backlog -1 for the platform's own
-    /// @param member null for a server alone
+    /// @param clientPort the bound port; -1 for none, likewise `secureClientPort`
+    /// @param backlog -1 for the platform's default
+    /// @param member null for a standalone server
     record Configured(
             int clientPort,
             int secureClientPort,
@@ -132,23 +129,23 @@ public interface ServerStats {
             long serverId,
             @Nullable Membership member) {}
 
-    /// The newest that is complete.
+    /// The newest complete snapshot.
     ///
-    /// @param takenSeconds when, since 1970
+    /// @param takenSeconds in Unix time
     record LastSnapshot(Zxid zxid, long takenSeconds) {}
 
-    /// How much there may be in a subtree, and how much there is.
+    /// The limits and the usage of a subtree.
     ///
-    /// @param prefix the path of its topmost znode
-    /// @param countLimit of znodes, -1 for none; likewise that of their data
+    /// @param prefix the path of the subtree's root
+    /// @param countLimit the maximum number of znodes; -1 for no limit, likewise `bytesLimit`
     record Quota(String prefix, long countLimit, long bytesLimit, long count, long bytes) {}
 
     /// One server of the ensemble.
     ///
-    /// @param host the first of its names or addresses
-    /// @param quorumAddresses `host:port`, likewise the others
-    /// @param clientAddress empty if only its own file tells
-    /// @param secureClientAddress the same for clients with TLS
+    /// @param host its first host name or address
+    /// @param quorumAddresses as `host:port`, like the other addresses
+    /// @param clientAddress empty if its `server.N` line has none
+    /// @param secureClientAddress likewise, for TLS clients
     record Peer(
             long id,
             String host,
@@ -158,13 +155,13 @@ public interface ServerStats {
             String secureClientAddress,
             boolean votes) {}
 
-    /// A server without a vote that learns from this one.
+    /// An observer that is connected to this server.
     ///
-    /// @param establishedMillis when it came, since 1970
-    /// @param queued what waits to be sent to it, in pieces
+    /// @param establishedMillis when it connected, in Unix time
+    /// @param queued the number of chunks that wait to be sent to it
     /// @param received packets, likewise `sent`
-    /// @param requests how many of those received were clients' requests
-    /// @param lastZxid the last one it was told of; -1 before there was any
+    /// @param requests how many of the received packets were forwarded client requests
+    /// @param lastZxid the last zxid that was sent to it; -1 if there was none
     record Observer(
             ServerId server,
             SocketAddress remote,
@@ -176,10 +173,10 @@ public interface ServerStats {
             long requests,
             long lastZxid) {}
 
-    /// What only a member of an ensemble has.
+    /// The settings that only a member of an ensemble has.
     record Membership(int initLimitTicks, int syncLimitTicks, int electionPort, int quorumPort) {}
 
-    /// In bytes; -1 before there was anything.
+    /// Sizes in bytes; -1 before the first value.
     record Sizes(long last, long min, long max) {
         public static final Sizes NONE = new Sizes(-1, -1, -1);
 

@@ -1,10 +1,9 @@
-/// What an operator can ask a running server: the four-letter words, ZooKeeper's HTTP commands, its health and its
-/// metrics.
+/// The admin interfaces of a running server: four-letter words, ZooKeeper's HTTP commands, health checks,
+/// metrics and JMX.
 ///
-/// Relies on the replica's {@link io.quorate.replica.Status} and on what the runtime tells through {@link
-/// io.quorate.admin.ServerStats}. Promises the layouts that ZooKeeper's users parse, to the letter, and answers
-/// from what was published last: only who asks for every session or every watch has to wait for the replica. What
-/// a newcomer gets wrong: the spelling is `Zookeeper`, and `Mode:` says `follower` where `mntr` says more.
+/// The data comes from the replica's {@link io.quorate.replica.Status} and from {@link io.quorate.admin.ServerStats}.
+/// The output has exactly ZooKeeper's layout, because tools parse it; that includes the spelling `Zookeeper`. Replies
+/// use the last published status. Only listing all sessions or watches waits for the replica.
 @NullMarked
 package io.quorate.admin;
 

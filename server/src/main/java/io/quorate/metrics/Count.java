@@ -2,7 +2,7 @@ package io.quorate.metrics;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/// A sum to which one thread adds, at the price of a plain addition. All else may be called from any thread.
+/// A counter with a single writer, as cheap as a plain addition. Any thread may read or reset it.
 public final class Count {
     private final AtomicLong total = new AtomicLong();
     private volatile long forgotten;

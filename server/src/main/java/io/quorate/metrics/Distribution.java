@@ -7,7 +7,7 @@ import org.HdrHistogram.AbstractHistogram;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramIterationValue;
 
-/// What {@link Tally}s held at one moment. All but count and sum is true to about 1 %.
+/// An immutable snapshot of a histogram. Count and sum are exact; all other values are accurate to about 1 %.
 public final class Distribution {
     private static final int DIGITS = 2;
 
@@ -16,13 +16,13 @@ public final class Distribution {
     private final AbstractHistogram values;
     private final long sum;
 
-    /// @param values changed by nobody any more
+    /// @param values must not be modified afterwards
     Distribution(AbstractHistogram values, long sum) {
         this.values = values;
         this.sum = sum;
     }
 
-    /// All of them together.
+    /// Merges several distributions.
     public static Distribution of(Collection<Distribution> parts) {
         Histogram all = new Histogram(DIGITS);
         long sum = 0;
@@ -41,7 +41,7 @@ public final class Distribution {
         return sum;
     }
 
-    /// 0 if there is nothing, like the others.
+    /// Returns 0 for an empty distribution, as do `min`, `max` and `quantile`.
     public double average() {
         return count() == 0 ? 0 : (double) sum / count();
     }
@@ -54,7 +54,7 @@ public final class Distribution {
         return values.getMaxValue();
     }
 
-    /// The number that `share` of all numbers do not exceed.
+    /// Returns the value that the fraction `share` of all values does not exceed.
     ///
     /// @param share from 0 to 1
     public long quantile(double share) {
@@ -72,7 +72,7 @@ public final class Distribution {
         return new Baseline(numbers.build().toArray(), counts.build().toArray(), count(), sum);
     }
 
-    /// What was added after `earlier`; everything if the tallies were reset meanwhile.
+    /// Returns the values recorded after `earlier`, or all values if the histogram was reset since then.
     public Distribution since(Baseline earlier) {
         Histogram added = new Histogram(DIGITS);
         long subtracted = 0;
@@ -87,8 +87,7 @@ public final class Distribution {
         return subtracted < earlier.count ? this : new Distribution(added, sum - earlier.sum);
     }
 
-    /// How often each number had occurred at one moment. Takes 16 bytes for each that had, where a histogram takes
-    /// 26 KB.
+    /// The count of each value at one moment. It takes 16 bytes per distinct value, while a histogram takes 26 KB.
     public static final class Baseline {
         private final long[] numbers;
         private final long[] counts;
@@ -103,7 +102,7 @@ public final class Distribution {
         }
     }
 
-    /// How many numbers do not exceed `limit`.
+    /// Returns how many values are at most `limit`.
     public long countUpTo(long limit) {
         return values.getCountBetweenValues(0, limit);
     }

@@ -5,10 +5,10 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 
-/// Counts what occurs often among any number of things, and remembers only a few of them: whatever is new takes the
-/// place of what has been seen least, and its count ("space-saving", Metwally and others, 2005).
+/// Finds the most frequent items in bounded memory, with the Space-Saving algorithm (Metwally et al., 2005). A
+/// new item replaces the least frequent one and inherits its count.
 ///
-/// Whatever makes up more than one in {@link #KEPT} of all that was added is there in the end.
+/// Every item whose share of the total exceeds 1 / {@link #CAPACITY} is retained.
 final class HeavyHitters {
     static final int KEPT = 200;
 
@@ -17,7 +17,7 @@ final class HeavyHitters {
 
     private final Map<String, Count> counts = new HashMap<>();
 
-    /// @param inherited from what had the place before
+    /// @param inherited the count of the item that this one replaced
     private record Count(long atMost, long inherited) {
         Count and(long times) {
             return new Count(atMost + times, inherited);
@@ -39,7 +39,7 @@ final class HeavyHitters {
         return least.getValue().atMost();
     }
 
-    /// How often each has occurred at least.
+    /// Returns a lower bound of each item's count.
     Map<String, Long> counts() {
         Map<String, Long> sure = new HashMap<>();
         counts.forEach((thing, count) -> sure.put(thing, count.atMost() - count.inherited()));

@@ -7,27 +7,27 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the paths that are used most in the last one or two minutes. The more uses there are, the fewer are looked at,
-/// by chance: all of some thousand a minute, one in a hundred of a million.
+/// Finds the most used paths of the last one or two minutes by random sampling. The sampling rate falls with
+/// the load: all of a few thousand accesses per minute are sampled, but only 1 % of a million.
 final class HotPaths {
     private static final long MINUTE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    /// After so many that were looked at in a minute, half as many are.
+    /// After this many samples within a minute, the sampling rate is halved.
     private static final int MANY = 4096;
 
     private final LongSupplier nanoClock;
 
-    /// How many uses are passed over before the next look; belongs to the thread that adds.
+    /// How many accesses to skip before the next sample. Only the writer thread uses it.
     private int passedOver;
 
-    /// Each that is looked at stands for so many, on the average.
+    /// The average number of accesses that one sample represents.
     private int each = 1;
 
     private int looks;
 
     private Minute now;
 
-    /// Null if nothing was used then.
+    /// The previous minute; null if it had no accesses.
     private @Nullable Minute before;
 
     private record Minute(HeavyHitters paths, long beganNanos) {
@@ -41,14 +41,14 @@ final class HotPaths {
         now = new Minute(nanoClock.getAsLong());
     }
 
-    /// From one thread at a time.
+    /// Only one thread at a time may call this.
     void add(String path) {
         if (--passedOver < 0) {
             passedOver = look(path);
         }
     }
 
-    /// Returns how many are to be passed over next.
+    /// Records a sample, and returns how many accesses to skip next.
     private synchronized int look(String path) {
         int stoodFor = each;
         turn(nanoClock.getAsLong());
@@ -70,7 +70,7 @@ final class HotPaths {
         }
     }
 
-    /// How often each of them is used in a second.
+    /// Returns the accesses per second of each hot path.
     synchronized Map<String, Double> perSecond() {
         long nowNanos = nanoClock.getAsLong();
         turn(nowNanos);

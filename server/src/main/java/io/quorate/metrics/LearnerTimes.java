@@ -6,16 +6,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// How long each learner takes, by the id of its server: this shows which of them is slow. May be used from any thread.
+/// Latencies per learner, by server id. They show which learner is slow. Thread-safe.
 public final class LearnerTimes {
-    /// More than learn from one server. Ids that come and go take no memory beyond that.
+    /// Bounds the memory if server ids keep changing. No server has this many learners at once.
     static final int MOST = 100;
 
     private final Map<Long, Times> byServer = new ConcurrentHashMap<>();
 
-    /// @param waiting packets that queued up behind one batch
-    /// @param waits from a batch's turn until the socket has taken it
-    /// @param acks from a proposal until the learner has it on disk
+    /// @param queueSizes the packets that were queued behind a batch
+    /// @param sendTimes the time from the start of sending a batch until the socket has accepted it
+    /// @param acks the time from a proposal to the learner's ack
     private record Times(Tally waiting, Tally waits, Tally acks) {
         Times() {
             this(new Tally(), new Tally(), new Tally());
@@ -63,7 +63,6 @@ public final class LearnerTimes {
         return now;
     }
 
-    /// Forgets what was measured.
     public void reset() {
         byServer.clear();
     }

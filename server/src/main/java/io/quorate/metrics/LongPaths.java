@@ -6,7 +6,7 @@ public final class LongPaths {
 
     private LongPaths() {}
 
-    /// The path, or its beginning and `...`.
+    /// Returns the path, truncated and followed by `...` if it is too long.
     public static String shortened(String path) {
         return path.length() <= MAX_CHARS ? path : path.substring(0, MAX_CHARS) + "...";
     }

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// All that a server has counted and measured. Every method may be called from any thread.
+/// The counters and histograms of a server. Thread-safe.
 public final class Measurements {
     private final Map<Metric, AtomicLong> counters = new EnumMap<>(Metric.class);
     private final Map<Metric, Tally> tallies = new EnumMap<>(Metric.class);
@@ -24,12 +24,12 @@ public final class Measurements {
         }
     }
 
-    /// One more size.
+    /// Records a size.
     public void add(Metric metric, long size) {
         of(tallies, metric).add(size);
     }
 
-    /// One more duration.
+    /// Records a duration.
     public void took(Metric metric, long nanos) {
         of(tallies, metric).add(TimeUnit.NANOSECONDS.toMicros(nanos));
     }
@@ -50,12 +50,12 @@ public final class Measurements {
         return of(tallies, metric).now();
     }
 
-    /// What the txns of this server's log have changed.
+    /// Returns the write statistics by path, for the txns in this server's log.
     public PathUse writes() {
         return writes;
     }
 
-    /// Writes that failed for a quota.
+    /// Returns the number of writes that a quota has rejected, per namespace.
     public NamespaceCounts quotaRefusals() {
         return quotaRefusals;
     }
@@ -64,7 +64,7 @@ public final class Measurements {
         return txnTimes;
     }
 
-    /// Forgets everything that has been counted and measured.
+    /// Resets all counters and histograms.
     public void reset() {
         writes.reset();
         quotaRefusals.reset();

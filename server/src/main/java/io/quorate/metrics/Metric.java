@@ -2,10 +2,10 @@ package io.quorate.metrics;
 
 import java.util.Locale;
 
-/// What is counted and measured while a server works, by ZooKeeper's names. What can be read off its state or its
-/// connections at any time is not among them.
+/// The metrics that a server records while it runs, with ZooKeeper's names. Gauges that are read from the
+/// server's state or its connections are not listed here.
 public enum Metric {
-    // ---- elections and what follows them
+    // ---- election and synchronization
     ELECTION_TIME(Kind.TIMES),
     LOOKING_COUNT(Kind.COUNTER),
     UNAVAILABLE_TIME(Kind.TIMES),
@@ -15,7 +15,7 @@ public enum Metric {
     DIFF_COUNT(Kind.COUNTER),
     SNAP_COUNT(Kind.COUNTER),
 
-    // ---- txns on their way
+    // ---- proposals and commits
     PROPOSAL_COUNT(Kind.COUNTER),
     COMMIT_COUNT(Kind.COUNTER),
     LEARNER_PROPOSAL_RECEIVED_COUNT(Kind.COUNTER),
@@ -23,13 +23,13 @@ public enum Metric {
     PROPOSAL_LATENCY(Kind.TIMES_WITH_QUANTILES),
     QUORUM_ACK_LATENCY(Kind.TIMES_WITH_QUANTILES),
 
-    // ---- what txns have done to the tree
+    // ---- TTL znodes
     TTL_NODE_CREATED_COUNT(Kind.COUNTER),
     TTL_NODE_DELETED_COUNT(Kind.COUNTER),
 
     // ---- the disk
     FSYNCTIME(Kind.TIMES),
-    /// Flushes that took longer than an operator wants.
+    /// Flushes that took longer than `fsync.warningthresholdms`.
     FSYNC_THRESHOLD_EXCEED_COUNT(Kind.COUNTER),
     SNAPSHOTTIME(Kind.TIMES),
     SNAPSHOT_ERROR_COUNT(Kind.COUNTER),
@@ -45,31 +45,31 @@ public enum Metric {
     SYNC_PROCESSOR_QUEUE_AND_FLUSH_TIME_MS(Kind.TIMES_WITH_QUANTILES),
 
     // ---- the process
-    /// How much later than it wanted to a thread has woken.
+    /// How late the pause monitor's thread woke up.
     JVM_PAUSE_TIME_MS(Kind.TIMES_WITH_QUANTILES),
 
-    // ---- what has happened, on its way to the replica
+    // ---- event batches of the replica
     PREP_PROCESSOR_QUEUE_SIZE(Kind.SIZES),
     PREP_PROCESS_TIME(Kind.TIMES),
 
     // ---- clients
     STALE_SESSIONS_EXPIRED(Kind.COUNTER),
-    /// Not ZooKeeper's: writes that were refused, as not every server could read their txns.
+    /// Writes that were rejected because their txn exceeds the size limit of some server. Not in ZooKeeper.
     TXNS_TOO_LARGE(Kind.COUNTER),
     NODE_CREATED_WATCH_COUNT(Kind.SIZES),
     NODE_DELETED_WATCH_COUNT(Kind.SIZES),
     NODE_CHANGED_WATCH_COUNT(Kind.SIZES),
     NODE_CHILDREN_WATCH_COUNT(Kind.SIZES);
 
-    /// What there is to say of it.
+    /// The type of a metric, which determines the exported values.
     public enum Kind {
-        /// How often.
+        /// A number of events.
         COUNTER,
-        /// How many, their sum, the least, the greatest, the average.
+        /// Count, sum, minimum, maximum and average of sizes.
         SIZES,
-        /// The same of durations in microseconds.
+        /// Like {@link #SIZES}, for durations, which are recorded in microseconds.
         TIMES,
-        /// And how long most of them were.
+        /// Like {@link #TIMES}, plus quantiles.
         TIMES_WITH_QUANTILES
     }
 
@@ -83,7 +83,7 @@ public enum Metric {
         return kind;
     }
 
-    /// As it is shown.
+    /// Returns the exported name.
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT);

@@ -5,12 +5,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Counts something rare by namespace, which is what ZooKeeper calls the first part of a path. One thread counts;
-/// others may look at any time.
+/// Counts rare events per namespace, the first element of a path. One thread writes; any thread may read.
 public final class NamespaceCounts {
     private final Map<String, Long> counts = new ConcurrentHashMap<>();
 
-    /// Clients can think of any number of namespaces: those that come later are not counted.
+    /// Clients can create any number of namespaces, so those beyond the limit are not counted.
     public void add(String path) {
         String namespace = path.split("/", 3)[1];
         boolean hasRoom = counts.size() < Namespaces.MOST && namespace.length() < LongPaths.MAX_CHARS;

@@ -5,27 +5,27 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
-/// Counts sizes by namespace, which is what ZooKeeper calls the first part of a path. One thread counts, in some
-/// nanoseconds; others may look at any time.
+/// Records sizes per namespace, the first element of a path. One thread writes, in a few nanoseconds per value;
+/// any thread may read.
 final class Namespaces {
-    /// Clients can think of any number of them: those that come later are not counted.
+    /// Clients can create any number of namespaces, so those beyond this limit are not counted.
     static final int MOST = 100;
 
-    /// No request and no answer is larger.
+    /// The maximum size of a request or reply.
     private static final long MOST_BYTES = 1L << 30;
 
-    /// More than there are namespaces, so that a search soon comes to an empty one.
+    /// Well above the number of namespaces, so that linear probing soon finds an empty slot.
     private static final int PLACES = 256;
 
-    /// A hash table that is searched without making a string of the namespace. Nothing is ever taken out.
+    /// An open-addressing hash table. A lookup allocates no substring. Entries are never removed.
     private final AtomicReferenceArray<@Nullable Sizes> all = new AtomicReferenceArray<>(PLACES);
 
-    /// Of the names in the same places: where somebody uses ever new names, most are told apart by these alone.
+    /// The hash of each slot's name. It saves most string comparisons when clients keep using new namespaces.
     private final int[] hashes = new int[PLACES];
 
     private int known;
 
-    /// What the last path belonged to: many of one come together.
+    /// The entry of the previous path. Consecutive paths often have the same namespace.
     private @Nullable Sizes latest;
 
     private record Sizes(String namespace, SoloTally values) {
@@ -46,7 +46,7 @@ final class Namespaces {
         }
     }
 
-    /// Null for the root, for a very long name, and if there are too many.
+    /// Returns null for the root, for a very long name, or if the table is full.
     private @Nullable Sizes find(String path) {
         int slash = path.indexOf('/', 1);
         int end = slash < 0 ? path.length() : slash;
@@ -69,7 +69,7 @@ final class Namespaces {
         return sizes;
     }
 
-    /// The same namespaces, with nothing counted: whoever draws their curves goes on.
+    /// Returns a copy with the same namespaces and no values, so that their time series continue after a reset.
     Namespaces emptied() {
         Namespaces emptied = new Namespaces();
         now().keySet().forEach(namespace -> emptied.find("/" + namespace));

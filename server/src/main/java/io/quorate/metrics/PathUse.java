@@ -2,14 +2,14 @@ package io.quorate.metrics;
 
 import java.util.Map;
 
-/// Which paths are read, or written: how much of each namespace, and how often those that are used most.
+/// Statistics of reads or of writes: the bytes per namespace, and the access rates of the hottest paths.
 ///
-/// One thread at a time adds; all else may be called from any thread.
+/// Only one thread at a time may add; any thread may call the other methods.
 public final class PathUse {
     private volatile Namespaces namespaces = new Namespaces();
     private volatile HotPaths paths = new HotPaths(System::nanoTime);
 
-    /// @param bytes by ZooKeeper's rules
+    /// @param bytes the size of the access, as ZooKeeper calculates it
     public void add(String path, long bytes) {
         namespaces.add(path, bytes);
         paths.add(path);
@@ -23,7 +23,7 @@ public final class PathUse {
         return paths.perSecond();
     }
 
-    /// Forgets all but the names of the namespaces.
+    /// Resets all values, but keeps the names of the namespaces.
     public void reset() {
         namespaces = namespaces.emptied();
         paths = new HotPaths(System::nanoTime);

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// What several {@link PathUse}s have seen together.
+/// A merged view of several {@link PathStats}.
 public final class PathUses {
     private final Collection<PathUse> parts;
 
@@ -16,10 +16,10 @@ public final class PathUses {
         this.parts = List.copyOf(parts);
     }
 
-    /// A path, and how often it is used in a second.
+    /// A path and its accesses per second.
     public record Hot(String path, double perSecond) {}
 
-    /// The bytes of each use, by namespace.
+    /// Returns the distribution of access sizes per namespace.
     public Map<String, Distribution> namespaces() {
         Map<String, List<Distribution>> found = new TreeMap<>();
         for (PathUse part : parts) {
@@ -32,7 +32,7 @@ public final class PathUses {
         return sums;
     }
 
-    /// The paths that are used most, beginning with the first of them.
+    /// Returns the most used paths, in descending order.
     public List<Hot> hottest(int most) {
         Map<String, Double> rates = new HashMap<>();
         parts.forEach(part -> part.perSecond().forEach((path, rate) -> rates.merge(path, rate, Double::sum)));

@@ -3,18 +3,18 @@ package io.quorate.metrics;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
-/// A {@link Tally} to which one thread adds, in a few nanoseconds. All else may be called from any thread.
+/// A histogram with a single writer, which records a value in a few nanoseconds. Any thread may read or reset it.
 public final class SoloTally {
     private static final int DIGITS = 2;
 
     private final long most;
 
-    /// Written last and read first, so that who looks sees what was counted before.
+    /// Written last and read first, so that a reader sees all values that the sum includes.
     private final Count sum = new Count();
 
     private volatile @Nullable Histogram histogram;
 
-    /// @param most what is more counts as this
+    /// @param max larger values are recorded as this value
     public SoloTally(long most) {
         this.most = most;
     }
@@ -30,7 +30,6 @@ public final class SoloTally {
         sum.add(counted);
     }
 
-    /// Forgets everything.
     public void reset() {
         histogram = null;
         sum.reset();

@@ -4,12 +4,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.HdrHistogram.AtomicHistogram;
 import org.jspecify.annotations.Nullable;
 
-/// Counts whole numbers by their size, from any thread. It takes no memory worth mentioning before the first.
+/// A thread-safe histogram of integers. It allocates its buckets when the first value is recorded.
 public final class Tally {
-    /// An hour in microseconds; what is more counts as this.
+    /// One hour in microseconds. Larger values are recorded as this value.
     private static final long MOST = 3_600_000_000L;
 
-    /// Numbers up to 100 apart by less than 1 % of the number are taken for the same.
+    /// The precision: values that differ by less than 1 % may share a bucket.
     private static final int DIGITS = 2;
 
     private final AtomicLong sum = new AtomicLong();
@@ -31,7 +31,6 @@ public final class Tally {
         return begun;
     }
 
-    /// Forgets everything.
     public synchronized void reset() {
         histogram = null;
         sum.set(0);

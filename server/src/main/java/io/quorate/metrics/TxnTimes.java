@@ -6,12 +6,12 @@ import java.util.NavigableMap;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
-/// When txns came how far on their way, for whoever wants to know afterwards why one took long. One note is taken for
-/// all that come so far together, and only once somebody wants them.
+/// Records when txns reach each stage, for the traces of slow requests. Txns that reach a stage together share
+/// one entry. Nothing is recorded until {@link #enable} is called.
 public final class TxnTimes {
-    /// How far a txn can come on a server.
+    /// The stages of a txn on a server.
     public enum Stage {
-        /// On its way to the log, and from a leader to its followers.
+        /// Passed to the log and, on a leader, proposed to the followers.
         LOGGED,
         /// On this server's disk.
         FLUSHED,
@@ -19,20 +19,19 @@ public final class TxnTimes {
         COMMITTED
     }
 
-    /// Of each stage; at thousands of flushes a second this is some seconds' worth.
+    /// Entries per stage. At thousands of flushes per second, they cover a few seconds.
     private static final int KEPT = 16_384;
 
-    /// By the zxid of the last txn that came so far.
+    /// For each stage, the time by the last zxid that reached it.
     private final Map<Stage, NavigableMap<Long, Long>> nanos = new EnumMap<>(Stage.class);
 
     private volatile boolean wanted;
 
-    /// From now on notes are taken.
     public void want() {
         wanted = true;
     }
 
-    /// All txns up to `zxid` have come so far, just now.
+    /// Records that all txns up to `zxid` have just reached the stage.
     public void reached(Stage stage, long zxid) {
         if (wanted) {
             note(stage, zxid, System.nanoTime());
@@ -47,7 +46,7 @@ public final class TxnTimes {
         }
     }
 
-    /// By `System.nanoTime`; empty if nobody took a note, or it is forgotten.
+    /// Returns the `System.nanoTime` at which the txn reached the stage; empty if that is not recorded.
     public synchronized OptionalLong when(Stage stage, long zxid) {
         Map.Entry<Long, Long> known = of(stage).ceilingEntry(zxid);
         return known == null ? OptionalLong.empty() : OptionalLong.of(known.getValue());

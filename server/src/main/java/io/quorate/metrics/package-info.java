@@ -1,7 +1,7 @@
-/// How often things happen, and how long or large they are.
+/// Counters and histograms.
 ///
-/// Relies on nothing of ours. Promises that whoever measures never waits for whoever reads. What a newcomer gets wrong:
-/// times are counted in microseconds and shown in milliseconds, as ZooKeeper does.
+/// This package depends on no other Quorate package. Recording a value never waits for a reader. Times are
+/// recorded in microseconds and, as in ZooKeeper, shown in milliseconds.
 @NullMarked
 package io.quorate.metrics;
 

@@ -55,13 +55,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Puts a server together: the disk first, then the replica with what was found there, then the ports,
-/// then the threads. What has been started so far is in `shutdown`, also when a later step fails.
+/// Builds a server in this order: storage, the replica with the recovered state, the ports, the threads. Each
+/// started part is added to `shutdown`, so it is stopped even if a later step fails.
 final class Assembly {
     private static final Logger LOG = LoggerFactory.getLogger(Server.class);
 
-    /// How long the end waits for a snapshot that is being written. One that is not finished does no
-    /// harm.
+    /// How long shutdown waits for a running snapshot. An unfinished snapshot is harmless.
     private static final Duration SNAPSHOT_PATIENCE = Duration.ofSeconds(5);
 
     private final ServerConfig config;
@@ -98,7 +97,7 @@ final class Assembly {
                 fatalErrors);
         askOracle(inbox);
         SnapshotRestorer restorations = new SnapshotRestorer(inbox::postAtOnce);
-        // Scripts wait until clients are served, and then ask by HTTP.
+        // The admin server starts first: scripts wait for the client port and then send HTTP requests.
         ShutdownSequence web = new ShutdownSequence();
         shutdown.add(web::stop);
         AdminPorts.open(config, stats, recentEvents, new SnapshotPages(config, stats, snapshots, restorations), web);
@@ -126,7 +125,7 @@ final class Assembly {
             audit.serverStarted();
         }
         startLoop(loop, clients, peers);
-        // A server that is about to end is not ready any more.
+        // The admin server also stops early, so that a stopping server does not report itself as ready.
         shutdown.add(web::stop);
         new Monitors(config, stats, shutdown).start(clients);
         watchFile(revision -> {
@@ -135,7 +134,7 @@ final class Assembly {
             storage.warnAfter(revision.config().storage().flushWarningMillis());
             purge(snapshots, revision.config().storage());
         });
-        // Nobody is to be let in while the others stop.
+        // Shutdown begins here: no new client is accepted while the other parts stop.
         shutdown.add(clients::stopListening);
         return stats;
     }
@@ -217,8 +216,7 @@ final class Assembly {
                 audit.serverLoggedInAs(user);
             }
             LOG.info(
-                    "Clients may prove by {} who they are",
-                    login.principal() == null ? "passwords" : "Kerberos, towards " + login.principal());
+                    "Clients can authenticate with SASL, using {}", login.principal() == null ? "passwords" : "the Kerberos principal " + login.principal());
             return new SaslExchanges(login, sasl, inbox::postAtOnce);
         } catch (LoginFailure e) {
             throw new StartFailedException(ExitCode.INVALID_INVOCATION, e);
@@ -271,8 +269,9 @@ final class Assembly {
     }
 
     private void startLoop(ReplicaLoop loop, ClientListener clients, @Nullable Peers peers) {
-        // A crowd takes its time to go. If this server leads, the others drop their own clients and elect: who leaves
-        // here is to come after that, and not to be dropped twice.
+        // Close the peer connections before the client connections, which can take long. If this server leads,
+        // the others drop their clients and elect a leader. Clients from here should arrive after that, or they
+        // are dropped twice.
         shutdown.add(clients::close);
         if (peers != null) {
             shutdown.add(peers::stop);

@@ -1,18 +1,18 @@
 package io.quorate.runtime;
 
-/// What the process's end tells scripts; ZooKeeper's numbers.
+/// The exit codes of a server process. They are the same as ZooKeeper's.
 public enum ExitCode {
-    /// The end was asked for.
+    /// A requested shutdown.
     NORMAL(0),
-    /// What nobody foresaw, and a client port that is taken.
+    /// An unexpected error, or the client port is in use.
     UNEXPECTED(1),
-    /// Arguments or configuration that cannot be used.
+    /// Invalid arguments or configuration.
     INVALID_INVOCATION(2),
     /// A directory that is missing, not writable, or in use.
     UNABLE_TO_ACCESS_DIRECTORY(3),
     /// A snapshot could not be written.
     SNAPSHOT(10),
-    /// The quorum or the election port is taken.
+    /// The quorum port or the election port is in use.
     QUORUM_PORT(14);
 
     private final int number;

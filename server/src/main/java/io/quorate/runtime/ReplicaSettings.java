@@ -4,9 +4,9 @@ import io.quorate.replica.Settings;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.peers.TxnSizeLimits;
 
-/// The part of a configuration that the core needs.
+/// Extracts the core's settings from a server configuration.
 public final class ReplicaSettings {
-    /// Of the heap. Each learner that is sent these txns takes a few times as much for a moment.
+    /// The txn cache gets 1/64 of the heap. Sending it to a learner briefly takes a few times as much.
     private static final int TXN_CACHE_SHARE = 64;
 
     private ReplicaSettings() {}

@@ -9,7 +9,7 @@ import java.util.function.IntConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A running server: recovered from its directories, its ports open and its threads at work, until it is closed.
+/// A running server. It has recovered its state and opened its ports, and runs until it is closed.
 public final class Server implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Server.class);
 
@@ -21,11 +21,11 @@ public final class Server implements AutoCloseable {
         this.stats = stats;
     }
 
-    /// Returns when the ports are open; a leader is found afterwards.
+    /// Starts a server and returns when its ports are open. The leader election may still be running.
     ///
-    /// @param halt ends the process with an exit code, should this server become unable to go on
+    /// @param halt called with an exit code after a fatal error; should end the process
     /// @throws io.quorate.storage.StorageFailure if the directories cannot be used
-    /// @throws StartFailedException if a port is taken
+    /// @throws StartFailedException if a port is in use
     public static Server start(ServerConfig config, IntConsumer halt) {
         ShutdownSequence shutdown = new ShutdownSequence();
         try {
@@ -41,12 +41,12 @@ public final class Server implements AutoCloseable {
         return stats.configured().clientPort();
     }
 
-    /// What was true a moment ago.
+    /// Returns the status that the replica published last.
     public Status status() {
         return stats.status();
     }
 
-    /// Closes the ports, deals with what has arrived, makes everything durable, and gives the directories up.
+    /// Closes the ports, processes the pending events, flushes the log, and unlocks the directories.
     @Override
     public void close() {
         shutdown.stop();

@@ -9,12 +9,12 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Properties;
 
-/// Which build this is.
+/// The version of this build.
 ///
 /// @param number such as `0.1.0`
-/// @param builtAt the time of its sources
+/// @param builtAt the timestamp of the sources
 public record Version(String number, Instant builtAt) {
-    /// The release of ZooKeeper whose protocols and files are spoken; tools look for a number of this form first.
+    /// The ZooKeeper release with which this server is compatible. Tools expect the version line to start with it.
     public static final String SPOKEN = "3.9.6";
 
     private static final DateTimeFormatter TIME =
@@ -23,7 +23,7 @@ public record Version(String number, Instant builtAt) {
     public static Version current() {
         Properties properties = new Properties();
         try (InputStream stream = Version.class.getResourceAsStream("build.properties")) {
-            properties.load(Objects.requireNonNull(stream, "build.properties is not beside this class"));
+            properties.load(Objects.requireNonNull(stream, "build.properties is missing from the class path"));
         } catch (IOException e) {
             throw new IllegalStateException("build.properties cannot be read from the class path", e);
         }
@@ -32,7 +32,7 @@ public record Version(String number, Instant builtAt) {
                 Instant.parse(Objects.requireNonNull(properties.getProperty("time"))));
     }
 
-    /// As four-letter words say it.
+    /// The version line of the four-letter words.
     public String line() {
         return SPOKEN + "-quorate-" + number + ", built on " + TIME.format(builtAt);
     }

@@ -1,11 +1,10 @@
-/// Brings a server to life: reads its configuration, owns its threads and its clock, and introduces to each other the
-/// core, the disk, the sockets and the operator.
+/// Runs a server: reads its configuration, owns its threads and its clock, and connects the core to storage,
+/// the transport and the admin interfaces.
 ///
-/// Relies on every other room. Promises that one thread alone steps the replica ({@link
-/// io.quorate.runtime.loop.ReplicaLoop}), that effects are carried out in the order of the core, and that a
-/// failure which would make the server wrong ends the process ({@link
-/// io.quorate.runtime.lifecycle.FatalErrorHandler}). What a newcomer gets wrong: nothing here decides anything
-/// about the service. If a rule about sessions, txns or peers seems to belong here, it belongs in the core.
+/// Only one thread drives the replica ({@link io.quorate.runtime.loop.ReplicaLoop}), and effects are executed
+/// in the order in which the core emits them. A failure that could make the server incorrect ends the process
+/// ({@link io.quorate.runtime.lifecycle.FatalErrorHandler}). Rules about sessions, txns or peers belong in the
+/// core, not here.
 @NullMarked
 package io.quorate.runtime;
 

@@ -36,7 +36,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/// A server whose every number is set by hand: its id is 3, and it has two connections, two sessions and two locks.
+/// Fixed statistics of a server with id 3, two connections, two sessions and two locks.
 public record FixedSubject(Status status, @Nullable Survey survey, AtomicLong traceMask) implements ServerStats {
     private static final EnsembleConfig CONFIG = config();
 

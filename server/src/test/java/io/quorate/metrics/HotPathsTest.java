@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/// Time passes only when the test says so.
+/// Uses a manual clock.
 final class HotPathsTest {
     private long nanos = 1;
     private final HotPaths paths = new HotPaths(() -> nanos);

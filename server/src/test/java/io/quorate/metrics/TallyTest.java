@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/// Numbers are told apart to about a hundredth, whatever their size.
+/// Values of any size are recorded with a precision of about 1 %.
 final class TallyTest {
     private final Tally tally = new Tally();
 

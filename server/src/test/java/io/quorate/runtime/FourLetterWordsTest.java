@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A whole server in this JVM, asked as `nc` asks: the word, then the end of the output.
+/// Sends words to an in-process server as `nc` does: the word, then a half-close.
 @Timeout(120)
 final class FourLetterWordsTest {
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();

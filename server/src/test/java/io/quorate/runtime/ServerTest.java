@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Whole servers in this JVM, on real directories and ports, with a stock client.
+/// Runs in-process servers on real directories and ports, with ZooKeeper's client.
 @Timeout(120)
 final class ServerTest {
     @TempDir
@@ -88,7 +88,7 @@ final class ServerTest {
                 .isEqualTo("mntr is not executed because it is not in the whitelist.\n");
     }
 
-    /// As ZooKeeper 3.10 counts them: a write that fails is none, a read that fails is one.
+    /// As in ZooKeeper 3.10, a failed read is counted and a failed write is not.
     @Test
     void operationsAreCounted() throws Exception {
         Server server = start("tickTime=200\nclientPort=0\n4lw.commands.whitelist=mntr\n", directory.resolve("data"));
@@ -108,7 +108,7 @@ final class ServerTest {
                         "\nzk_op_count_total\t4\n");
     }
 
-    /// As `echo stmk | nc` does, which sends no mask behind it.
+    /// Like `echo stmk | nc`, which sends no mask.
     @Test
     void whoeverMayNotAskSomethingIsToldAtOnce() throws Exception {
         Server server = start("tickTime=200\nclientPort=0\n", directory.resolve("data"));
@@ -140,7 +140,7 @@ final class ServerTest {
         }
     }
 
-    /// The bean of a connection comes and goes within a second.
+    /// The bean of a connection is registered and unregistered within a second.
     private static boolean invoked(MBeanServer room, ObjectName bean, String operation) {
         try {
             var _ = room.invoke(bean, operation, new Object[0], new String[0]);
@@ -152,7 +152,7 @@ final class ServerTest {
         }
     }
 
-    /// Scripts wait until clients are let in, and then ask by HTTP.
+    /// Scripts wait for the client port and then send HTTP requests.
     @Test
     void whoIsLetInAsAClientFindsThePortForHttpOpen() throws Exception {
         int clientPort;
@@ -231,7 +231,7 @@ final class ServerTest {
         });
     }
 
-    /// Showing so many out takes 0.3 s at least, and the others notice within that.
+    /// Closing this many connections takes at least 0.3 s. The other servers notice the lost leader sooner.
     @Test
     void whoStopsLeadingLeavesTheOthersFirstAndItsClientsThen() throws Exception {
         String common = ensemble(3) + "maxClientCnxns=0\n";

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A server in somebody's program, which has the libraries that it needs and none of the optional ones: what uses those
-/// is switched on, and the server serves all the same.
+/// An embedded server without the optional libraries must serve clients, even if the features that need those
+/// libraries are enabled.
 @Timeout(120)
 final class SlimServerTest {
     private static final List<String> OPTIONAL = List.of(

@@ -9,21 +9,21 @@ import java.util.function.Supplier;
 
 /// One command of the HTTP interface.
 ///
-/// @param names the proper one first
-/// @param answering from the parameters of the query to the fields of the answer; a field `error` says what went wrong
-/// @param isAlwaysAnswered whether also by a server that serves nobody
-/// @param isChange whether it does more than answer
+/// @param names the primary name, followed by aliases
+/// @param handler maps the query parameters to the reply's fields; a field `error` reports a failure
+/// @param isAlwaysAnswered whether the command also works while the server is not serving clients
+/// @param isChange whether the command changes something
 record Command(
         List<String> names,
         Function<Map<String, String>, Fields> answering,
         boolean isAlwaysAnswered,
         boolean isChange) {
-    /// @param names with blanks between them
+    /// @param names separated by spaces
     static Command ask(String names, Supplier<Fields> answer) {
         return new Command(Arrays.asList(names.split(" ")), ignored -> answer.get(), false, false);
     }
 
-    /// Something is done, and there is nothing to tell about it.
+    /// Creates a command that changes something and has an empty reply.
     static Command tell(String names, Runnable change) {
         return ask(names, () -> {
                     change.run();

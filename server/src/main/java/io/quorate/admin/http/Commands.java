@@ -10,12 +10,12 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The commands of ZooKeeper's HTTP admin server under all their names, with its fields and its layout; and
-/// `hot_paths`, which is ours.
+/// The commands of ZooKeeper's HTTP admin server, with the same aliases, fields and layout, plus `hot_paths`.
 ///
-/// An answer ends with the command's proper name and with `error`, which is null unless something went wrong.
+/// Each reply ends with `command`, the primary name, and `error`, which is null on success.
 public final class Commands {
-    /// What probes and metric collectors request. These show no path, session, client or setting, and change nothing.
+    /// The commands of probes and metric collectors. They show no path, session, client or setting, and change
+    /// nothing.
     private static final Set<String> FOR_MONITORING = Set.of(
             "dirs",
             "get_trace_mask",
@@ -70,12 +70,12 @@ public final class Commands {
         all.forEach(command -> command.names().forEach(name -> byName.put(name, command)));
     }
 
-    /// The proper names, in alphabetical order.
+    /// Returns the primary names in alphabetical order.
     public List<String> names() {
         return all.stream().map(Command::name).toList();
     }
 
-    /// Whether the command does more than answer, so that it may be posted as well as asked for.
+    /// Whether the command changes something. Such commands accept POST as well as GET.
     public boolean isChange(String name) {
         Command command = byName.get(name);
         return command != null && command.isChange();
@@ -87,9 +87,9 @@ public final class Commands {
         return command != null && !FOR_MONITORING.contains(command.name());
     }
 
-    /// The answer as JSON; the one to an unknown command says that it is.
+    /// Runs a command and returns its JSON reply. An unknown command gets an error reply.
     ///
-    /// @param parameters those of the query
+    /// @param parameters the query parameters
     public String answer(String name, Map<String, String> parameters) {
         Command command = byName.get(name);
         Fields fields =

@@ -8,7 +8,7 @@ import io.quorate.replica.Status;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The fields of the commands about the ensemble.
+/// Builds the replies of the commands about the ensemble.
 final class EnsembleFields {
     private final ServerStats stats;
 
@@ -86,7 +86,7 @@ final class EnsembleFields {
                 .with("zabstate", status.phase());
     }
 
-    /// Of this server, which reaches itself at all of them.
+    /// Lists this server's own addresses, which all count as reachable.
     private static Fields addresses(List<String> addresses) {
         List<String> hosts = addresses.stream()
                 .map(address -> address.substring(0, address.lastIndexOf(':')))

@@ -9,22 +9,22 @@ import io.quorate.replica.Status;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What whoever restarts servers, sends them clients or is woken at night wants to know of one.
+/// Liveness, readiness and a health report, for supervisors, load balancers and alerts.
 public final class Health {
     private static final long LITTLE_BYTES = 1L << 30;
     private static final long UNKNOWN = -1;
 
     private final ServerStats stats;
 
-    /// The last known value; a stalled disk is not asked.
+    /// The last known value, which is reported while the disk is stalled.
     private volatile long freeLogBytes = UNKNOWN;
 
     public Health(ServerStats stats) {
         this.stats = stats;
     }
 
-    /// Whether events are still being dealt with. If not, nothing but a restart helps. A restart does not help
-    /// a server that waits for its disk.
+    /// Whether the replica still processes events; if not, the server needs a restart. A server that waits for
+    /// its disk counts as alive, because a restart would not help.
     public boolean isAlive() {
         return stats.diskCondition().isLoopFlushing() || stats.isResponsive();
     }
@@ -34,7 +34,7 @@ public final class Health {
         return stats.status().serving() && !stats.diskCondition().isStalled();
     }
 
-    /// All of it as JSON, with a sentence for each problem.
+    /// Returns the health report as JSON, with a sentence for each problem.
     public String report() {
         Status status = stats.status();
         if (!stats.diskCondition().isStalled()) {
@@ -61,19 +61,19 @@ public final class Health {
         } else if (status.readOnly()) {
             problems.add("There is no leader, so clients can only read.");
         } else if (!status.serving()) {
-            problems.add("No clients are served: this server is in the phase of " + status.phase() + ".");
+            problems.add("No clients are served: this server is in the " + status.phase() + " phase.");
         }
         if (status.state() == ServerState.LEADING && !status.standalone()) {
             int others = status.voters() - 1;
             int inStep = status.learners().followers();
             if (inStep < others) {
-                problems.add("Only " + inStep + " of " + others + " followers are in step with this leader.");
+                problems.add("Only " + inStep + " of " + others + " followers are synchronized with this leader.");
             }
         }
         problems.addAll(stats.diskCondition().failures());
         long free = freeLogBytes;
         if (free != UNKNOWN && free < LITTLE_BYTES) {
-            problems.add("Only " + (free >> 20) + " MiB are left where the log is written.");
+            problems.add("Only " + (free >> 20) + " MiB are free on the disk of the txn log.");
         }
         return problems;
     }

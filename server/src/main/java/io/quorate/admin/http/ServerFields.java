@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/// The fields of the commands about this server alone.
+/// Builds the replies of the commands about this server.
 final class ServerFields {
     private final ServerStats stats;
 
@@ -130,7 +130,7 @@ final class ServerFields {
         return with(connections, ServerFields::brief, statistics(connections));
     }
 
-    /// Those in the open and those that are encrypted apart, as ZooKeeper has them.
+    /// Adds plain and TLS connections as separate lists, as ZooKeeper does.
     private static Fields with(Connections connections, Function<Connections.Row, Fields> told, Fields fields) {
         return fields.with("connections", told(connections, false, told))
                 .with("secure_connections", told(connections, true, told));

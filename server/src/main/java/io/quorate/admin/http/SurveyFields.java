@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/// The fields of commands that need a closer look at sessions and watches.
+/// Builds the replies of the commands that list sessions and watches.
 final class SurveyFields {
     private final ServerStats stats;
 

@@ -1,5 +1,4 @@
-/// The commands of ZooKeeper's HTTP admin server, and health for whoever restarts servers or sends them
-/// clients.
+/// The commands of ZooKeeper's HTTP admin server, and the health checks.
 @NullMarked
 package io.quorate.admin.http;
 

@@ -15,8 +15,8 @@ import javax.management.MBeanOperationInfo;
 import javax.management.ReflectionException;
 import org.jspecify.annotations.Nullable;
 
-/// What a tool can see and do by JMX at one place. Settings are shown and cannot be changed there: what counts is the
-/// configuration.
+/// An MBean that is built from suppliers. All attributes are read-only: settings change only in the
+/// configuration file.
 final class Bean implements DynamicMBean {
     private static final Map<Class<?>, Class<?>> PRIMITIVES = Map.of(
             Integer.class, int.class,
@@ -28,7 +28,7 @@ final class Bean implements DynamicMBean {
     private final Map<String, Shown> attributes = new LinkedHashMap<>();
     private final Map<String, Supplier<Object>> operations = new LinkedHashMap<>();
 
-    /// @param type null if it is that of the value
+    /// @param type null to use the class of the value
     private record Shown(@Nullable Class<?> type, Supplier<Object> value) {
         Class<?> known() {
             return type == null ? value.get().getClass() : type;
@@ -39,13 +39,13 @@ final class Bean implements DynamicMBean {
         this.description = description;
     }
 
-    /// @param value a text, a number or a truth, always of the same class
+    /// @param value supplies a string, number or boolean, always of the same class
     Bean shows(String name, Supplier<Object> value) {
         attributes.put(name, new Shown(null, value));
         return this;
     }
 
-    /// The same where the value is only to be looked up if somebody asks for it.
+    /// Adds an attribute with a declared type, so that listing the bean does not compute the value.
     Bean shows(String name, Class<?> type, Supplier<Object> value) {
         attributes.put(name, new Shown(type, value));
         return this;
@@ -67,7 +67,7 @@ final class Bean implements DynamicMBean {
     public Object getAttribute(String name) throws AttributeNotFoundException {
         Shown shown = attributes.get(name);
         if (shown == null) {
-            throw new AttributeNotFoundException("There is no " + name + " here.");
+            throw new AttributeNotFoundException("Unknown attribute: " + name);
         }
         return shown.value().get();
     }
@@ -86,7 +86,7 @@ final class Bean implements DynamicMBean {
 
     @Override
     public void setAttribute(Attribute attribute) throws AttributeNotFoundException {
-        throw new AttributeNotFoundException(attribute.getName() + " is changed in the configuration, not here.");
+        throw new AttributeNotFoundException(attribute.getName() + " is read-only; change it in the configuration file.");
     }
 
     @Override

@@ -19,8 +19,7 @@ import javax.management.ObjectName;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A server as tools see it that speak JMX: beans with ZooKeeper's names and attributes. They come and go with the
-/// server's role.
+/// Registers the server's MBeans, with ZooKeeper's names and attributes. The set of beans follows the server's role.
 public final class Beans implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Beans.class);
     private static final String DOMAIN = "org.apache.ZooKeeperService:";
@@ -32,14 +31,14 @@ public final class Beans implements AutoCloseable {
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("beans").factory());
 
-    /// @param room is asked for on a thread of its own: the first to ask waits until the JVM has got it ready
+    /// @param beanServer called on a background thread, because the first call waits for the JVM to initialize JMX
     public Beans(ServerStats stats, Supplier<MBeanServer> room) {
         this.stats = stats;
         this.connections = new ConnectionBeans(stats);
         this.room = room;
     }
 
-    /// Looks at the role and the clients again every second.
+    /// Starts to refresh the beans every second.
     public void start() {
         var unused = clock.scheduleWithFixedDelay(this::refresh, 0, 1, TimeUnit.SECONDS);
     }
@@ -62,7 +61,7 @@ public final class Beans implements AutoCloseable {
                 }
             }
         } catch (JMException e) {
-            LOG.warn("JMX does not take the beans of this server: {}", e.toString());
+            LOG.warn("Cannot register the JMX beans of this server: {}", e.toString());
         }
     }
 
@@ -73,7 +72,7 @@ public final class Beans implements AutoCloseable {
                 room.get().unregisterMBean(gone);
             }
         } catch (InstanceNotFoundException ignored) {
-            // Somebody else has done it.
+            // Already unregistered by other code.
         }
     }
 
@@ -146,7 +145,7 @@ public final class Beans implements AutoCloseable {
     }
 
     private Bean server() {
-        return new Bean("What clients get from this server")
+        return new Bean("Client statistics and settings of this server")
                 .shows("Version", stats::version)
                 .shows("StartTime", this::startTime)
                 .shows("ClientPort", () -> String.valueOf(stats.configured().clientPort()))
@@ -212,7 +211,7 @@ public final class Beans implements AutoCloseable {
             try {
                 remove(name);
             } catch (JMException e) {
-                LOG.debug("A bean stays behind: {}", e.toString());
+                LOG.debug("Cannot unregister a JMX bean: {}", e.toString());
             }
         }
     }

@@ -16,8 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import javax.management.ObjectName;
 
-/// The beans of the clients that are connected. They are made when this room looks, not when a client comes, and show
-/// what was seen then; with more than {@link #MOST} clients there are none, as nobody reads so many.
+/// One bean per connected client. The beans are created by the periodic refresh, not on connect, and show the
+/// values of the last refresh. With more than {@link #MAX_BEANS} clients, none are registered.
 final class ConnectionBeans {
     static final int MOST = 1000;
 
@@ -26,17 +26,17 @@ final class ConnectionBeans {
 
     private final ServerStats stats;
 
-    /// By name, as of the last look.
+    /// The connections at the last refresh, by bean name.
     private volatile Map<String, Connections.Row> rows = Map.of();
 
     ConnectionBeans(ServerStats stats) {
         this.stats = stats;
     }
 
-    /// Looks who is there.
+    /// Returns the beans of the current connections, by name.
     ///
-    /// @param parent the name of the bean above them
-    /// @param level how many parts that name has
+    /// @param parent the name of the parent bean
+    /// @param level the number of parts in that name
     Map<String, Supplier<Bean>> below(String parent, int level) {
         Map<String, Connections.Row> now = new HashMap<>();
         if (stats.status().counts().connections() <= MOST) {

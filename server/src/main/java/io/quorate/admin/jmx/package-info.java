@@ -1,4 +1,4 @@
-/// A server as JMX shows it: beans with ZooKeeper's names and attributes.
+/// The JMX interface: beans with ZooKeeper's names and attributes.
 @NullMarked
 package io.quorate.admin.jmx;
 

@@ -13,12 +13,12 @@ import io.prometheus.metrics.model.snapshots.UnknownSnapshot;
 import io.prometheus.metrics.model.snapshots.UnknownSnapshot.UnknownDataPointSnapshot;
 import java.util.regex.Pattern;
 
-/// Memory, threads and collections of the JVM: under the names that Prometheus' client gives them now, and under those
-/// of ZooKeeper's, which are older and which dashboards ask for.
+/// The JVM's memory, thread and GC metrics. They have the current names of the Prometheus client, and also the
+/// older names that ZooKeeper exports and dashboards use.
 final class JvmCollector implements MultiCollector {
     private static final Pattern MEMORY = Pattern.compile("jvm_memory_(pool_)?(used|committed|max|init)_bytes");
 
-    /// Getting ready takes a good part of a server's start, so it waits until somebody asks.
+    /// A lazy holder: registering the metrics is slow, so it waits for the first scrape.
     private static final class Numbers {
         static final PrometheusRegistry ALL = new PrometheusRegistry();
 
@@ -40,8 +40,8 @@ final class JvmCollector implements MultiCollector {
         String name = number.getMetadata().getName();
         String help = number.getMetadata().getHelp();
         switch (number) {
-            // ZooKeeper has a gauge of this name, and a counter called `jvm_classes_loaded_total`. To Prometheus'
-            // client both have one name, unless the second is of no declared type.
+            // ZooKeeper has a gauge of this name and a counter `jvm_classes_loaded_total`. The Prometheus
+            // client treats the two names as duplicates unless the counter is untyped.
             case CounterSnapshot loaded
             when name.equals("jvm_classes_loaded") ->
                 loaded.getDataPoints()

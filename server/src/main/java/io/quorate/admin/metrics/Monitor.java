@@ -15,14 +15,13 @@ import java.lang.management.ManagementFactory;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// What there is to tell of a server, under ZooKeeper's names: for `mntr`, for the HTTP command `monitor` and for
-/// Prometheus.
+/// Collects all metrics of a server under ZooKeeper's names, for `mntr`, the HTTP command `monitor` and Prometheus.
 public final class Monitor {
     private final Map<String, Object> values = new LinkedHashMap<>();
 
     private Monitor() {}
 
-    /// One line for each number: texts, `Long`s and `Double`s.
+    /// Returns one entry per line of `mntr`. The values are `String`s, `Long`s and `Double`s.
     public static Map<String, Object> lines(ServerStats stats, Connections connections) {
         Map<String, Object> lines = new LinkedHashMap<>();
         values(stats, connections).forEach((name, value) -> {
@@ -44,8 +43,8 @@ public final class Monitor {
         return lines;
     }
 
-    /// The same with {@link Summary}, {@link SummarySet} or {@link NumberSet} where several numbers belong together,
-    /// and {@link Total} for those that only grow.
+    /// Like {@link #lines}, but keeps related numbers together as {@link Summary}, {@link SummarySet} or
+    /// {@link NumberSet}, and counters as {@link Total}.
     static Map<String, Object> values(ServerStats stats, Connections connections) {
         Monitor monitor = new Monitor();
         Status status = stats.status();
@@ -79,8 +78,8 @@ public final class Monitor {
         return monitor.values;
     }
 
-    /// A part of {@link #values} that has every summary in which something is measured. It asks neither the tree nor
-    /// the operating system.
+    /// Returns the subset of {@link #values} that includes all measured summaries. It queries neither the tree
+    /// nor the operating system.
     static Map<String, Object> summaries(ServerStats stats, Connections connections) {
         Monitor monitor = new Monitor();
         monitor.clients(connections);

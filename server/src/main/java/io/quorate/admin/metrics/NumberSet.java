@@ -2,7 +2,7 @@ package io.quorate.admin.metrics;
 
 import java.util.SortedMap;
 
-/// Several numbers of one name, each with its key.
+/// A metric with one number per key.
 ///
-/// @param totals whether they only grow, like a {@link io.quorate.metrics.Total}
+/// @param totals whether the numbers are counters, like a {@link io.quorate.metrics.Total}
 record NumberSet(SortedMap<String, Long> members, boolean totals) {}

@@ -3,7 +3,7 @@ package io.quorate.admin.metrics;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 
-/// Numbers as ZooKeeper prints them.
+/// Formats numbers as ZooKeeper does.
 public final class Numbers {
     private static final int DECIMALS = 4;
 

@@ -32,10 +32,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// What is measured, for Prometheus: under ZooKeeper's names, so that the dashboards made for it go on working; and how
-/// long each operation takes, as histograms, which can be added up over servers.
+/// Exports the metrics to Prometheus. They have ZooKeeper's names, so existing dashboards keep working. In
+/// addition, each operation has a latency histogram, which can be aggregated across servers.
 public final class Prometheus {
-    /// Upper ends, in microseconds.
+    /// The upper bounds of the histogram buckets, in microseconds.
     private static final List<Long> BUCKETS = List.of(
             100L,
             200L,
@@ -54,10 +54,11 @@ public final class Prometheus {
             5_000_000L,
             10_000_000L);
 
-    /// The binary format in an Accept header, with its parameters. Writing it would take the whole of protobuf along.
+    /// Matches the protobuf format in an `Accept` header. It is not offered, because it would need the protobuf
+    /// library.
     private static final Pattern PROTOBUF = Pattern.compile("application/vnd\\.google\\.protobuf[^,]*,?");
 
-    /// ZooKeeper 3.9 has 0.9, and 3.10 has 0.95.
+    /// ZooKeeper 3.9 exports the quantile 0.9, and 3.10 exports 0.95.
     private static final List<Double> QUANTILES = List.of(0.5, 0.9, 0.95, 0.99);
 
     private static final List<Double> MEDIAN = List.of(0.5);
@@ -71,7 +72,7 @@ public final class Prometheus {
     private final ServerStats stats;
     private final QuantileWindow window;
 
-    /// @param withJvm whether memory, threads and collections are shown as well
+    /// @param withJvm whether JVM metrics are included
     public Prometheus(ServerStats stats, QuantileWindow window, boolean withJvm) {
         this.stats = stats;
         this.window = window;
@@ -81,9 +82,9 @@ public final class Prometheus {
         }
     }
 
-    /// The type of what {@link #write} writes.
+    /// Returns the content type of the output of {@link #write}.
     ///
-    /// @param accepted the formats that are understood, as in an HTTP header; null for the simplest
+    /// @param accepted the value of the header `Accept`; null for the plain text format
     public String type(@Nullable String accepted) {
         return writer(accepted).getContentType();
     }
@@ -92,7 +93,7 @@ public final class Prometheus {
         writer(accepted).write(out, registry.scrape());
     }
 
-    /// Prometheus asks for protobuf first when it collects native histograms or creation times, and takes what comes.
+    /// Prometheus prefers protobuf when it collects native histograms or creation times, but also accepts text.
     private ExpositionFormatWriter writer(@Nullable String accepted) {
         return formats.findWriter(
                 accepted == null ? null : PROTOBUF.matcher(accepted).replaceAll(""));
@@ -120,7 +121,7 @@ public final class Prometheus {
         return snapshots.build();
     }
 
-    /// Under the name of ZooKeeper 3.9 and under that of 3.10.
+    /// Exports a counter under both names: without `_total` as in ZooKeeper 3.9, and with it as in 3.10.
     private static void totals(String name, Map<String, Long> members, MetricSnapshots.Builder snapshots) {
         snapshots.metricSnapshot(numbers(name, members));
         if (!name.endsWith(TOTAL)) {
@@ -128,9 +129,9 @@ public final class Prometheus {
         }
     }
 
-    /// Of no declared type, since a declared counter would get another name.
+    /// Exports untyped metrics, because the client library would append `_total` to the name of a counter.
     ///
-    /// @param members by their keys; a number alone has none
+    /// @param members the values by key; the key is empty for a single value
     private static MetricSnapshot numbers(String name, Map<String, ? extends Number> members) {
         List<UnknownDataPointSnapshot> points = members.entrySet().stream()
                 .map(member -> UnknownDataPointSnapshot.builder()
@@ -153,7 +154,7 @@ public final class Prometheus {
         List<SummaryDataPointSnapshot> points = new ArrayList<>();
         set.members().forEach((key, summary) -> points.add(summary(name, key, summary)));
         if (set.alsoWithoutKey()) {
-            // Not the total, which a query that adds up the series would count twice.
+            // Export an empty series, not the total: a query that sums all series would count it twice.
             points.add(summary(name, "", new Summary(Distribution.EMPTY, Metric.Kind.SIZES)));
         }
         return points;
@@ -181,7 +182,7 @@ public final class Prometheus {
     private static MetricSnapshot requests(Map<OpCode, Distribution> latencies) {
         HistogramSnapshot.Builder histogram = HistogramSnapshot.builder()
                 .name("quorate_request_seconds")
-                .help("From the request's arrival to its answer, by operation.");
+                .help("Time from the arrival of a request to its reply, by operation.");
         latencies.forEach((op, latency) -> histogram.dataPoint(HistogramDataPointSnapshot.builder()
                 .labels(Labels.of("operation", op.name().toLowerCase(Locale.ROOT)))
                 .classicHistogramBuckets(buckets(latency))

@@ -10,8 +10,8 @@ import java.util.Map;
 
 /// Limits the quantiles for Prometheus to the last 60 to 70 seconds.
 ///
-/// Requests only add to histograms that cover the whole uptime. The window keeps earlier states of those and subtracts
-/// the oldest, so it costs a request nothing. May be used from any thread.
+/// Requests only update histograms that cover the whole uptime. The window keeps earlier copies of them and
+/// subtracts the oldest, so it adds no cost to a request. Thread-safe.
 public final class QuantileWindow {
     /// How often {@link #advance} must be called.
     public static final Duration STEP = Duration.ofSeconds(10);
@@ -23,7 +23,7 @@ public final class QuantileWindow {
 
     private final ServerStats stats;
 
-    /// Oldest first. At the start nothing is measured yet.
+    /// Oldest first. The initial baseline is empty.
     private final Deque<Map<Series, Distribution.Baseline>> baselines = new ArrayDeque<>();
 
     public QuantileWindow(ServerStats stats) {

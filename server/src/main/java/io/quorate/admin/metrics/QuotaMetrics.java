@@ -7,8 +7,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.ToLongFunction;
 
-/// What quotas allow and what is used of them, added up for each namespace, which is what ZooKeeper calls the
-/// first part of a path.
+/// Quota limits and usage, summed per namespace. A namespace is the first element of a path, as in ZooKeeper.
 final class QuotaMetrics {
     private static final long NO_LIMIT = -1;
 

@@ -5,11 +5,11 @@ import io.quorate.metrics.Metric;
 import java.util.Map;
 import java.util.function.BiConsumer;
 
-/// Sizes or durations as {@link Monitor} shows them: durations in milliseconds.
+/// A distribution of sizes or durations. Durations are shown in milliseconds.
 record Summary(Distribution distribution, Metric.Kind kind) {
     private static final Map<String, Double> QUANTILES = Map.of("p50", 0.5, "p95", 0.95, "p99", 0.99, "p999", 0.999);
 
-    /// Names and numbers as `mntr` lists them; all but the average are whole.
+    /// Emits the lines for `mntr`. All values except the average are integers.
     void tell(String name, BiConsumer<String, Object> teller) {
         teller.accept("avg_" + name, Numbers.rounded(distribution.average() / unit()));
         teller.accept("min_" + name, distribution.min() / unit());
@@ -22,7 +22,7 @@ record Summary(Distribution distribution, Metric.Kind kind) {
         }
     }
 
-    /// So many of what is counted are one of what is shown.
+    /// The divisor that converts recorded values to the displayed unit.
     long unit() {
         return kind == Metric.Kind.SIZES ? 1 : 1000;
     }

@@ -5,9 +5,9 @@ import io.quorate.metrics.Metric;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Several {@link Summary}s of one name, each with its key.
+/// A metric with one {@link Summary} per key.
 ///
-/// @param alsoWithoutKey whether the name exists alone as well, as in release 0.1.0
+/// @param alsoWithoutKey whether the metric also exists without a key, as in release 0.1.0
 record SummarySet(Map<String, Summary> members, boolean alsoWithoutKey) {
     static SummarySet ofSizes(Map<String, Distribution> sizes) {
         return of(sizes, Metric.Kind.SIZES);
@@ -23,7 +23,7 @@ record SummarySet(Map<String, Summary> members, boolean alsoWithoutKey) {
         return new SummarySet(members, true);
     }
 
-    /// All members together; they must be sizes.
+    /// Merges all members, which must be sizes.
     Summary total() {
         return new Summary(
                 Distribution.of(

@@ -5,8 +5,8 @@ import io.quorate.metrics.Metric.Kind;
 import io.quorate.metrics.Total;
 import java.util.function.BiConsumer;
 
-/// What ZooKeeper measures and this server does not: mostly queues and caches that there are not here. Who looks for a
-/// name finds it, with nothing counted.
+/// ZooKeeper metrics that this server does not measure, mostly of queues and caches that it does not have. They
+/// are exported as 0, so that tools still find them.
 final class UnsupportedMetrics {
     private static final String COUNTERS = """
             add_dead_watcher_stall_time cnxn_closed_without_zk_server_running

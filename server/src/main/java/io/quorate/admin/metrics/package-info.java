@@ -1,5 +1,4 @@
-/// What is measured, under ZooKeeper's names and for Prometheus, and what ZooKeeper measures and this server
-/// does not.
+/// Exports the metrics under ZooKeeper's names, for `mntr` and Prometheus.
 @NullMarked
 package io.quorate.admin.metrics;
 

@@ -8,7 +8,7 @@ import java.net.Inet6Address;
 import java.net.InetAddress;
 import org.jspecify.annotations.Nullable;
 
-/// A connection as `stat` (briefly) and `cons` print it.
+/// Formats a connection for `stat` (brief) and `cons` (full).
 public final class ConnectionLine {
     private ConnectionLine() {}
 
@@ -41,14 +41,14 @@ public final class ConnectionLine {
         line.append(",lresp=").append(row.lastAnswerMillis());
         line.append(",llat=").append(row.lastLatencyMillis());
         line.append(",minlat=").append(row.latency().minMillis());
-        // Whole, unlike the average of `srvr`; parsers accept nothing else.
+        // An integer, unlike the average in `srvr`: existing parsers require that.
         line.append(",avglat=").append((long) row.latency().averageMillis());
         line.append(",maxlat=").append(row.latency().maxMillis());
         return line.append(')').toString();
     }
 
-    /// ZooKeeper's short names; what has none is `NA`. Operations that it does not have are called like their next of
-    /// kin.
+    /// Returns ZooKeeper's short name of an operation, or `NA`. An extension operation gets the name of the
+    /// most similar standard operation.
     public static String shortName(@Nullable OpCode op) {
         if (op == null) {
             return "NA";

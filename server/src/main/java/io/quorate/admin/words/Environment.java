@@ -5,7 +5,7 @@ import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The lines of `envi`. Nothing secret is among them: arguments and other properties are left out.
+/// The output of `envi`. JVM arguments and other properties are omitted, because they may contain secrets.
 public final class Environment {
     private static final List<String> PROPERTIES = List.of(
             "java.version",
@@ -30,7 +30,7 @@ public final class Environment {
         lines.add("host.name=" + hostName());
         PROPERTIES.forEach(name -> lines.add(name + "=" + System.getProperty(name, "<NA>")));
         Runtime runtime = Runtime.getRuntime();
-        // Until ZooKeeper 3.9, and since 3.10.
+        // The prefix is `os` up to ZooKeeper 3.9, and `jvm` since 3.10.
         for (String prefix : List.of("os", "jvm")) {
             lines.add(prefix + ".memory.free=" + mebibytes(runtime.freeMemory()));
             lines.add(prefix + ".memory.max=" + mebibytes(runtime.maxMemory()));
@@ -47,7 +47,7 @@ public final class Environment {
         try {
             return InetAddress.getLocalHost().getCanonicalHostName();
         } catch (UnknownHostException e) {
-            // A machine need not know its own name.
+            // The local host name does not always resolve.
             return "<NA>";
         }
     }

@@ -17,14 +17,14 @@ import org.jspecify.annotations.Nullable;
 
 /// Answers the four-letter words: ZooKeeper's, and `hotp`.
 ///
-/// Only those on the operator's list are answered; `srvr` always is. Most say nothing but one sentence while the server
-/// serves no clients.
+/// Only whitelisted words are executed; `srvr` is always allowed. While the server is not serving clients, most
+/// words get ZooKeeper's "not currently serving requests" line.
 public final class FourLetterAnswers {
     private static final String NOT_SERVING = "This ZooKeeper instance is not currently serving requests\n";
 
     private static final String READ_ONLY = "READ-ONLY mode; serving only read-only clients\n";
 
-    /// Said with a number behind it.
+    /// The only word with an argument: the mask.
     private static final String SET_TRACE_MASK = "stmk";
 
     public static final Set<String> KNOWN = Set.of(
@@ -61,7 +61,7 @@ public final class FourLetterAnswers {
         this.stats = stats;
     }
 
-    /// Answers these from now on.
+    /// Replaces the whitelist.
     public void allow(Set<String> words) {
         allowed = Set.copyOf(words);
     }
@@ -70,9 +70,9 @@ public final class FourLetterAnswers {
         return word.equals("srvr") || allowed.contains("*") || allowed.contains(word);
     }
 
-    /// The text to send before the connection is closed; null for what is no word.
+    /// Returns the text to send before the connection is closed; null for an unknown word.
     ///
-    /// @param said a word; behind `stmk` a blank and the mask
+    /// @param command the word; `stmk` is followed by a space and the mask
     public @Nullable String answer(String said, Connections connections) {
         String word = said.startsWith(SET_TRACE_MASK + " ") ? SET_TRACE_MASK : said;
         if (!KNOWN.contains(word)) {

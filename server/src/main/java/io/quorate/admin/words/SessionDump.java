@@ -13,8 +13,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The text of `dump`: when sessions and connections end unless they are heard of again, and who owns which ephemeral
-/// znodes.
+/// The output of `dump`: the expiry times of sessions and connections, and the ephemeral znodes of each session.
 final class SessionDump {
     /// Such as `Sun Nov 22 15:42:55 UTC 2026`.
     private static final DateTimeFormatter INSTANT =
@@ -56,7 +55,7 @@ final class SessionDump {
         });
     }
 
-    /// In steps of a tick, as sessions end.
+    /// Groups the connections by expiry time, rounded up to a tick like that of sessions.
     private void connections(Connections connections, int tickMillis) {
         SortedMap<Long, List<String>> expiries = new TreeMap<>();
         for (Connections.Row row : connections.rows()) {

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-/// Who watches what, as `wchc` and `wchp` print it: watches on data and on children alike.
+/// Groups data and child watches by session or by path, for `wchc` and `wchp`.
 public final class WatchTable {
     private WatchTable() {}
 

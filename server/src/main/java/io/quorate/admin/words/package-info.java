@@ -1,4 +1,4 @@
-/// The answers to four-letter words, in ZooKeeper's layout.
+/// The replies to four-letter words, in ZooKeeper's layout.
 @NullMarked
 package io.quorate.admin.words;
 

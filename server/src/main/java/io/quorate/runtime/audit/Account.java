@@ -18,7 +18,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Tells in lines what one request has come to.
+/// Builds the audit log lines for one completed request.
 final class Account {
     private static final Map<OpCode, String> NAMES = new EnumMap<>(
             Arrays.stream(OpCode.values()).collect(Collectors.toMap(Function.identity(), Account::nameOf)));
@@ -30,13 +30,13 @@ final class Account {
         this.answered = answered;
     }
 
-    /// The answer to a multi that failed is a good one, with the failure in it.
+    /// The reply to a failed multi has the error code OK; the failure is in its result.
     static boolean hasSucceeded(Effect.Answered answered) {
         TxnResult result = answered.result();
         return answered.error() == ErrorCode.OK && (result == null || result.error() == ErrorCode.OK);
     }
 
-    /// One line; for a multi that was carried out, one for each change.
+    /// Returns one line, or one line per change for a successful multi.
     static List<String> of(Effect.Answered answered) {
         Account account = new Account(answered);
         TxnResult result = answered.result();
@@ -61,7 +61,7 @@ final class Account {
         }
     }
 
-    /// @param created the path of a znode that was, else null
+    /// @param created the path of the created znode; null if none was created
     private void tell(Request request, @Nullable String created) {
         String znode = created == null ? request.path() : created;
         @Nullable CreateMode mode = request instanceof Request.Create create ? CreateMode.of(create.flags()) : null;
@@ -93,7 +93,7 @@ final class Account {
         return entry.identity().scheme() + ":" + entry.identity().id() + ":" + entry.letters();
     }
 
-    /// ZooKeeper's names where it has some; all others as they are called in its clients.
+    /// Returns ZooKeeper's audit name for the operation or, if it has none, the name of the client method.
     private static String nameOf(OpCode op) {
         return switch (op) {
             case CREATE, CREATE2, CREATE_CONTAINER, CREATE_TTL, CREATE_IF_NOT_EXISTS -> "create";

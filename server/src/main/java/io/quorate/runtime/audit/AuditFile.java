@@ -16,13 +16,13 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/// The file of an audit log that nobody has configured: ZooKeeper's name and layout, ten old ones of 10 MB kept.
-/// For one thread.
+/// The default audit log file. It has ZooKeeper's name and layout, rolls at 10 MB, and keeps ten old files. Not
+/// thread-safe.
 final class AuditFile {
     private static final int KEPT = 10;
     private static final long MOST_BYTES = 10 << 20;
 
-    /// A busy server fills a file in a fifth of a second, and Logback usually looks once in a minute.
+    /// How often Logback checks the file size. Its default is a minute, but a busy server fills a file in 200 ms.
     private static final Duration BETWEEN_LOOKS = Duration.buildByMilliseconds(100);
 
     private final RollingFileAppender<ILoggingEvent> appender;
@@ -31,7 +31,7 @@ final class AuditFile {
         this.appender = appender;
     }
 
-    /// From now on the logger `name` writes there, and nowhere else. Null if the operator has said where it writes.
+    /// Directs the logger `name` to the default file only. Returns null if the operator has configured an appender.
     static @Nullable AuditFile openUnlessConfigured(String name, String directory) {
         LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
         Logger logger = context.getLogger(name);
@@ -50,7 +50,7 @@ final class AuditFile {
         appender.setContext(context);
         appender.setFile(file);
         appender.setEncoder(encoder);
-        // Handing each line to the system by itself would be the most expensive part of it.
+        // One system call per line would dominate the cost of the audit log.
         appender.setImmediateFlush(false);
 
         FixedWindowRollingPolicy names = new FixedWindowRollingPolicy();
@@ -73,7 +73,8 @@ final class AuditFile {
         return new AuditFile(appender);
     }
 
-    /// Hands all that was written to the system, if the file could be opened at all: Logback has complained then.
+    /// Flushes the buffer to the operating system. Does nothing if the file failed to open, which Logback has
+    /// reported.
     void flush() {
         OutputStream out = appender.getOutputStream();
         try {
@@ -81,7 +82,7 @@ final class AuditFile {
                 out.flush();
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("Logback deals with disks that fail", e);
+            throw new UncheckedIOException("unexpected: Logback handles write errors itself", e);
         }
     }
 }

@@ -3,7 +3,7 @@ package io.quorate.runtime.audit;
 import io.quorate.model.ControlCharacters;
 import org.jspecify.annotations.Nullable;
 
-/// One line of the audit log: fields with tabs between them, in ZooKeeper's order, those without a value left out.
+/// One line of the audit log: tab-separated fields in ZooKeeper's order. Fields without a value are omitted.
 final class AuditLine {
     private static final int USUAL_LENGTH = 256;
 

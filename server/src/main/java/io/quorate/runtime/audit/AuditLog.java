@@ -15,25 +15,25 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Writes the audit log on a thread of its own. Who produces more than that can write is held up: nothing is left out.
+/// Writes the audit log on its own thread. If the queue is full, callers block: no line is dropped.
 public final class AuditLog implements AutoCloseable {
-    /// Operators' files name it.
+    /// ZooKeeper's logger name, which existing logging configurations refer to.
     static final String LOGGER = "org.apache.zookeeper.audit.Slf4jAuditLogger";
 
     private static final Logger LOG = LoggerFactory.getLogger(LOGGER);
     private static final String FAILURE = "failure";
     private static final int MOST_WAITING = 10_000;
 
-    /// A line that waits holds its request, with the values.
+    /// A queued line keeps its request in memory, including the znode data.
     private static final int MAX_WAITING_BYTES = 16 << 20;
 
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-    /// So long lines come together before they are written. Meanwhile nobody has to wake the thread, which would take
-    /// the replica longer than all the rest of what it does for a line.
+    /// How long the writer collects lines before it writes them. During this time the replica need not wake the
+    /// writer, which would cost more than the rest of its work for a line.
     private static final long GATHERING_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
-    /// Who acts where no client does: the process's user, or as whom it has logged in for clients.
+    /// The user in lines that no client causes: the process's user, or the server's SASL login name.
     private volatile String server = System.getProperty("user.name", "");
 
     private final BlockingQueue<Runnable> waiting = new ArrayBlockingQueue<>(MOST_WAITING);
@@ -41,14 +41,14 @@ public final class AuditLog implements AutoCloseable {
     private final Thread writer;
     private final @Nullable AuditFile file;
 
-    /// For the writer.
+    /// Only the writer thread uses it.
     private boolean over;
 
     private volatile boolean started;
 
-    /// Unless the operator says where the lines go, they go to a file beside the other logs.
+    /// By default, the lines go to a file in the log directory.
     ///
-    /// @param thread makes one of some work; if that fails, the server must not go on
+    /// @param thread creates the writer thread; a failure of that thread must stop the server
     public AuditLog(Function<Runnable, Thread> thread) {
         file = ownFile();
         writer = thread.apply(this::write);
@@ -56,7 +56,7 @@ public final class AuditLog implements AutoCloseable {
         writer.start();
     }
 
-    /// The server is about to serve clients.
+    /// Logs `serverStart`. Called just before the server serves clients.
     public void serverStarted() {
         started = true;
         write(server, "serverStart", "success");
@@ -68,7 +68,7 @@ public final class AuditLog implements AutoCloseable {
 
     private static @Nullable AuditFile ownFile() {
         String directory = System.getProperty("zookeeper.log.dir");
-        // Any other back end writes where its own configuration says.
+        // Other logging back ends use only their own configuration.
         boolean logback = LoggerFactory.getILoggerFactory().getClass().getName().startsWith("ch.qos.logback.");
         return directory == null || !logback ? null : AuditFile.openUnlessConfigured(LOGGER, directory);
     }
@@ -92,9 +92,9 @@ public final class AuditLog implements AutoCloseable {
         }
     }
 
-    /// Blocks while too many wait.
+    /// Blocks while the queue is full.
     private void add(Runnable line) {
-        // What renews a ticket may be interrupted, which put() would not have.
+        // Try `offer` first: the ticket renewal thread may be interrupted, and `put` would then throw.
         if (waiting.offer(line)) {
             return;
         }
@@ -105,7 +105,7 @@ public final class AuditLog implements AutoCloseable {
         }
     }
 
-    /// Also blocks while the lines that wait hold too much memory.
+    /// Also blocks while the queued lines hold too much memory.
     private void add(long bytes, Runnable line) {
         int taken = (int) Math.min(bytes, MAX_WAITING_BYTES);
         room.acquireUninterruptibly(taken);
@@ -141,7 +141,7 @@ public final class AuditLog implements AutoCloseable {
                                 .toString())));
     }
 
-    /// The server stops, and nobody has anything to tell any more. Returns when everything has been written.
+    /// Logs the shutdown and waits until all lines are written. Call it after all producers have stopped.
     @Override
     public void close() {
         if (started) {
@@ -159,7 +159,7 @@ public final class AuditLog implements AutoCloseable {
         }
     }
 
-    /// @param user null for whoever runs this server
+    /// @param user null for the server's own user
     void write(LoginListener.Attempt attempt, @Nullable String user, boolean successful) {
         String operation = switch (attempt) {
             case LOGIN -> "login";

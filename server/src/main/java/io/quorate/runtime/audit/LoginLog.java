@@ -6,9 +6,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Tells the server's log and the audit log how this server logs in.
+/// Writes this server's SASL logins to the server log and the audit log.
 ///
-/// @param audit null if nobody wants one
+/// @param audit null if the audit log is disabled
 public record LoginLog(@Nullable AuditLog audit) implements LoginListener {
     private static final Logger LOG = LoggerFactory.getLogger(Login.class);
 

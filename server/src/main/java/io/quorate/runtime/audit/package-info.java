@@ -1,9 +1,8 @@
-/// The audit log: who has changed what, and who has tried to.
+/// The audit log: which client changed, or tried to change, which znode.
 ///
-/// Relies on what the replica reports when it answers. Promises one line for each change, in ZooKeeper's form and under
-/// the name of its logger, and that none is left out however many there are. What a newcomer gets wrong: a change is in
-/// the log of the server that the client was connected to, and only there; the znodes that go with a session are in
-/// everybody's.
+/// Each change that the replica reports gets one line, in ZooKeeper's format and under its logger name. No line
+/// is dropped under load. A change is logged only by the server to which the client is connected. The deletion
+/// of a session's ephemeral znodes is logged by all servers.
 @NullMarked
 package io.quorate.runtime.audit;
 

@@ -6,12 +6,12 @@ import io.quorate.transport.clients.statistics.ConnectionTable;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// How much clients have said and heard, and what limits have done to them: under ZooKeeper's names where it has one,
-/// and by reason under ours.
+/// Counters of client traffic, throttling and closed connections. They have ZooKeeper's names, except for the
+/// additional counters per close reason.
 public final class ClientCounters {
     private ClientCounters() {}
 
-    /// In the order in which they are shown.
+    /// Returns the counters in display order.
     public static Map<String, Object> of(ConnectionTable table) {
         Map<String, Object> counters = new LinkedHashMap<>();
         ConnectionTable.Volume volume = table.totals().volume();

@@ -8,8 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Where clients connect, as far as the configuration of the ensemble says it: a reconfiguration may send them to
-/// other ports.
+/// Moves the client ports when a reconfiguration changes this server's client addresses.
 public final class ClientPortBinding {
     private static final Logger LOG = LoggerFactory.getLogger(ClientPortBinding.class);
 
@@ -18,18 +17,18 @@ public final class ClientPortBinding {
     private final @Nullable MovingPort secure;
     private String refused = "";
 
-    /// @param secure for clients with TLS; null if this server has no keys for it
+    /// @param secure the TLS port; null if this server has no key store
     ClientPortBinding(ServerId self, MovingPort usual, @Nullable MovingPort secure) {
         this.self = self;
         this.usual = usual;
         this.secure = secure;
     }
 
-    /// @param over whether the server is being stopped
+    /// @param stopping whether the server is shutting down
     public void configured(EnsembleConfig config, BooleanSupplier over) {
         Member own = config.member(self);
         if (own == null || !own.hasClientAddress()) {
-            // It says nothing about clients, so they stay where they are.
+            // The configuration has no client address for this server, so the ports stay unchanged.
             return;
         }
         usual.want(own.clientAddress(), over);
@@ -39,8 +38,7 @@ public final class ClientPortBinding {
         } else if (address != null && !address.equals(refused)) {
             refused = address;
             LOG.error(
-                    "The new configuration sends TLS clients to {}, where this server does not listen, as it has no"
-                            + " certificate. Set ssl.keyStore.location in its zoo.cfg and restart it.",
+                    "Cannot listen on the new TLS client address {}: this server has no certificate. Set" + " ssl.keyStore.location in its zoo.cfg and restart it.",
                     address);
         }
     }

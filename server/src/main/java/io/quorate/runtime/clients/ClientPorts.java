@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Opens the ports for clients: the usual one, and one where only TLS is spoken, if the operator wants that.
+/// Opens the plain client port and, if configured, the TLS client port.
 public final class ClientPorts {
     private static final Logger LOG = LoggerFactory.getLogger(ClientPorts.class);
     private static final int NONE = -1;
@@ -36,7 +36,7 @@ public final class ClientPorts {
     private final LiveServerStats stats;
     private @Nullable ListeningPort secureDoor;
 
-    /// @param shutdown gets what has to be closed
+    /// @param shutdown receives everything that must be closed
     public ClientPorts(ServerConfig config, LiveServerStats stats, ShutdownSequence shutdown) {
         this.config = config;
         this.stats = stats;
@@ -44,7 +44,7 @@ public final class ClientPorts {
         words = new FourLetterAnswers(config.fourLetterWords(), stats);
     }
 
-    /// What of `next` can change while clients are connected.
+    /// Applies the reloadable settings of `next`.
     public void revise(ClientListener clients, ServerConfig next) {
         words.allow(next.fourLetterWords());
         clients.limit(transportSettings(next));
@@ -81,7 +81,7 @@ public final class ClientPorts {
         return clients;
     }
 
-    /// Only this server's own file can insist on usable keys: a reconfiguration must not keep it from starting.
+    /// Unusable keys prevent the start only if zoo.cfg itself enables TLS. A reconfiguration must not prevent it.
     private Encryption encryption(ServerConfig.ClientTls tls) {
         try {
             return Encryption.required(TlsKeys.read(tls.settings()));
@@ -95,12 +95,12 @@ public final class ClientPorts {
         }
     }
 
-    /// Null where the configuration has no line for this server.
+    /// Returns this server's `server.N` line, or null.
     private @Nullable Member own() {
         return config.membership().ensemble().member(config.membership().self());
     }
 
-    /// Of the ports that are open; reconfigurations move them.
+    /// Returns the binding through which reconfigurations move the open ports.
     public ClientPortBinding binding(ClientListener clients) {
         Member own = own();
         ServerConfig.Clients usual = config.clients();
@@ -124,7 +124,7 @@ public final class ClientPorts {
                                 stats::listensSecurelyAt));
     }
 
-    /// As a configuration would say it.
+    /// Formats the address as in a `server.N` line.
     private static String address(@Nullable String host, int port) {
         if (port < 0) {
             return "";
@@ -133,7 +133,7 @@ public final class ClientPorts {
         return shown + ":" + port;
     }
 
-    /// @param port {@link #NONE} if nobody is to be listened to
+    /// @param port {@link #NONE} to open no port
     private static int listen(@Nullable String host, int port, ListeningPort door) {
         if (port < 0) {
             return NONE;
@@ -176,7 +176,7 @@ public final class ClientPorts {
                 new ConnectionThrottle.Weights(tokens.forNewSession(), tokens.forResumedSession()));
     }
 
-    /// ZooKeeper's rule: the limit is meant for the leader, to which all others forward.
+    /// As in ZooKeeper, the limit applies to the leader, so it is divided among the followers that forward to it.
     private static int outstandingLimit(ServerConfig config) {
         int voters = config.membership().ensemble().voters();
         int limit = config.clients().outstandingLimit();

@@ -6,7 +6,7 @@ import io.quorate.transport.clients.statistics.ConnectionTable;
 import io.quorate.transport.clients.statistics.Latency;
 import java.util.concurrent.TimeUnit;
 
-/// Says what the transport knows of its connections in the terms of {@link io.quorate.admin}: neither knows the other.
+/// Converts the transport's connection table to the types of {@link io.quorate.admin}, which must not import it.
 public final class ConnectionTranslation {
     private ConnectionTranslation() {}
 

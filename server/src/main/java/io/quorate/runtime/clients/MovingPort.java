@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A port that goes where the last reconfiguration wants it. Whoever is connected stays so.
+/// A client port that a reconfiguration can move to another address. Existing connections stay open.
 final class MovingPort {
     private static final Logger LOG = LoggerFactory.getLogger(MovingPort.class);
 
@@ -25,13 +25,13 @@ final class MovingPort {
     private final IntConsumer moved;
     private volatile String address;
 
-    /// Whether the ensemble's configuration has said the address, and not this server's own file.
+    /// Whether the address comes from the `server.N` line and not from `clientPort` in zoo.cfg.
     private boolean configured;
 
-    /// @param clients who connects there, for the log
-    /// @param address where `port` listens already, as a configuration would say it; empty for nowhere
-    /// @param configured whether one has said it
-    /// @param moved is told the new port, or -1
+    /// @param clients the kind of clients, for log lines
+    /// @param address the current address of `port`, formatted as in a `server.N` line; empty if it is closed
+    /// @param configured whether that address comes from the `server.N` line
+    /// @param moved receives the new port number, or -1
     MovingPort(String clients, ListeningPort port, String address, boolean configured, IntConsumer moved) {
         this.clients = clients;
         this.port = port;
@@ -40,9 +40,9 @@ final class MovingPort {
         this.moved = moved;
     }
 
-    /// @param line null if the configuration has none, while it has the other one; what the server's own file
-    /// says holds then
-    /// @param over whether the server is being stopped
+    /// @param line the address from the `server.N` line; null if the line has only the other client port. A
+    ///     port that zoo.cfg configures then stays open.
+    /// @param stopping whether the server is shutting down
     void want(@Nullable String line, BooleanSupplier over) {
         if (line == null && !configured) {
             return;
@@ -53,18 +53,18 @@ final class MovingPort {
             return;
         }
         address = wanted;
-        // Binding may wait for the system, and the caller must not.
+        // Binding can block, and the caller must not.
         Thread.ofVirtual().name("client door").start(() -> move(wanted, over));
     }
 
-    /// Tries until the port can be had, or another one is wanted.
+    /// Retries until the port is bound or a newer address is requested.
     private void move(String wanted, BooleanSupplier over) {
         for (int attempt = 1; !over.getAsBoolean() && !hasMoved(wanted, attempt); attempt++) {
             LockSupport.parkNanos(BETWEEN_TRIES_NANOS);
         }
     }
 
-    /// Whether there is nothing left to do; one at a time, as the last change counts.
+    /// Makes one attempt and returns true if no retry is needed. Synchronized, so that the latest request wins.
     private synchronized boolean hasMoved(String wanted, int attempt) {
         if (!wanted.equals(address)) {
             return true;
@@ -72,7 +72,7 @@ final class MovingPort {
         if (wanted.equals(CLOSED)) {
             port.close();
             moved.accept(NONE);
-            LOG.info("The new configuration has no port for {}, so none can connect any more", clients);
+            LOG.info("Closed the port for {}: the new configuration has no such port", clients);
             return true;
         }
         try {
@@ -82,8 +82,7 @@ final class MovingPort {
         } catch (PortUnavailableException e) {
             if (attempt == 1) {
                 LOG.warn(
-                        "The new configuration sends {} to {}. {} Trying again; until then no new one can connect to this"
-                                + " server.",
+                        "Cannot move the port for {} to {}. {} Retrying; until then, this server accepts no new" + " connections of this kind.",
                         clients,
                         wanted,
                         e.getMessage());
@@ -93,8 +92,8 @@ final class MovingPort {
         }
     }
 
-    /// Whoever has the port may be waiting for this server's: two servers can exchange them. Meanwhile the door
-    /// is where nobody looks for it.
+    /// Releases the old port by moving to a random loopback port. Two servers may be swapping ports, and each
+    /// would otherwise wait for the other.
     private void giveWay() {
         int unused = port.moveTo(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
     }

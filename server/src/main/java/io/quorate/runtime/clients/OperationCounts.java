@@ -8,13 +8,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// `op_count_create` and its like, by ZooKeeper's names: several operations of the protocol may share one.
+/// The `op_count_*` metrics, with ZooKeeper's names. Several opcodes can share one metric.
 final class OperationCounts {
     private static final String PREFIX = "op_count_";
 
     private OperationCounts() {}
 
-    /// In alphabetical order; what never happened is 0.
+    /// Returns the metrics in alphabetical order, including those that are 0.
     static Map<String, Total> of(Map<OpCode, Long> done) {
         Map<String, Long> counts = new TreeMap<>();
         Arrays.stream(OpCode.values())
@@ -27,7 +27,7 @@ final class OperationCounts {
         return totals;
     }
 
-    /// Null for what ZooKeeper does not count.
+    /// Returns null for operations that ZooKeeper does not count.
     private static @Nullable String name(OpCode op) {
         return switch (op) {
             case ERROR, AUTH, SASL -> null;

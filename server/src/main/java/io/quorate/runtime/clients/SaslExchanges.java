@@ -17,8 +17,8 @@ import java.util.function.Consumer;
 import javax.security.sasl.SaslException;
 import org.jspecify.annotations.Nullable;
 
-/// Judges what clients say to prove who they are. Each token is looked at on a thread of its own, since Kerberos
-/// may read files and ask others; the methods belong to the replica's thread and do not wait.
+/// Runs the SASL exchanges with clients. Each token is evaluated on its own thread, because Kerberos may read
+/// files or contact the KDC. The methods are called on the replica thread and do not block.
 public final class SaslExchanges {
     private final @Nullable Login login;
     private final @Nullable ClientSasl settings;
@@ -26,12 +26,12 @@ public final class SaslExchanges {
     private final Executor threads;
     private final Map<ConnectionId, Conversation> conversations = new HashMap<>();
 
-    /// @param login null if there is no section for clients: then nobody can prove anything
+    /// @param login null if the JAAS configuration has no section for clients; every exchange then fails
     public SaslExchanges(@Nullable Login login, @Nullable ClientSasl settings, Consumer<Event> inbox) {
         this(login, settings, inbox, work -> Thread.ofVirtual().name("sasl").start(work));
     }
 
-    /// @param threads look at the tokens
+    /// @param threads evaluate the tokens
     public SaslExchanges(
             @Nullable Login login, @Nullable ClientSasl settings, Consumer<Event> inbox, Executor threads) {
         this.threads = threads;
@@ -53,9 +53,9 @@ public final class SaslExchanges {
         }
     }
 
-    /// With one client, token by token.
+    /// The SASL exchange with one client.
     private final class Conversation {
-        /// Instead of `synchronized`: in Java 21, a virtual thread in there keeps its carrier while it waits.
+        /// Not `synchronized`: in Java 21, a virtual thread that blocks inside a monitor pins its carrier.
         private final Lock lock = new ReentrantLock();
 
         private @Nullable ServerExchange exchange;
@@ -70,7 +70,7 @@ public final class SaslExchanges {
                     return new Negotiation.Continued(answer);
                 }
                 Negotiation proved = new Negotiation.Proved(answer, known.name());
-                // Whoever wants to be somebody else as well begins anew.
+                // A further token starts a new exchange, which can add another identity.
                 end();
                 return proved;
             } catch (SaslException e) {

@@ -1,4 +1,4 @@
-/// Opens the ports for clients as the configuration says, and judges what clients say to authenticate by SASL.
+/// Opens the client ports, moves them after a reconfiguration, and runs the SASL exchanges with clients.
 @NullMarked
 package io.quorate.runtime.clients;
 

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// The keys of the HTTP interfaces for operators.
+/// Reads the keys of the admin server and of the metrics ports.
 final class AdminSection {
-    /// As far as anybody on another machine is concerned, there is no HTTP server unless its operator wants one.
+    /// By default, the admin server is not reachable from other machines.
     private static final String USUAL_HOST = "127.0.0.1";
 
     private static final String DEFAULT_PROVIDER = "org.apache.zookeeper.metrics.impl.DefaultMetricsProvider";
@@ -43,13 +43,13 @@ final class AdminSection {
                 section.metrics());
     }
 
-    /// ZooKeeper looks for `false` alone; whoever writes `no` does not want it either.
+    /// ZooKeeper recognizes only `false`. Here `no`, `off` and `0` also disable the server, as the operator intends.
     private boolean enabled() {
         String key = "admin.enableServer";
         String value = values.property(key, "true").toLowerCase(Locale.ROOT);
         boolean off = List.of("false", "no", "off", "0").contains(value);
         if (!off && !value.equals("true")) {
-            values.warn(Values.unused(key, value, "true or false") + ". It counts as true, as in ZooKeeper.");
+            values.warn(Values.unused(key, value, "true or false") + ". Using true, as ZooKeeper does.");
         }
         return !off;
     }
@@ -84,8 +84,8 @@ final class AdminSection {
         return path;
     }
 
-    /// Apache's provider for Prometheus asks for a port of its own; the others keep numbers for `mntr`, as is always
-    /// done here.
+    /// ZooKeeper's Prometheus provider needs its own port. Its other providers only collect metrics for `mntr`,
+    /// which this server always does.
     private List<MetricsPort> metrics() throws InvalidConfigException {
         String key = "metricsProvider.className";
         String provider = values.property(key, DEFAULT_PROVIDER);
@@ -93,15 +93,14 @@ final class AdminSection {
             if (!provider.equals(DEFAULT_PROVIDER) && !provider.equals(NULL_PROVIDER)) {
                 checkClass(key, provider);
                 values.warn(
-                        key + "=" + provider + " is written for Apache's server and has no effect: mntr and /metrics"
-                                + " show all numbers.");
+                        key + "=" + provider + " is a class for Apache ZooKeeper and has no effect: mntr and /metrics" + " show all metrics.");
             }
             return List.of();
         }
         return metricsPorts();
     }
 
-    /// One for HTTP, unless there is only one for HTTPS; if both are the same, it speaks both.
+    /// Returns the HTTP port, the HTTPS port, or both. If both keys name the same port, it accepts both protocols.
     private List<MetricsPort> metricsPorts() throws InvalidConfigException {
         String host = values.property("metricsProvider.httpHost", "0.0.0.0");
         boolean withJvm = values.propertyFlag("metricsProvider.exportJvmInfo", true);
@@ -119,12 +118,12 @@ final class AdminSection {
         return plain == secure ? List.of(encrypted) : List.of(new MetricsPort(host, plain, withJvm, null), encrypted);
     }
 
-    /// ZooKeeper's own value for no port is -1.
+    /// ZooKeeper uses -1 for "no port".
     private boolean isUnset(String key) {
         return values.property(key, "-1").equals("-1");
     }
 
-    /// As in ZooKeeper, a server whose numbers would go nowhere does not start.
+    /// As in ZooKeeper, the server does not start if the metrics provider class is missing.
     private static void checkClass(String key, String name) throws InvalidConfigException {
         try {
             Class.forName(name, false, AdminSection.class.getClassLoader());
@@ -135,7 +134,7 @@ final class AdminSection {
     }
 
     private int port(String key, int usual) throws InvalidConfigException {
-        String expected = "a port from 1 to 65535, or 0 for any that is free";
+        String expected = "a port from 1 to 65535, or 0 for any free port";
         int port = values.propertyNumber(key, usual, 0, expected);
         if (port > MAX_PORT && enabled()) {
             throw InvalidConfigException.badValue(key, String.valueOf(port), expected);

@@ -16,9 +16,9 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Who clients can prove to be, what nobody gets without proof, and whether ACLs count.
+/// Reads the authentication schemes, the schemes that clients must use, and whether ACLs are checked.
 final class AuthSection {
-    /// What follows it is anything, and names nothing.
+    /// A key prefix. The rest of the key is arbitrary.
     static final String PROVIDER = "authProvider.";
 
     private static final String ALGORITHM = "DigestAuthenticationProvider.digestAlg";
@@ -41,7 +41,7 @@ final class AuthSection {
         this.values = values;
     }
 
-    /// @param secureClients whether the line of a server has a port for clients with TLS
+    /// @param secureClients whether any `server.N` line has a TLS client port
     static AuthSettings read(Values values, boolean secureClients) throws InvalidConfigException {
         return new AuthSection(values).read(secureClients);
     }
@@ -69,11 +69,11 @@ final class AuthSection {
                 values.propertyFlag(HARDENED, false));
     }
 
-    /// Under Apache's names its own schemes are meant, whoever has written them.
+    /// The class names of ZooKeeper's providers select the built-in schemes of this server.
     private void add(String key, String name) {
         switch (name) {
             case "org.apache.zookeeper.server.auth.IPAuthenticationProvider" -> {
-                // Everybody's address is known anyway.
+                // The `ip` scheme is always enabled.
             }
             case "org.apache.zookeeper.server.auth.DigestAuthenticationProvider" -> digest = true;
             case "org.apache.zookeeper.server.auth.EnsembleAuthenticationProvider" -> ensemble = true;
@@ -83,7 +83,7 @@ final class AuthSection {
                 try {
                     addForeign(key, name);
                 } catch (InvalidConfigException e) {
-                    // As in ZooKeeper. Nobody can prove anything by it, so nothing that it protects is open.
+                    // As in ZooKeeper. This is safe: without the scheme, no client gains the identities of its ACLs.
                     values.warn(e.getMessage() + ". The server starts without this scheme.");
                 }
             }
@@ -94,7 +94,7 @@ final class AuthSection {
         Scheme scheme = SchemeLoader.load(key, name);
         if (schemes.stream().anyMatch(other -> other.word().equals(scheme.word()))) {
             throw InvalidConfigException.badValue(
-                    key, name, "a scheme of a name of its own instead of \"" + scheme.word() + "\"");
+                    key, name, "a unique scheme name instead of \"" + scheme.word() + "\"");
         }
         schemes.add(new ForeignScheme(scheme));
     }
@@ -106,9 +106,9 @@ final class AuthSection {
             try {
                 schemes.add(new DigestScheme(algorithm, superDigest));
             } catch (IllegalArgumentException e) {
-                // In ZooKeeper every proof fails then.
+                // In ZooKeeper, every digest authentication fails in this case.
                 values.warn(Values.unused(ALGORITHM, algorithm, "a digest such as SHA1, SHA-256 or SHA3-256")
-                        + ". The server starts without the scheme digest.");
+                        + ". The server starts without the digest scheme.");
             }
         } else if (!superDigest.isEmpty()) {
             values.warn(SUPER + " has no effect with " + DIGEST_ENABLED + "=false.");
@@ -144,8 +144,7 @@ final class AuthSection {
             return strongest();
         }
         if (words.isEmpty()) {
-            throw new InvalidConfigException(ENFORCED + "=true says that clients must prove who they are: expected "
-                    + SCHEMES + " to say how, such as digest");
+            throw new InvalidConfigException(ENFORCED + "=true requires clients to authenticate: set " + SCHEMES + " to a scheme, such as digest");
         }
         for (String word : words) {
             @Nullable Scheme scheme = known.named(word);
@@ -154,13 +153,13 @@ final class AuthSection {
                         SCHEMES, word, "schemes that this server knows, such as digest or, with TLS for clients, x509");
             }
             if (scheme instanceof IpScheme) {
-                values.warn(SCHEMES + " names ip, which every client has: none is refused.");
+                values.warn(SCHEMES + " includes ip, which every client satisfies: no client is rejected.");
             }
         }
         return words;
     }
 
-    /// With the scheme digest everybody chooses who to be; it counts only where nothing better is there.
+    /// With `digest`, a client can choose any identity, so it is required only if no stronger scheme is enabled.
     private Set<String> strongest() {
         Set<String> words = new LinkedHashSet<>();
         if (certificates) {

@@ -5,16 +5,16 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import org.jspecify.annotations.Nullable;
 
-/// Where clients connect: as `clientPort` and `clientPortAddress` say, or the line of the server itself. Those with TLS
-/// have keys and a part of the line of their own.
+/// The address on which the server accepts clients. It comes from `clientPort` and `clientPortAddress`, or from
+/// this server's `server.N` line. The TLS port has its own keys and its own part of that line.
 ///
 /// @param host null for all addresses
 /// @param port -1 for none
 record ClientAddress(@Nullable String host, int port) {
     private static final String EVERYWHERE = "0.0.0.0";
 
-    /// @param port that `clientPort` says; null if it is not set
-    /// @param own the line of this server; null if there is none
+    /// @param port the value of `clientPort`; null if it is not set
+    /// @param own this server's `server.N` line; null if there is none
     static ClientAddress read(Values values, @Nullable Integer port, @Nullable Member own)
             throws InvalidConfigException {
         String host = host(values, "clientPort", port);
@@ -26,19 +26,19 @@ record ClientAddress(@Nullable String host, int port) {
         int linePort = portOf(line);
         if (port != null && host != null && (port != linePort || !isSame(stripBrackets(host), lineHost))) {
             throw new InvalidConfigException("Client address in the line of server." + own.server() + " is " + line
-                    + ", but clientPortAddress and clientPort say " + host + ":" + port
+                    + ", but clientPortAddress and clientPort are " + host + ":" + port
                     + ": expected the same, or no clientPortAddress");
         }
         if (port != null && port != linePort) {
-            values.warn("clientPort=" + port + " has no effect: the line of server." + own.server() + " says "
+            values.warn("clientPort=" + port + " has no effect: the line of server." + own.server() + " has port "
                     + linePort + ".");
         }
         return new ClientAddress(lineHost.equals(EVERYWHERE) ? null : lineHost, linePort);
     }
 
-    /// The same for clients with TLS. As in ZooKeeper, two ports are an error here.
+    /// Reads the address for TLS clients. As in ZooKeeper, two different ports are an error here.
     ///
-    /// @param port that `secureClientPort` says
+    /// @param port the value of `secureClientPort`
     static ClientAddress readSecure(Values values, @Nullable Integer port, @Nullable Member own)
             throws InvalidConfigException {
         String host = host(values, "secureClientPort", port);
@@ -49,7 +49,7 @@ record ClientAddress(@Nullable String host, int port) {
         String lineHost = hostOf(line);
         if (port != null && (port != portOf(line) || (host != null && !isSame(stripBrackets(host), lineHost)))) {
             throw new InvalidConfigException(
-                    "The line of server." + own.server() + " has TLS clients connect to " + line
+                    "The line of server." + own.server() + " has the TLS client address " + line
                             + ", but its zoo.cfg has secureClientPort=" + port
                             + (host == null ? "" : " and secureClientPortAddress=" + host)
                             + ": expected the same, or none of these keys");
@@ -78,7 +78,7 @@ record ClientAddress(@Nullable String host, int port) {
         return Integer.parseInt(line.substring(line.lastIndexOf(':') + 1));
     }
 
-    /// As in ZooKeeper, what they lead to counts, and a server that listens everywhere listens there as well.
+    /// As in ZooKeeper, resolved addresses are compared, and the wildcard address matches every address.
     private static boolean isSame(String host, String lineHost) {
         try {
             InetAddress address = InetAddress.getByName(host);

@@ -17,8 +17,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Turns the two forms of starting a server into a {@link ServerConfig}: the path of a zoo.cfg, or
-/// `<port> <dataDir> [tickTime] [maxClientCnxns]` for a server alone.
+/// Builds a {@link ServerConfig} from the server's arguments: the path of a zoo.cfg, or `<port> <dataDir>
+/// [tickTime] [maxClientCnxns]` for a standalone server.
 public final class ConfigReader {
     private static final int MAX_PORT = 65_535;
     private static final int MIN_TIMEOUT_TICKS = 2;
@@ -26,7 +26,7 @@ public final class ConfigReader {
     private static final int LONE_INIT_LIMIT = 10;
     private static final int LONE_SYNC_LIMIT = 5;
 
-    /// A frame and a record have to fit into an array, with what comes before and behind them in buffers.
+    /// A frame or log record must fit into a byte array, together with its headers and trailers.
     private static final int MOST_FRAME_BYTES = 1 << 30;
 
     private static final String MILLIS = "milliseconds, a whole number";
@@ -41,7 +41,7 @@ public final class ConfigReader {
         this.values = new Values(entries, system);
     }
 
-    /// @param arguments of the process: one to four, see above
+    /// @param arguments the one to four command-line arguments
     /// @param system the process's system properties
     public static ServerConfig read(List<String> arguments, Properties system) throws InvalidConfigException {
         if (arguments.size() == 1) {
@@ -55,24 +55,24 @@ public final class ConfigReader {
         return new ConfigReader(entries, system).config(null, null);
     }
 
-    /// For a server that has neither a zoo.cfg nor a myid file.
+    /// Builds the configuration of a server that has neither a zoo.cfg nor a myid file.
     public static ServerConfig of(ServerId self, Map<String, String> entries, Properties system)
             throws InvalidConfigException {
         return new ConfigReader(new TreeMap<>(entries), system).config(null, self);
     }
 
-    /// @param entries of `file`, or what is to count instead
+    /// @param entries used instead of the content of `file`
     static ServerConfig read(SortedMap<String, String> entries, Path file, Properties system)
             throws InvalidConfigException {
         return new ConfigReader(entries, system).config(file, null);
     }
 
-    /// How the servers of an ensemble speak with one another, for others than a server; null if in the open.
+    /// Reads the TLS settings of the quorum and election ports, for tools. Returns null if TLS is off.
     public static ServerConfig.@Nullable PeerTls peerTls(Path file) throws InvalidConfigException {
         return TlsSection.ofPeers(values(file));
     }
 
-    /// How they prove who they are; null if they need not.
+    /// Reads the SASL settings of the quorum and election ports, for tools. Returns null if SASL is off.
     public static ServerConfig.@Nullable PeerSasl peerSasl(Path file) throws InvalidConfigException {
         return SaslSection.ofPeers(values(file));
     }
@@ -85,15 +85,15 @@ public final class ConfigReader {
         ConfigText text = ConfigText.read(file);
         ConfigReader reader = new ConfigReader(text.entries(), system);
         for (String key : text.repeated()) {
-            // Other values may be passwords.
+            // Only ZooKeeper's own settings are shown with their value: others may be passwords.
             reader.values.warn(key + " is in the file more than once; the last value"
-                    + (KnownKeys.isSetting(key) ? ", " + text.entries().get(key) + "," : "") + " counts.");
+                    + (KnownKeys.isSetting(key) ? ", " + text.entries().get(key) + "," : "") + " is used.");
         }
         text.remarks().forEach(reader.values::warn);
         return reader.config(file, null);
     }
 
-    /// @param self null if the myid file says it
+    /// @param self null to read the server id from the myid file
     private ServerConfig config(@Nullable Path file, @Nullable ServerId self) throws InvalidConfigException {
         try {
             return sections(file, self);
@@ -102,7 +102,7 @@ public final class ConfigReader {
                 throw e;
             }
             // The message may name a key that the file has only with the prefix.
-            throw new InvalidConfigException(e.getMessage() + " (in force despite the prefix: " + KnownKeys.PREFIX
+            throw new InvalidConfigException(e.getMessage() + " (in effect despite the prefix: " + KnownKeys.PREFIX
                     + String.join(", " + KnownKeys.PREFIX, values.prefixedKeys()) + ")");
         }
     }
@@ -113,7 +113,7 @@ public final class ConfigReader {
             String other = entries.keySet().stream()
                     .filter(key -> key.equalsIgnoreCase("dataDir") && !key.equals("dataDir"))
                     .findFirst()
-                    .map(key -> "; " + key + " is, but keys are written as in the manual")
+                    .map(key -> "; the file has " + key + ", but keys are case-sensitive")
                     .orElse("");
             throw new InvalidConfigException("dataDir is not set" + other);
         }
@@ -171,7 +171,7 @@ public final class ConfigReader {
         }
         int min = values.number("minSessionTimeout", -1, Integer.MIN_VALUE, MILLIS + ", or -1 for two ticks");
         int max = values.number("maxSessionTimeout", -1, Integer.MIN_VALUE, MILLIS + ", or -1 for twenty ticks");
-        // To a client, a timeout of 0 says that its session is over.
+        // A client interprets a timeout of 0 as an expired session.
         min = min == -1 ? tick * MIN_TIMEOUT_TICKS : Math.max(1, min);
         max = max == -1 ? tick * MAX_TIMEOUT_TICKS : max;
         if (min > max) {
@@ -187,8 +187,8 @@ public final class ConfigReader {
         return timing;
     }
 
-    /// Deadlines are sums of such limits, in nanoseconds. A server alone waits for nobody, but its replica counts in
-    /// them all the same.
+    /// Reads `initLimit` or `syncLimit`, bounded so that deadlines in nanoseconds cannot overflow. A standalone
+    /// server has no peers, but its replica still needs both limits.
     private int limit(String key, int tick, boolean ensemble, int alone) throws InvalidConfigException {
         String expected = "a number of ticks, such as " + alone;
         int ticks = values.number(key, 0, ensemble ? 0 : Integer.MIN_VALUE, expected);
@@ -198,7 +198,7 @@ public final class ConfigReader {
         }
         if (ensemble && !usable) {
             throw InvalidConfigException.badValue(
-                    key, String.valueOf(ticks), expected + ", and less than 25 days of ticks");
+                    key, String.valueOf(ticks), expected + " (less than 25 days in total)");
         }
         return usable ? ticks : alone;
     }
@@ -229,7 +229,7 @@ public final class ConfigReader {
         if (text == null) {
             return null;
         }
-        String expected = "a port from 1 to 65535, or 0 for any that is free";
+        String expected = "a port from 1 to 65535, or 0 for any free port";
         int port = values.number(key, 0, 0, expected);
         if (port > MAX_PORT) {
             throw InvalidConfigException.badValue(key, text, expected);
@@ -237,13 +237,13 @@ public final class ConfigReader {
         return port;
     }
 
-    /// ZooKeeper takes any number, and people who want no limit write the largest.
+    /// ZooKeeper accepts any number, and operators who want no limit write the largest int.
     private int maxFrameBytes() {
         String key = "jute.maxbuffer";
         String expected = "a number of bytes from 1 to " + MOST_FRAME_BYTES;
         int bytes = values.propertyNumber(key, 1_048_575, 1, expected);
         if (bytes > MOST_FRAME_BYTES) {
-            values.warn(key + "=" + bytes + " is more than fits into a buffer; " + MOST_FRAME_BYTES + " counts.");
+            values.warn(key + "=" + bytes + " exceeds the maximum buffer size. Using " + MOST_FRAME_BYTES + ".");
         }
         return Math.min(bytes, MOST_FRAME_BYTES);
     }

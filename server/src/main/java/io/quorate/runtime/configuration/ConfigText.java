@@ -12,12 +12,12 @@ import java.util.Properties;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The entries of a configuration file in Java's properties syntax, keys and values trimmed, as they count. Of a key
-/// that occurs twice the last value counts, as in ZooKeeper.
+/// The entries of a configuration file in Java properties syntax, with trimmed keys and values. As in
+/// ZooKeeper, the last value of a repeated key is used.
 ///
 /// @param verbatim the entries as ZooKeeper reads them: in ISO 8859-1, with comments and quotes in the values
 /// @param repeated keys that occur with different values
-/// @param remarks sentences about values that do not count as they are written
+/// @param warnings about values that are not used exactly as written
 public record ConfigText(
         SortedMap<String, String> entries,
         SortedMap<String, String> verbatim,
@@ -33,7 +33,7 @@ public record ConfigText(
         remarks = List.copyOf(remarks);
     }
 
-    /// With the directories in which the data are.
+    /// Reads the file and resolves its data directories; see {@link DataDirLocator}.
     public static ConfigText read(Path file) throws InvalidConfigException {
         if (!Files.exists(file)) {
             throw new InvalidConfigException(file + " file is missing");
@@ -45,21 +45,21 @@ public record ConfigText(
         }
     }
 
-    /// The entries, and under their plain names those that take effect although they have the prefix `zookeeper.`.
+    /// Returns the entries plus, without the prefix `zookeeper.`, the prefixed keys that take effect.
     public SortedMap<String, String> inForce() {
         SortedMap<String, String> all = new TreeMap<>(entries);
         all.putAll(PrefixedKeys.inForce(entries, new Properties()));
         return all;
     }
 
-    /// A part of a file as it is meant.
+    /// Decodes a part of a file with {@link TextDecoder}.
     ///
-    /// @param bytes the part's, each as one character
+    /// @param bytes the raw bytes, one per character
     public static String decoded(String bytes) {
         return SavedText.decode(bytes.getBytes(StandardCharsets.ISO_8859_1));
     }
 
-    /// A value that is read alike wherever it is written, by ZooKeeper as well.
+    /// Escapes non-ASCII characters, so that this server and ZooKeeper read the same value in any file encoding.
     public static String escaped(String value) {
         StringBuilder escaped = new StringBuilder();
         value.chars()
@@ -68,7 +68,7 @@ public record ConfigText(
         return escaped.toString();
     }
 
-    /// @param bytes the file's, each as one character
+    /// @param bytes the raw bytes of the file, one per character
     static ConfigText parse(String bytes) throws InvalidConfigException {
         byte[] raw = bytes.getBytes(StandardCharsets.ISO_8859_1);
         if (SavedText.isWide(raw)) {
@@ -95,9 +95,10 @@ public record ConfigText(
         return new ConfigText(entries, verbatim.entries, read.repeated, remarks);
     }
 
-    /// The same with the directories in which the data are, where a former start took a name for another one.
+    /// Returns a copy in which `dataDir` and `dataLogDir` name the directories that hold the data. An earlier
+    /// start may have read their names differently.
     ///
-    /// @throws InvalidConfigException if there are data in both
+    /// @throws InvalidConfigException if two candidate directories have data
     ConfigText located() throws InvalidConfigException {
         SortedMap<String, String> found = new TreeMap<>(entries);
         List<String> sentences = new ArrayList<>(remarks);
@@ -113,7 +114,7 @@ public record ConfigText(
         return new ConfigText(found, verbatim, repeated, sentences);
     }
 
-    /// Sees each entry as the library's parser finds it, so that repetitions show.
+    /// Intercepts each entry that {@link Properties#load} parses, to detect repeated keys.
     private static final class Collector extends Properties {
         private static final long serialVersionUID = 1L;
 
@@ -127,7 +128,7 @@ public record ConfigText(
             } catch (IllegalArgumentException e) {
                 throw new InvalidConfigException("The configuration is not in properties syntax: " + e.getMessage());
             } catch (IOException e) {
-                throw new AssertionError("a string cannot fail to be read", e);
+                throw new AssertionError("reading a string cannot fail", e);
             }
             return collector;
         }

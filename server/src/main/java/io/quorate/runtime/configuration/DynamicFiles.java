@@ -13,14 +13,15 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Who belongs to the ensemble, from one file or two. Where `dynamicConfigFile` names another file, only that one has
-/// the lines about members, and its name ends with the version in hexadecimal digits. A third,
-/// `<zoo.cfg>.dynamic.next`, holds what was proposed and perhaps not committed when the server stopped.
+/// Reads the ensemble's membership from the static file, or from the file that `dynamicConfigFile` names. In
+/// the second case, only the dynamic file has membership lines, and its name ends with the version in hex.
+/// `<zoo.cfg>.dynamic.next` holds a configuration that was proposed, but perhaps not committed, when the server
+/// stopped.
 ///
-/// All that a reconfiguration writes is beside the file, or, where that cannot be written, in `reconfigDirectory`. As
-/// soon as there is a file of the same name, it says who belongs to the ensemble.
+/// A reconfiguration writes its files beside the static file, or in `reconfigDirectory` if that key is set.
+/// Once `reconfigDirectory` has a file with the static file's name, that file defines the membership.
 public final class DynamicFiles {
-    /// Behind the name of the static file: before the version of a dynamic one, or before `next`.
+    /// Separates the static file's name from the version, or from `next`.
     static final String INFIX = ".dynamic.";
 
     static final String NEXT = "next";
@@ -28,7 +29,7 @@ public final class DynamicFiles {
     private static final String KEY = "dynamicConfigFile";
     private static final String DIRECTORY = "reconfigDirectory";
 
-    /// Where files are read.
+    /// Reads files, from the real disk or a simulated one.
     public interface Texts {
         /// Null if there is no such file.
         @Nullable
@@ -43,15 +44,15 @@ public final class DynamicFiles {
         this.warnings = warnings;
     }
 
-    /// @param entries of the static file
-    /// @param file null if there is none
+    /// @param entries the entries of the static file
+    /// @param file the static file; null if there is none
     static Configurations read(Values values, Map<String, String> entries, @Nullable Path file)
             throws InvalidConfigException {
         return new DynamicFiles(DynamicFiles::text, values::warn)
                 .read(entries, file, values.flag("reconfigEnabled", false));
     }
 
-    /// The same where the configuration may change, wherever its files lie.
+    /// Reads the membership through `texts`, as if `reconfigEnabled` were true.
     public static Configurations read(Path file, Texts texts) throws InvalidConfigException {
         DynamicFiles files = new DynamicFiles(texts, ignored -> {});
         return files.read(files.entries(file), file, true);
@@ -80,7 +81,8 @@ public final class DynamicFiles {
         }
     }
 
-    /// ZooKeeper would look for a file whose name ends with the comment, and not start.
+    /// Strips a trailing comment from the name. ZooKeeper would treat the comment as part of the name and fail
+    /// to start.
     private Path dynamic(String named) throws InvalidConfigException {
         Path verbatim = Path.of(named);
         return find(verbatim) == null ? Path.of(SavedText.bare(named)) : verbatim;
@@ -127,16 +129,16 @@ public final class DynamicFiles {
         for (String key : lines.keySet()) {
             if (!ConfigLines.isMembership(key)) {
                 throw new InvalidConfigException("Unrecognised parameter: " + key + " in " + dynamic
-                        + ", where only server.<id>, group.<id> and weight.<id> may be");
+                        + ", which may contain only server.<id>, group.<id> and weight.<id>");
             }
         }
         if (lines.isEmpty()) {
-            warnings.accept(dynamic + " names no server, so this one belongs to no ensemble.");
+            warnings.accept(dynamic + " lists no servers, so this server belongs to no ensemble.");
         }
         return ConfigLines.of(lines).withVersion(version(dynamic));
     }
 
-    /// As in ZooKeeper, a name that does not end with a version is one that a person has chosen.
+    /// As in ZooKeeper, a file name that does not end with a version has version 0: an operator chose that name.
     private static long version(Path dynamic) {
         String name = String.valueOf(dynamic.getFileName());
         try {
@@ -146,7 +148,7 @@ public final class DynamicFiles {
         }
     }
 
-    /// One that cannot be read was never finished: nobody has promised anything by it.
+    /// A malformed file is ignored. It was not written completely, so the server never acknowledged that proposal.
     private @Nullable EnsembleConfig proposed(Path file) throws InvalidConfigException {
         Path next = Path.of(file + INFIX + NEXT);
         if (find(next) == null) {

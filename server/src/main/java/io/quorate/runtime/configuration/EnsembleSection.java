@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// The `server.N` lines, myid, and whether they make an ensemble.
+/// Reads the `server.N` lines and myid, and decides whether the server is standalone or part of an ensemble.
 final class EnsembleSection {
     private static final int CONNECT_TIMEOUT_MILLIS = 5000;
     private static final int BIND_TRIES = 3;
@@ -43,7 +43,7 @@ final class EnsembleSection {
         this.rewritten = rewritten;
     }
 
-    /// @param file of the configuration; null if there is none
+    /// @param file the configuration file; null if there is none
     static EnsembleSection read(Values values, Map<String, String> entries, @Nullable Path file)
             throws InvalidConfigException {
         boolean standaloneEnabled = values.flag("standaloneEnabled", true);
@@ -70,23 +70,22 @@ final class EnsembleSection {
         int voters = ensemble.voters();
         boolean hasOracle = voters == 2 && values.text("oraclePath") != null;
         if (isEnsemble() && voters % 2 == 0 && ensemble.groups() == null && !hasOracle) {
-            values.warn("The ensemble has " + voters + " voters, which survives no more failures than " + (voters - 1)
-                    + " would; an odd number is better.");
+            values.warn(ConfigWarningKind.EVEN_VOTERS, "The ensemble has " + voters + " voters and tolerates no more failures than with " + (voters - 1) + "; use an odd number.");
         }
     }
 
-    /// The line of this server, if myid and the list agree on one; in a single server's file it may say the port.
+    /// Returns this server's `server.N` line, or null. A standalone server may take its client port from that line.
     @Nullable
     Member own(@Nullable ServerId self) {
         return self == null ? null : ensemble.member(self);
     }
 
-    /// Whether some server's line has a port for clients with TLS.
+    /// Whether any `server.N` line has a TLS client port.
     boolean hasSecureClients() {
         return ensemble.members().values().stream().anyMatch(member -> member.secureClientAddress() != null);
     }
 
-    /// As in ZooKeeper: who has not been told to expect several addresses may not know what to do with them.
+    /// As in ZooKeeper, multiple addresses must be enabled explicitly: other servers may not support them.
     private boolean severalAddresses() throws InvalidConfigException {
         boolean enabled = values.propertyFlag("multiAddress.enabled", false);
         for (Member member : ensemble.members().values()) {
@@ -102,9 +101,9 @@ final class EnsembleSection {
     Membership membership(@Nullable ServerId id, Path dataDir, ServiceSettings service) throws InvalidConfigException {
         if (!isEnsemble()) {
             if (!ensemble.members().isEmpty()) {
-                values.warn("Only one server is named (server."
+                values.warn("Only one server is configured (server."
                         + ensemble.members().firstKey()
-                        + "), so its line is ignored and this server runs alone.");
+                        + "), so its line is ignored and this server runs standalone.");
             }
             ServerId alone = new ServerId(0);
             return new Membership(
@@ -141,7 +140,7 @@ final class EnsembleSection {
     private @Nullable Path oracle() throws InvalidConfigException {
         Path oracle = values.path("oraclePath");
         if (oracle != null && (ensemble.voters() != 2 || ensemble.groups() != null)) {
-            values.warn("oraclePath has no effect as long as there are other than two voters, or voters in groups.");
+            values.warn("oraclePath has no effect unless the ensemble has exactly two voters and no groups.");
         }
         return oracle;
     }
@@ -186,23 +185,23 @@ final class EnsembleSection {
         Member own = ensemble.member(self);
         if (own != null && own.role() != said) {
             values.warn("peerType=" + text + " does not agree with server." + self + "=" + own.specification()
-                    + "; the list of servers counts.");
+                    + "; the server line is used.");
         }
     }
 
     private ServerId memberId(@Nullable ServerId self, Path dataDir) throws InvalidConfigException {
         if (self == null) {
             throw new InvalidConfigException(
-                    "myid file is missing: expected " + dataDir.resolve("myid") + " with the number of this server");
+                    "myid file is missing: expected " + dataDir.resolve("myid") + " with the id of this server");
         }
         if (!ensemble.members().containsKey(self)) {
             String known =
                     ensemble.members().keySet().stream().map(ServerId::toString).collect(Collectors.joining(", "));
             throw new InvalidConfigException("This server is " + self + " according to " + dataDir.resolve("myid")
-                    + ", but the configuration names only " + known);
+                    + ", but the configuration lists only " + known);
         }
         if (self.value() > LAST_SENSIBLE_ID) {
-            values.warn("myid is " + self + ": ids above 255 make session ids of different servers alike.");
+            values.warn("myid is " + self + ": with ids above 255, session ids of different servers can collide.");
         }
         return self;
     }

@@ -2,7 +2,7 @@ package io.quorate.runtime.configuration;
 
 import io.quorate.zab.quorum.MalformedConfigException;
 
-/// A configuration this server cannot start with. The message is one sentence for the operator.
+/// The server cannot start with this configuration. The message is one sentence for the operator.
 public final class InvalidConfigException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -10,15 +10,14 @@ public final class InvalidConfigException extends Exception {
         super(sentence);
     }
 
-    /// What is wrong with the lines about the ensemble.
+    /// Wraps an error in the membership lines.
     InvalidConfigException(MalformedConfigException lines) {
         super(lines.getMessage(), lines);
     }
 
-    /// For what must not be ignored, because it protects something or changes who decides.
+    /// For an unsupported key that must not be ignored, because it affects security or the quorum.
     static InvalidConfigException unsupported(String key, String value, String what) {
-        return new InvalidConfigException(key + "=" + value + " asks for " + what + ", which is not supported yet;"
-                + " remove it to start without");
+        return new InvalidConfigException(key + "=" + value + " requires " + what + ", which is not supported yet;" + " remove the key to start the server");
     }
 
     /// @param expected completes the sentence "expected ..."

@@ -6,11 +6,11 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Every key ZooKeeper 3.10 knows, sorted by what this server does with it.
+/// All keys of ZooKeeper 3.10, grouped by how this server treats them.
 final class KnownKeys {
     static final String PREFIX = "zookeeper.";
 
-    /// Read and honoured.
+    /// Keys that this server implements.
     private static final Set<String> HONOURED = words("""
             observer.election.DelayMs observer.reconnectDelayMs observerMasterPort dataDir dataLogDir clientPort clientPortAddress secureClientPort secureClientPortAddress tickTime
             minSessionTimeout maxSessionTimeout maxClientCnxns clientPortListenBacklog initLimit syncLimit
@@ -70,10 +70,10 @@ final class KnownKeys {
             emulate353TTLNodes enforceQuota znode.container.checkIntervalMs znode.container.maxPerMinute
             znode.container.maxNeverUsedIntervalMs""");
 
-    /// What follows them is anything, and names nothing.
+    /// Key prefixes. The rest of such a key is arbitrary.
     private static final Set<String> HONOURED_FAMILIES = Set.of(AuthSection.PROVIDER, "superUser.");
 
-    /// Tunes machinery that is built differently here, or asks for what happens anyway.
+    /// Keys that tune ZooKeeper internals which do not exist here, or that enable what this server always does.
     private static final Set<String> WITHOUT_EFFECT = words("""
             syncEnabled multiAddress.reachabilityCheckEnabled
             multiAddress.reachabilityCheckTimeoutMs quorum.cnxn.threads.size maxBatchSize flushDelay
@@ -96,7 +96,7 @@ final class KnownKeys {
             clientTcpKeepAlive observerMaster.sizeLimit
             leader.nodelay follower.nodelay""");
 
-    /// Known, and not done yet: the operator is told.
+    /// Keys that are not implemented yet. Setting one causes a warning.
     private static final Set<String> NOT_YET = words("""
             netty.server.outstandingHandshake.limit
             netty.server.earlyDropSecureConnectionHandshakes
@@ -109,7 +109,7 @@ final class KnownKeys {
 
     private static final Set<String> NOT_YET_FAMILIES = Set.of("metricsProvider.");
 
-    /// ZooKeeper reads these in the file alone and by name. All others become system properties there.
+    /// Keys that ZooKeeper reads only from the file. It turns all other keys into system properties.
     private static final Set<String> SETTINGS = words("""
             dataDir dataLogDir clientPort clientPortAddress secureClientPort secureClientPortAddress observerMasterPort
             clientPortListenBacklog tickTime minSessionTimeout maxSessionTimeout maxClientCnxns initLimit syncLimit
@@ -123,14 +123,14 @@ final class KnownKeys {
             jvm.pause.monitor jvm.pause.sleep.time.ms jvm.pause.warn-threshold.ms jvm.pause.info-threshold.ms
             metricsProvider.className metricsProvider.httpHost metricsProvider.httpPort metricsProvider.exportJvmInfo""");
 
-    /// Files may be called anything, and servers write such names themselves.
+    /// Keys whose values are file names. These may contain `#` or quotes, and servers write such values themselves.
     private static final Set<String> FILES = words("dynamicConfigFile oraclePath");
 
-    /// Some of their values open every znode, or let go of what clients were told. Those count only where ZooKeeper
-    /// would take them as well.
+    /// Keys that can disable ACLs or lose acknowledged writes. Their values take effect only if ZooKeeper would
+    /// read them the same way.
     private static final Set<String> EXACT = words("skipACL forceSync");
 
-    /// System properties that are not called `zookeeper.something`.
+    /// System properties without the prefix `zookeeper.`.
     private static final Set<String> NO_PREFIX = words("""
             jute.maxbuffer jute.maxbuffer.extrasize readonlymode.enabled znode.container.checkIntervalMs
             znode.container.maxPerMinute znode.container.maxNeverUsedIntervalMs leader.nodelay follower.nodelay
@@ -138,12 +138,12 @@ final class KnownKeys {
 
     private KnownKeys() {}
 
-    /// The key without the prefix of system properties, which some write in the file as well.
+    /// Returns the key without the prefix `zookeeper.`, which some operators also write in the file.
     static String plain(String key) {
         return key.startsWith(PREFIX) ? key.substring(PREFIX.length()) : key;
     }
 
-    /// Without the families.
+    /// Returns the implemented keys, without the key prefixes.
     static Set<String> honoured() {
         return Set.copyOf(HONOURED);
     }
@@ -152,17 +152,18 @@ final class KnownKeys {
         return NO_PREFIX.contains(key);
     }
 
-    /// Whether ZooKeeper reads it in the file alone.
+    /// Whether ZooKeeper reads the key only from the file.
     static boolean isSetting(String key) {
         return SETTINGS.contains(key) || isMembership(key);
     }
 
-    /// Whether no comment and no quotes can belong to the value: ZooKeeper would not start, or use an odd directory.
+    /// Whether comments and quotes are stripped from the key's value. With them, ZooKeeper would fail to start
+    /// or use an unintended directory.
     static boolean isPlain(String key) {
         return isSetting(key) && !FILES.contains(key);
     }
 
-    /// Whether only what ZooKeeper reads counts, letter by letter.
+    /// Whether the key's value is used exactly as ZooKeeper reads it, including comments and quotes.
     static boolean isExact(String key) {
         return EXACT.contains(key);
     }
@@ -188,9 +189,9 @@ final class KnownKeys {
         return ConfigLines.isMembership(key);
     }
 
-    /// The known key an unknown one may have meant, or null if none is close.
+    /// Returns the known key that is most similar to an unknown one, or null if none is close.
     static @Nullable String nearest(String unknown) {
-        // Only the other two stores can be set for one direction.
+        // Only `server.trustStore` and `client.keyStore` exist per direction.
         String common =
                 unknown.replace(".server.keyStore.", ".keyStore.").replace(".client.trustStore.", ".trustStore.");
         if (HONOURED.contains(common)) {
@@ -210,7 +211,7 @@ final class KnownKeys {
         return nearest;
     }
 
-    /// How many letters must be put in, left out or replaced to make one of the other.
+    /// The Levenshtein distance.
     private static int distance(String a, String b) {
         int[] row = new int[b.length() + 1];
         for (int j = 0; j <= b.length(); j++) {

@@ -9,7 +9,7 @@ import java.net.URISyntaxException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The keys that say what a server watches about itself beyond what it always does.
+/// Reads the keys of optional monitoring: JVM pauses, path statistics and traces.
 final class MonitoringSection {
     private static final String MILLIS = "milliseconds, a whole number";
 
@@ -33,7 +33,7 @@ final class MonitoringSection {
         return values.propertyFlag("pathStats.enabled", false) ? reports : null;
     }
 
-    /// As with OpenTelemetry's own settings, an endpoint without a path is that of all signals.
+    /// As in OpenTelemetry's settings, an endpoint without a path is a base URL, and `/v1/traces` is appended.
     private @Nullable URI traces() throws InvalidConfigException {
         String key = "traceEndpoint";
         String value = values.property(key);
@@ -41,7 +41,7 @@ final class MonitoringSection {
             return null;
         }
         if (values.property("slowRequestMillis", "").equals("0")) {
-            values.warn(key + " has no effect with slowRequestMillis=0: no request is slow.");
+            values.warn(key + " has no effect with slowRequestMillis=0: only slow requests are traced.");
         }
         try {
             URI endpoint = new URI(value);
@@ -49,7 +49,7 @@ final class MonitoringSection {
                 return endpoint.getPath().length() > 1 ? endpoint : endpoint.resolve("/v1/traces");
             }
         } catch (URISyntaxException ignored) {
-            // Falls through to the one sentence about it.
+            // Reported below.
         }
         throw InvalidConfigException.badValue(
                 key,

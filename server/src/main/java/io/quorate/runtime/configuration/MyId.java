@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/// The file `myid` in a `dataDir`: which line of the ensemble is this server's.
+/// Reads the server id from the file `myid` in `dataDir`.
 public final class MyId {
     private MyId() {}
 
@@ -34,7 +34,7 @@ public final class MyId {
         } catch (NumberFormatException e) {
             throw new InvalidConfigException(
                     (text.isEmpty() ? file + " is empty" : "serverid " + text + " is not a number")
-                            + ": expected the number of this server in " + file);
+                            + ": expected the id of this server in " + file);
         }
     }
 }

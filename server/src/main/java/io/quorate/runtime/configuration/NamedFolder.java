@@ -12,19 +12,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Where the data are that `dataDir` or `dataLogDir` means. ZooKeeper, and the first release of this server, take
-/// a comment behind the value for a part of the name, and read UTF-8 as ISO 8859-1. So there are servers whose
-/// data are in `/data # snapshots` or in a folder of garbled letters; whoever corrects the line must not get an
-/// empty server.
+/// Finds the directory that holds the data of `dataDir` or `dataLogDir`. ZooKeeper and release 0.1.0 treat a
+/// trailing comment as part of the name, and read UTF-8 as ISO 8859-1. So existing servers may have their data
+/// in `/data # snapshots` or in a directory with a garbled name. Such a server must not start empty, even after
+/// the operator corrects the line.
 ///
-/// @param meant what the line says to a reader
-/// @param verbatim what ZooKeeper makes of it
+/// @param intended the name as a person reads it
+/// @param verbatim the name as ZooKeeper reads it
 record NamedFolder(String key, String meant, String verbatim) {
     private static final String FORMAT = "version-2";
     private static final String LOCK = "quorate.lock";
 
-    /// @param remarks receives a sentence if the folder has another name than the line says
-    /// @throws InvalidConfigException if two folders have data
+    /// @param warnings receives a warning if the directory's name differs from the configured one
+    /// @throws InvalidConfigException if two directories have data
     String find(List<String> remarks) throws InvalidConfigException {
         if (isPartOfName()) {
             return verbatim;
@@ -40,8 +40,7 @@ record NamedFolder(String key, String meant, String verbatim) {
         }
         if (other != null) {
             remarks.add(
-                    key + "=" + meant + " has no data yet, and " + other + " has: that is used, as by former starts."
-                            + " To change its name, stop the server, rename it to " + usual + " and correct the line.");
+                    key + "=" + meant + " has no data, but " + other + " has: using that directory, as earlier starts did." + " To change its name, stop the server, rename it to " + usual + " and correct the line.");
             return other.toString();
         }
         if (!List.of(meant, SavedText.garbled(meant)).contains(verbatim)) {
@@ -51,16 +50,15 @@ record NamedFolder(String key, String meant, String verbatim) {
         return meant;
     }
 
-    /// The locale of this process has no such letters. Java's older classes, which ZooKeeper uses, write `?` for each.
+    /// Handles a name that the process's locale cannot encode. ZooKeeper uses `java.io.File`, which writes `?`
+    /// for each such character.
     private String inAnotherLocale(List<String> remarks) throws InvalidConfigException {
         String spelled = questionMarks(SavedText.garbled(meant));
         Path folder = path(spelled);
         if (folder == null || !isIn(folder, FORMAT)) {
-            throw new InvalidConfigException(key + "=" + meant + " has letters that the locale of this process does not"
-                    + " have: start the server with LC_ALL=C.UTF-8, or use ASCII in the name");
+            throw new InvalidConfigException(key + "=" + meant + " has characters that the locale of this process cannot" + " encode: start the server with LC_ALL=C.UTF-8, or use ASCII in the name");
         }
-        remarks.add(key + "=" + meant + " has letters that the locale of this process does not have, and " + spelled
-                + " has data: that is used, as by former starts.");
+        remarks.add(key + "=" + meant + " has characters that the locale of this process cannot encode, and " + spelled + " has data: using that directory, as earlier starts did.");
         return spelled;
     }
 
@@ -68,7 +66,7 @@ record NamedFolder(String key, String meant, String verbatim) {
         return name.replaceAll("[^\\x00-\\x7f]", "?");
     }
 
-    /// The other folder that has what is looked for; null if `usual` is the right one.
+    /// Returns the one other directory that contains `marker`, or null if `intendedPath` is the right directory.
     private @Nullable Path only(Set<Path> others, Path usual, String what) throws InvalidConfigException {
         List<Path> having = others.stream().filter(other -> isIn(other, what)).toList();
         Path written = path(verbatim);
@@ -81,13 +79,12 @@ record NamedFolder(String key, String meant, String verbatim) {
                     .map(folder -> "'" + folder + "'")
                     .collect(Collectors.joining(" and "));
             throw new InvalidConfigException(
-                    key + "=" + meant + " can mean " + all + ", and there are data in each: move"
-                            + " away what is not this server's, and write the name without comment or quotes");
+                    key + "=" + meant + " can mean " + all + ", and each contains data: move away the data" + " that does not belong to this server, and write the name without comment or quotes");
         }
         return having.getFirst();
     }
 
-    /// Folders that former starts may have made of the same name.
+    /// Returns the directories that earlier starts may have created for the same line.
     private Set<Path> others(Path usual) {
         Set<Path> others = new LinkedHashSet<>();
         for (String name : List.of(verbatim, SavedText.garbled(meant))) {
@@ -97,12 +94,12 @@ record NamedFolder(String key, String meant, String verbatim) {
         Path parent = usual.toAbsolutePath().getParent();
         String own = String.valueOf(usual.getFileName());
         if (parent != null && !isIn(usual, FORMAT)) {
-            // The comment may be gone from the line already.
+            // The operator may already have removed the comment from the line.
             try (Stream<Path> siblings = Files.list(parent)) {
                 siblings.filter(sibling -> isOwnWithComment(String.valueOf(sibling.getFileName()), own))
                         .forEach(sibling -> add(others, usual, sibling));
             } catch (IOException | UncheckedIOException e) {
-                // Whoever may not look there cannot have put anything there.
+                // A server that cannot list the parent is assumed to have no data there.
             }
         }
         return others;
@@ -123,11 +120,11 @@ record NamedFolder(String key, String meant, String verbatim) {
                 others.add(other.toAbsolutePath());
             }
         } catch (IOException e) {
-            // As if it were not there.
+            // Treated as missing.
         }
     }
 
-    /// A lock alone is what a start has left that went no further.
+    /// A lock file does not count as data: a failed start leaves one behind.
     private static boolean isIn(Path folder, String what) {
         Path wanted = folder.resolve(what);
         if (!what.equals(FORMAT)) {
@@ -140,7 +137,7 @@ record NamedFolder(String key, String meant, String verbatim) {
         }
     }
 
-    /// As in `/mnt/disk #1/zookeeper`.
+    /// Whether the `#` belongs to an existing directory, as in `/mnt/disk #1/zookeeper`.
     private boolean isPartOfName() {
         int slash = verbatim.indexOf('/', Math.max(0, verbatim.indexOf(" #")));
         Path above = slash > 0 && verbatim.contains(" #") ? path(verbatim.substring(0, slash)) : null;

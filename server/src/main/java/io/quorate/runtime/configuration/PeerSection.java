@@ -5,13 +5,13 @@ import io.quorate.replica.SyncLimits;
 import io.quorate.runtime.configuration.ServerConfig.PeerTiming;
 import io.quorate.runtime.configuration.ServerConfig.Timing;
 
-/// The keys that say how patient this server is with the others.
+/// Reads the timeouts and limits for elections and for synchronizing with other servers.
 final class PeerSection {
     private PeerSection() {}
 
     static PeerTiming read(Values values, Timing timing) throws InvalidConfigException {
         PeerLimits usual = PeerLimits.DEFAULT;
-        String ticks = "a number of ticks, or 0 for as many as initLimit";
+        String ticks = "a number of ticks, or 0 to use initLimit";
         int connectTicks = Math.max(
                 0, values.number("connectToLearnerMasterLimit", usual.connectTicks(), Integer.MIN_VALUE, ticks));
         if ((long) connectTicks * timing.tickMillis() > Integer.MAX_VALUE) {
@@ -34,7 +34,7 @@ final class PeerSection {
                 -1,
                 "leader.maxTimeToWaitForEpoch",
                 PeerLimits.DEFAULT.epochWaitMillis(),
-                "milliseconds, or -1 for as long as initLimit");
+                "milliseconds, or -1 to use initLimit");
     }
 
     private static SyncLimits syncs(Values values) throws InvalidConfigException {

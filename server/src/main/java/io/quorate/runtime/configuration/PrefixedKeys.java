@@ -43,7 +43,7 @@ final class PrefixedKeys {
         this.system = system;
     }
 
-    /// The prefixed entries that take effect, by their keys without the prefix.
+    /// Returns the prefixed entries that take effect, with the prefix removed from their keys.
     static SortedMap<String, String> inForce(Map<String, String> file, Properties system) {
         PrefixedKeys keys = new PrefixedKeys(file, system);
         SortedMap<String, String> found = new TreeMap<>();
@@ -61,11 +61,11 @@ final class PrefixedKeys {
         if (value.isEmpty() || !file.getOrDefault(key, "").isEmpty() || !KnownKeys.isSupported(key)) {
             return false;
         }
-        // Of two paths, names or limits, neither is known to be the stricter one: the system property stays.
+        // Two paths, names or limits cannot be ranked by strictness, so a system property keeps its value.
         return isStrictest(key, value) || (unprefixed(key) == null && restricts(key, value));
     }
 
-    /// Switches in their closed position.
+    /// Whether the key is a switch and `value` is its most restrictive setting.
     private boolean isStrictest(String key, String value) {
         boolean on = Boolean.parseBoolean(value);
         Matcher tls = TLS_KEY.matcher(key);
@@ -84,14 +84,14 @@ final class PrefixedKeys {
             case "admin.enableServer" -> Set.of("false", "no", "off", "0").contains(value.toLowerCase(Locale.ROOT));
             case "admin.serverAddress" -> LOOPBACK.matcher(value).matches();
             case "skipACL" -> value.equals("no");
-            // It may be the only scheme that `hardened` can require.
+            // `digest` may be the only scheme that `hardened` can require.
             case "DigestAuthenticationProvider.enabled" ->
                 !on && !(isOn(HARDENED) && schemes().isEmpty());
             default -> false;
         };
     }
 
-    /// Compared with a configuration that does not have the key.
+    /// Whether setting the key restricts access, compared with not setting it.
     private boolean restricts(String key, String value) {
         Matcher tls = TLS_KEY.matcher(key);
         if (tls.matches()) {
@@ -102,7 +102,7 @@ final class PrefixedKeys {
         }
         return switch (key) {
             case "admin.tokenPath", "ensembleAuthName" -> true;
-            // `hardened` requires the strongest schemes; anybody has an address and can choose a password.
+            // `hardened` requires the strongest schemes. `ip` and `digest` are weaker: any client can satisfy them.
             case SCHEMES ->
                 Boolean.parseBoolean(unprefixed(HARDENED))
                         ? listed(value).stream().noneMatch(Set.of("ip", "digest")::contains)
@@ -123,11 +123,11 @@ final class PrefixedKeys {
             return value(side + detail.group(1) + ".location") != null;
         }
         return switch (rest) {
-            // Without one, every authority that the JVM knows is trusted. The JVM refuses weak cipher suites.
+            // Without a trust store, all CAs of the JVM are trusted. The JVM rejects weak cipher suites.
             case "trustStore.location", "ciphersuites" -> true;
             case "server.trustStore.location" -> unprefixed(side + "trustStore.location") == null;
             case "protocol", "enabledProtocols" -> SAFE_PROTOCOLS.containsAll(listed(value));
-            // By itself it would let a reconfiguration open a port.
+            // A client key store without a TLS port would allow a reconfiguration to open one.
             case "keyStore.location" ->
                 !side.equals("ssl.") || file.containsKey("secureClientPort") || isOn("client.portUnification");
             default -> false;
@@ -162,7 +162,7 @@ final class PrefixedKeys {
         return Boolean.parseBoolean(value(key));
     }
 
-    /// The value in force, in whichever form it is set.
+    /// Returns the effective value, whether the key is set with or without the prefix.
     private @Nullable String value(String key) {
         return takesEffect(key) ? prefixed(key) : unprefixed(key);
     }

@@ -8,7 +8,7 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Says once what becomes of each key that has no effect here, wherever it was set.
+/// Warns once about each key that has no effect, whether it is set in the file or as a system property.
 final class Remarks {
     private static final String SHOWN_BY_CLIENTS = "ssl.client.keyStore.";
 
@@ -29,7 +29,7 @@ final class Remarks {
             "shuffle",
             "jmx.");
 
-    /// Read from the file alone in ZooKeeper, but here as properties, too.
+    /// ZooKeeper reads these only from the file. This server also accepts them as system properties.
     private static final Set<String> ALSO_PROPERTIES = Set.of("metricsProvider.", "jvm.pause.", "multiAddress.");
 
     private final Values values;
@@ -55,44 +55,43 @@ final class Remarks {
             }
         }
         if (!remarks.without.isEmpty()) {
-            values.warn("Without effect here, since what they tune is built differently: "
+            values.warn("These keys tune ZooKeeper internals and have no effect here: "
                     + String.join(", ", remarks.without) + ".");
         }
     }
 
-    /// ZooKeeper puts the prefix in front once more.
+    /// ZooKeeper ignores a prefixed key in the file, because it adds the prefix a second time.
     private void prefixed(String name, String key) {
         if (values.prefixedKeys().contains(key)) {
             values.warn(name + " takes effect because it restricts access, but ZooKeeper ignores it: remove the prefix"
                     + " and write " + key + ".");
         } else {
-            values.warn(name + " has no effect in the file: there the key is " + key + ".");
+            values.warn(name + " has no effect in the file: remove the prefix and write " + key + ".");
         }
     }
 
     private void property(String key, String name, String value) {
         if (KnownKeys.isSetting(key) && !begins(ALSO_PROPERTIES, key)) {
-            values.warn(name + " has no effect: " + key + " is read from the configuration file alone.");
+            values.warn(name + " has no effect: " + key + " is read only from the configuration file.");
         } else {
             remark(key, name, value);
         }
     }
 
-    /// @param name the key as the operator has written it
+    /// @param name the key as the operator wrote it
     private void remark(String key, String name, String value) {
         if (KnownKeys.isNotYetSupported(key)) {
             if (!asksForNothing(value)) {
-                // Without the value, which may be a password.
-                values.warn(name + " is not supported yet and has no effect.");
+                // The value is omitted: it may be a password.
+                values.warn(ConfigWarningKind.HARMLESS, name + " is not supported yet and has no effect.");
             }
         } else if (KnownKeys.isWithoutEffect(key)) {
             without.add(name);
         } else if (key.startsWith(SHOWN_BY_CLIENTS)) {
-            values.warn(name + " is for clients; in a server's configuration it has no effect.");
+            values.warn(ConfigWarningKind.HARMLESS, name + " is for clients; in a server's configuration it has no effect.");
         } else if (!KnownKeys.isSupported(key)) {
             String nearest = KnownKeys.nearest(key);
-            values.warn(name + " is not a known key and has no effect"
-                    + (nearest == null ? "." : "; is " + name.replace(key, nearest) + " meant?"));
+            values.warn(nearest == null ? ConfigWarningKind.HARMLESS : ConfigWarningKind.GENERAL, name + " is not a known key and has no effect" + (nearest == null ? "." : "; did you mean " + name.replace(key, nearest) + "?"));
         }
     }
 

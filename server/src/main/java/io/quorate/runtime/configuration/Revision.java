@@ -14,15 +14,15 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// What a running server makes of its configuration file when that has changed.
+/// The result of reloading a changed configuration file.
 ///
-/// @param config what is in force: {@link #AT_ONCE} as the file says now, everything else as it was at the start
-/// @param changed those of these keys that the file does not say as at the start, with their values
-/// @param later other keys of which that is true; they count from the next start on
-/// @param warnings about keys that have changed
+/// @param config the effective configuration: new values for {@link #RELOADABLE} keys, start-up values for all others
+/// @param changed the reloadable keys that differ from start-up, with their new values
+/// @param needRestart the other keys that differ from start-up
+/// @param warnings the warnings that the changes cause
 public record Revision(
         ServerConfig config, SortedMap<String, String> changed, SortedSet<String> later, List<String> warnings) {
-    /// Whoever goes by one of these can be told another value. `docs/configuration.md` has the same list.
+    /// Keys that take effect without a restart. `docs/configuration.md` has the same list.
     static final Set<String> AT_ONCE = Set.of(
             "maxClientCnxns",
             "maxCnxns",
@@ -48,7 +48,7 @@ public record Revision(
             "autopurge.purgeInterval",
             "autopurge.snapRetainCount");
 
-    /// What reconfigurations take out of the file.
+    /// Keys that a reconfiguration removes from the file.
     private static final Set<String> TAKEN_OUT = Set.of("peerType", "clientPort", "clientPortAddress");
 
     public Revision {
@@ -57,8 +57,9 @@ public record Revision(
         warnings = List.copyOf(warnings);
     }
 
-    /// @param start the text of the file when the server was started, `now` what it has become
-    /// @throws InvalidConfigException if no server could be started with it
+    /// @param start the text of the file at start-up
+    /// @param now the current text of the file
+    /// @throws InvalidConfigException if a server could not start with the current text
     public static Revision of(Path file, String start, String now, Properties system) throws InvalidConfigException {
         SortedMap<String, String> former = ConfigText.parse(start).located().entries();
         SortedMap<String, String> present = ConfigText.parse(now).located().entries();

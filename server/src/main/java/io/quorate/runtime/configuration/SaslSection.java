@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The keys about SASL. Names and passwords, or how to reach Kerberos, stand in the JAAS configuration; here is
-/// which of its sections counts, and what follows from a proof.
+/// Reads the SASL keys. Users, passwords and Kerberos settings are in the JAAS configuration. These keys select
+/// its sections and define the rights of authenticated users.
 final class SaslSection {
     private static final String SECTION = "sasl.serverconfig";
     private static final String USUAL_SECTION = "Server";
@@ -23,7 +23,7 @@ final class SaslSection {
 
     private SaslSection() {}
 
-    /// Null where clients cannot prove anything by SASL: there is no section for it.
+    /// Returns null if the JAAS configuration has no section for clients, which disables SASL for them.
     static @Nullable ClientSasl ofClients(Values values) throws InvalidConfigException {
         String named = values.property(SECTION);
         String section = named == null ? USUAL_SECTION : named;
@@ -47,8 +47,7 @@ final class SaslSection {
             Mechanism mechanism = Login.mechanismOf(section);
             if (mechanism == Mechanism.DIGEST_MD5 && values.propertyFlag("fips-mode", false)) {
                 throw new InvalidConfigException(
-                        "fips-mode=true allows no proof that is made with MD5, and the section " + section
-                                + " of the JAAS configuration has passwords for one: expected Krb5LoginModule in it");
+                        "fips-mode=true forbids DIGEST-MD5, but the section " + section + " of the JAAS configuration uses it: expected Krb5LoginModule in that section");
             }
             return mechanism != null;
         } catch (LoginFailure e) {
@@ -75,7 +74,7 @@ final class SaslSection {
         return new Login.Renewal(values.property("kinit", usual.kinit()), Duration.ofMillis(millis));
     }
 
-    /// What a proof means. Every server of an ensemble must have the same.
+    /// Returns the `sasl` scheme. Its settings must be the same on all servers of an ensemble.
     static SaslScheme scheme(Values values) {
         return new SaslScheme(
                 Set.copyOf(values.family("superUser").values()),
@@ -83,7 +82,7 @@ final class SaslSection {
                 values.propertyFlag("allowSaslFailedClients", false));
     }
 
-    /// Null where the servers of an ensemble believe one another.
+    /// Returns null if servers do not authenticate each other with SASL.
     static @Nullable PeerSasl ofPeers(Values values) throws InvalidConfigException {
         boolean enabled = values.flag("quorum.auth.enableSasl", false);
         boolean learner = values.flag("quorum.auth.learnerRequireSasl", false);
@@ -107,7 +106,7 @@ final class SaslSection {
         String others = text(values, "quorum.auth.server.saslLoginContext", "QuorumServer");
         for (String section : learner ? List.of(own, others) : List.of(others)) {
             if (!isThere(section, values)) {
-                throw new InvalidConfigException("quorum.auth.enableSasl=true asks for a section " + section
+                throw new InvalidConfigException("quorum.auth.enableSasl=true requires a section" + section
                         + " in the file that -Djava.security.auth.login.config names");
             }
         }

@@ -6,16 +6,16 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 
-/// The text of a small file that a person has written, with whatever editor, shell and system.
+/// Decodes small hand-edited files, and tolerates what editors, shells and operating systems put into them.
 final class SavedText {
-    /// They look like blanks, or like nothing at all, and come along when text is copied from web pages.
+    /// Unicode spaces and invisible characters, which come with text that is copied from web pages.
     private static final Pattern ODD_BLANKS = Pattern.compile("[\\u00a0\\u2000-\\u200a\\u202f\\u205f\\u3000]");
 
     private static final Pattern INVISIBLE = Pattern.compile("[\\u200b-\\u200f\\u2060\\ufeff]");
 
     private SavedText() {}
 
-    /// UTF-8 with or without a byte-order mark; ISO 8859-1, as ZooKeeper reads files, where it cannot be UTF-8.
+    /// Decodes UTF-8 or UTF-16, with or without a byte-order mark. Falls back to ISO 8859-1, which ZooKeeper uses.
     static String decode(byte[] bytes) {
         String text = decode(bytes, isWide(bytes) ? wide(bytes) : StandardCharsets.UTF_8);
         return INVISIBLE.matcher(ODD_BLANKS.matcher(text).replaceAll(" ")).replaceAll("");
@@ -29,7 +29,7 @@ final class SavedText {
         }
     }
 
-    /// Whether it is UTF-16, as PowerShell and some editors of Windows write it.
+    /// Whether the bytes are UTF-16, which PowerShell and some Windows editors write.
     static boolean isWide(byte[] bytes) {
         boolean marked = bytes.length > 1 && Math.min(bytes[0], bytes[1]) == -2 && Math.max(bytes[0], bytes[1]) == -1;
         return marked || (bytes.length > 1 && (bytes[0] == 0) != (bytes[1] == 0));
@@ -39,12 +39,12 @@ final class SavedText {
         return bytes[0] == -2 || bytes[0] == 0 ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_16LE;
     }
 
-    /// How ZooKeeper, and this server in its first release, saw a name that was written in UTF-8.
+    /// Returns a UTF-8 name as ZooKeeper and release 0.1.0 read it: decoded as ISO 8859-1.
     static String garbled(String name) {
         return new String(name.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
     }
 
-    /// Without quotes around it, and without a comment behind it, neither of which properties files have.
+    /// Strips surrounding quotes and a trailing comment. The properties syntax supports neither.
     static String bare(String value) {
         if (value.startsWith("\"") || value.startsWith("'")) {
             int end = value.indexOf(value.charAt(0), 1);

@@ -5,7 +5,7 @@ import io.quorate.auth.Schemes;
 import java.lang.reflect.InvocationTargetException;
 import org.jspecify.annotations.Nullable;
 
-/// Makes authentication schemes of classes that an operator has put beside ours.
+/// Loads custom authentication schemes from the class path.
 final class SchemeLoader {
     private static final String APACHE = "org.apache.zookeeper.server.auth.";
     private static final String EXPECTED = "a public class that implements " + Scheme.class.getName()
@@ -13,7 +13,7 @@ final class SchemeLoader {
 
     private SchemeLoader() {}
 
-    /// @param key where the class was named
+    /// @param key the key that names the class, for error messages
     static Scheme load(String key, String name) throws InvalidConfigException {
         if (name.startsWith(APACHE)) {
             throw InvalidConfigException.badValue(
@@ -27,14 +27,14 @@ final class SchemeLoader {
             String word = scheme.word();
             if (word.isBlank() || Schemes.RESERVED.contains(word)) {
                 throw InvalidConfigException.badValue(
-                        key, name, "a scheme of a name of its own instead of \"" + word + "\"");
+                        key, name, "a unique scheme name instead of \"" + word + "\"");
             }
             return scheme;
         } catch (ClassNotFoundException e) {
             throw InvalidConfigException.badValue(
                     key, name, "a class on the class path: put its jar into lib/, or name it in CLASSPATH");
         } catch (LinkageError e) {
-            // Without Apache's jars on the class path, its interface is not even there.
+            // Without ZooKeeper's jars on the class path, a class that implements its interface cannot be linked.
             String missing = String.valueOf(e.getMessage());
             throw missing.replace('/', '.').contains(APACHE)
                     ? forApache(key, name)
@@ -42,7 +42,7 @@ final class SchemeLoader {
         } catch (InvocationTargetException e) {
             throw notOurs(key, name, "; its constructor failed: " + e.getCause());
         } catch (ReflectiveOperationException | RuntimeException e) {
-            throw notOurs(key, name, "; it cannot be made: " + e);
+            throw notOurs(key, name, "; it cannot be instantiated: " + e);
         }
     }
 
@@ -58,8 +58,7 @@ final class SchemeLoader {
     }
 
     private static InvalidConfigException forApache(String key, String name) {
-        return new InvalidConfigException(key + "=" + name + " is written for the interface AuthenticationProvider of"
-                + " Apache's server, whose objects it asks for: expected " + EXPECTED);
+        return new InvalidConfigException(key + "=" + name + " implements Apache ZooKeeper's AuthenticationProvider," + " which needs ZooKeeper's server classes: expected " + EXPECTED);
     }
 
     private static InvalidConfigException notOurs(String key, String name, String why) {

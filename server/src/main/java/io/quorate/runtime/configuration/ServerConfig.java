@@ -24,15 +24,15 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// All that a server is told by its operator.
+/// The complete, validated configuration of a server.
 ///
-/// @param file where it was read from; null if the process was started with a port and a directory
-/// @param clientTls null if clients speak in the open, and always will
-/// @param peerTls null if the servers of the ensemble do
-/// @param clientSasl null if clients cannot prove by SASL who they are
-/// @param peerSasl null if the servers of the ensemble need not
-/// @param fourLetterWords the words clients may ask; `*` for all
-/// @param warnings sentences for the log, once
+/// @param file the zoo.cfg; null if the process was started with a port and a directory
+/// @param clientTls null if clients cannot use TLS, not even after a reconfiguration
+/// @param peerTls null if servers do not use TLS with each other
+/// @param clientSasl null if clients cannot authenticate with SASL
+/// @param peerSasl null if servers do not authenticate each other with SASL
+/// @param fourLetterWords the allowed four-letter words; `*` for all
+/// @param warnings to be logged once
 public record ServerConfig(
         @Nullable Path file,
         Membership membership,
@@ -56,18 +56,17 @@ public record ServerConfig(
         warnings = List.copyOf(warnings);
     }
 
-    /// Who this server is and with whom it decides.
+    /// This server's id and its ensemble.
     ///
-    /// @param standalone whether it decides alone, without election and quorum port
-    /// @param configurations the one in force, and the one that was proposed when the server stopped
-    /// @param settings what may become of them
+    /// @param standalone whether the server runs without election port and quorum port
+    /// @param configurations the current configuration, and the one that was proposed when the server stopped
+    /// @param settings which reconfigurations are allowed
     /// @param severalAddresses whether a server may have more than one address
-    /// @param listenOnAllAddresses whether election and quorum port are bound to every address
-    /// @param observerMasterPort where followers serve observers; 0 for nowhere
-    /// @param bindTries how often a busy election port is tried; 0 for ever
-    /// @param oracle the file that says whether this server may go on without the other of two; null for
-    /// none
-    /// @param rewritten the file that says what reconfigurations have made of the ensemble; null if there are none
+    /// @param listenOnAllAddresses whether the election and quorum ports bind to the wildcard address
+    /// @param observerMasterPort the port on which followers serve observers; 0 for none
+    /// @param bindTries attempts to bind the election port; 0 for no limit
+    /// @param oracle the file that says whether this server may continue alone in an ensemble of two; null for none
+    /// @param rewritten the file that reconfigurations rewrite; null if reconfiguration is disabled
     public record Membership(
             ServerId self,
             boolean standalone,
@@ -81,12 +80,12 @@ public record ServerConfig(
             int bindTries,
             @Nullable Path oracle,
             @Nullable Path rewritten) {
-        /// Who belongs to it, as the files say.
+        /// The current membership according to the files.
         public EnsembleConfig ensemble() {
             return configurations.current();
         }
 
-        /// This server's own line; an ensemble always has it.
+        /// This server's `server.N` line, which exists in every ensemble configuration.
         public Member own() {
             Member own = ensemble().member(self);
             if (own == null) {
@@ -96,12 +95,12 @@ public record ServerConfig(
         }
     }
 
-    /// What znodes there may be, and which go by themselves.
+    /// The allowed kinds of znodes, and the automatic deletion of containers and TTL znodes.
     ///
-    /// @param ttlForms what a TTL looks like in a snapshot
+    /// @param ttlForms how a snapshot encodes TTLs
     public record Znodes(WriteSettings writes, CleanerSettings cleaner, TtlForms ttlForms) {}
 
-    /// Limits of sessions, and of peers in ticks.
+    /// The tick, the bounds of session timeouts, and the timeouts between servers.
     public record Timing(
             int tickMillis,
             int minSessionTimeoutMillis,
@@ -109,21 +108,21 @@ public record ServerConfig(
             int initLimitTicks,
             int syncLimitTicks) {}
 
-    /// How patient this server is with the others.
+    /// Timeouts and limits for connections to other servers.
     ///
-    /// @param helloTimeoutMillis how long one that dials may take to say who it is
-    /// @param betweenDialsMillis between two tries to reach a leader
-    /// @param keepAlive whether the system looks after connections for elections on which nothing is said
+    /// @param helloTimeoutMillis how long a connecting server may take to send its id
+    /// @param betweenDialsMillis the delay between two attempts to connect to the leader
+    /// @param keepAlive whether election connections use TCP keep-alive
     public record PeerTiming(PeerLimits limits, int helloTimeoutMillis, int betweenDialsMillis, boolean keepAlive) {}
 
-    /// The port for clients.
+    /// The client port and its limits.
     ///
     /// @param host the address to bind; null for all
-    /// @param port -1 for none, 0 for any that is free
-    /// @param backlog -1 for the platform's own
+    /// @param port -1 for none, 0 for any free port
+    /// @param backlog -1 for the platform's default
     /// @param maxPerAddress connections per client address; 0 for no limit
-    /// @param maxConnections connections in all; 0 for no limit
-    /// @param slowRequestMillis requests that take longer are logged; 0: none is
+    /// @param maxConnections connections in total; 0 for no limit
+    /// @param slowRequestMillis requests that take longer are logged; 0 disables that
     public record Clients(
             @Nullable String host,
             int port,
@@ -136,44 +135,44 @@ public record ServerConfig(
             int slowRequestMillis,
             Throttling throttling) {}
 
-    /// @param unified whether the usual port takes clients that begin with TLS, too
-    /// @param host of the port that takes no others; null for all addresses
-    /// @param port -1 if there is none
+    /// @param unified whether the plain client port also accepts TLS
+    /// @param host the address of the TLS-only port; null for all addresses
+    /// @param port the TLS-only port; -1 for none
     public record ClientTls(
             TlsSettings settings, boolean unified, @Nullable String host, int port) {}
 
-    /// @param encrypted whether this server begins with TLS, and wants the others to
-    /// @param unified whether the others may begin with TLS or without
+    /// @param encrypted whether this server uses TLS for outgoing connections and expects it on incoming ones
+    /// @param unified whether incoming connections may use either TLS or plaintext
     public record PeerTls(TlsSettings settings, boolean encrypted, boolean unified) {}
 
-    /// @param section of the JAAS configuration
-    /// @param passwords of users beside those of the section
+    /// @param section the section of the JAAS configuration
+    /// @param passwords users in addition to those of the section
     public record ClientSasl(
             String section, Map<String, String> passwords, PrincipalNames names, Login.Renewal renewal) {
         public ClientSasl {
             passwords = Map.copyOf(passwords);
         }
 
-        /// Without the passwords.
+        /// Omits the passwords.
         @Override
         public String toString() {
             return "ClientSasl[section=" + section + ", names=" + names + "]";
         }
     }
 
-    /// @param learner the section of the JAAS configuration with which this server says who it is; null if it need not
-    /// @param server the section with those who may dial
-    /// @param required whether others are turned away
-    /// @param principal of each server, for Kerberos
+    /// @param learner the JAAS section for outgoing connections; null if this server does not authenticate itself
+    /// @param server the JAAS section for incoming connections
+    /// @param required whether unauthenticated servers are rejected
+    /// @param principal the Kerberos service principal of the servers
     public record PeerSasl(
             @Nullable String learner, String server, boolean required, String principal, Login.Renewal renewal) {}
 
-    /// What slows clients down or turns them away when there are too many; everything is off unless it is asked for.
+    /// Limits that delay or reject clients under load. All are off by default.
     ///
-    /// @param maxRequests unanswered requests at which others wait; 0 for no limit
-    /// @param maxWaitMillis requests that have waited longer are refused; 0: never
-    /// @param largeRequestBytes the size from which requests are large; -1: none is
-    /// @param largeRequestsBytes what all large ones together may have
+    /// @param maxRequests requests in flight at which further requests wait; 0 for no limit
+    /// @param maxWaitMillis requests that have waited longer are rejected; 0 for no limit
+    /// @param largeRequestBytes the size from which a request counts as large; -1 for no limit
+    /// @param largeRequestsBytes the maximum total size of the large requests in flight
     public record Throttling(
             int maxRequests,
             int maxWaitMillis,
@@ -181,10 +180,10 @@ public record ServerConfig(
             int largeRequestsBytes,
             ConnectionTokens connectionTokens) {}
 
-    /// The bucket from which each handshake takes.
+    /// The token bucket that limits the rate of handshakes.
     ///
     /// @param size 0 for no limit
-    /// @param freezeMillis the least time between two changes of the chance to be turned away; -1: there is none
+    /// @param freezeMillis the minimum time between two changes of the drop probability; -1 disables random drops
     public record ConnectionTokens(
             int size,
             int fillMillis,
@@ -196,15 +195,15 @@ public record ServerConfig(
             int forNewSession,
             int forResumedSession) {}
 
-    /// The HTTP interface for operators.
+    /// The HTTP admin server.
     ///
-    /// @param port 0 for any that is free
-    /// @param commandsPath where ZooKeeper's commands are
-    /// @param changes whether znodes can be changed in the console
-    /// @param snapshots what can be done with whole snapshots
-    /// @param tls null if operators ask in the open
-    /// @param token the file with what they must know; null if they need not
-    /// @param metrics other ports, for Prometheus alone
+    /// @param port 0 for any free port
+    /// @param commandsPath the URL path of ZooKeeper's commands
+    /// @param changes whether the console may change znodes
+    /// @param snapshots the settings of the commands `snapshot` and `restore`
+    /// @param tls null for plain HTTP
+    /// @param token the file with the access token; null if no token is required
+    /// @param metrics additional ports that serve only Prometheus
     public record Admin(
             boolean enabled,
             String host,
@@ -219,7 +218,7 @@ public record ServerConfig(
             metrics = List.copyOf(metrics);
         }
 
-        /// With one port for Prometheus or none, as in 0.1.0.
+        /// The constructor of release 0.1.0, with at most one Prometheus port.
         public Admin(
                 boolean enabled,
                 String host,
@@ -243,55 +242,55 @@ public record ServerConfig(
         }
     }
 
-    /// @param interval in which each of the two can be asked for once
+    /// @param interval each of the two commands may run once per interval
     public record SnapshotCommands(boolean mayTake, boolean mayRestore, Duration interval) {
-        /// ZooKeeper's.
+        /// ZooKeeper's defaults.
         public static final SnapshotCommands USUAL = new SnapshotCommands(true, true, Duration.ofMinutes(5));
     }
 
-    /// @param alsoPlain whether one may ask without TLS as well
+    /// @param alsoPlain whether the port also accepts plain HTTP
     public record AdminTls(TlsSettings settings, boolean alsoPlain) {}
 
-    /// @param withJvm whether the numbers of the JVM are shown as well
-    /// @param tls null where only HTTP is spoken
+    /// @param withJvm whether JVM metrics are included
+    /// @param tls null for plain HTTP
     public record MetricsPort(
             String host,
             int port,
             boolean withJvm,
             @Nullable AdminTls tls) {
-        /// Without TLS, as in 0.1.0.
+        /// The constructor of release 0.1.0, without TLS.
         public MetricsPort(String host, int port, boolean withJvm) {
             this(host, port, withJvm, null);
         }
     }
 
-    /// What a server watches about itself on request.
+    /// Optional monitoring.
     ///
-    /// @param pauses null if nobody looks for them
-    /// @param pathReports null if the log tells nothing of them
-    /// @param traces where slow requests are sent as traces; null if they are not
+    /// @param pauses null if the pause monitor is off
+    /// @param pathReports null if hot paths are not logged
+    /// @param traces the endpoint for traces of slow requests; null if tracing is off
     public record Monitoring(
             @Nullable Pauses pauses,
             @Nullable PathReports pathReports,
             @Nullable URI traces) {}
 
-    /// Times in which the process stands still.
+    /// The settings of the JVM pause monitor.
     ///
-    /// @param sleepMillis how long the one who looks for them sleeps
-    /// @param infoMillis longer ones are logged
-    /// @param warnMillis longer ones are logged as warnings
+    /// @param sleepMillis how long the monitor thread sleeps between checks
+    /// @param infoMillis longer pauses are logged
+    /// @param warnMillis longer pauses are logged as warnings
     public record Pauses(int sleepMillis, int infoMillis, int warnMillis) {}
 
-    /// How often the log tells which paths are used most.
+    /// When the most used paths are logged.
     ///
-    /// @param paths so many at most
+    /// @param paths the maximum number of paths in a report
     public record PathReports(int firstMinutes, int everyMinutes, int paths) {}
 
-    /// The directories the operator named; data lie in `version-2` below them.
+    /// `dataDir` and `dataLogDir`. The files are in their subdirectory `version-2`.
     ///
-    /// @param mayCreate whether missing ones are made
+    /// @param mayCreate whether missing directories are created
     public record Directories(Path data, Path log, boolean mayCreate) {
-        /// The name of the format, and of the folder below each directory.
+        /// The subdirectory, named after the file format.
         private static final String FORMAT = "version-2";
 
         public Path snapshots() {
@@ -303,18 +302,18 @@ public record ServerConfig(
         }
     }
 
-    /// @param snapshotLimits what is logged between snapshots, at most
-    /// @param snapshotForm how they are written
-    /// @param preallocationBytes by how much a log file grows
-    /// @param logSizeLimitBytes the size at which a new log file is begun; 0 for no limit
-    /// @param sync whether a flush of the log waits for the disk
-    /// @param mayStartEmpty whether an empty directory is a new server; otherwise only with the file `initialize`
-    /// @param trustEmptySnapshot whether a log without a snapshot is a complete one
+    /// @param snapshotLimits the maximum number and size of txns between two snapshots
+    /// @param snapshotForm the compression and the optional sections of snapshots
+    /// @param preallocationBytes the step by which a log file grows
+    /// @param logSizeLimitBytes the size at which the log rolls to a new file; 0 for no limit
+    /// @param sync whether a flush of the log calls fsync
+    /// @param mayStartEmpty whether the server may start with an empty directory, even without the file `initialize`
+    /// @param trustEmptySnapshot whether a log without a snapshot is accepted as complete
     /// @param recentTxns how many txns are kept in memory for learners that lag behind
-    /// @param maxRecordBytes the largest txn that is read
-    /// @param maxTxnBytes the largest txn that is proposed
-    /// @param flushWarningMillis flushes of the log that take longer are logged
-    /// @param purgeInterval zero for never
+    /// @param maxRecordBytes the largest txn that the server reads
+    /// @param maxTxnBytes the largest txn that the server proposes
+    /// @param flushWarningMillis flushes that take longer cause a warning
+    /// @param purgeInterval zero disables purging
     public record Storage(
             SnapshotLimits snapshotLimits,
             SnapshotForm snapshotForm,
@@ -329,7 +328,7 @@ public record ServerConfig(
             int flushWarningMillis,
             int retainedSnapshots,
             Duration purgeInterval) {
-        /// With the type that `snapshotForm` had in 0.1.0.
+        /// The constructor of release 0.1.0, in which `snapshotForm` had another type.
         public Storage(
                 SnapshotLimits snapshotLimits,
                 io.quorate.storage.SnapshotForm snapshotForm,

@@ -5,8 +5,8 @@ import io.quorate.replica.Audit;
 import io.quorate.replica.NewSessions;
 import io.quorate.replica.ServiceSettings;
 
-/// The keys that say how a server is there for its clients. A server alone has nobody to keep a session from, and
-/// always leads.
+/// Reads the keys that define how clients are served. A standalone server always serves clients, and all its
+/// sessions are global.
 final class ServiceSection {
     private final Values values;
 
@@ -32,8 +32,8 @@ final class ServiceSection {
                 section.reads());
     }
 
-    /// The keys are ZooKeeper's from 3.9.7 on, where 1000 and 64 MB are usual. Before there was no limit but the
-    /// memory, and here long answers need little of it, so that more is usual.
+    /// ZooKeeper has these keys since 3.9.7, with defaults of 1000 reads and 64 MB; earlier releases have no
+    /// limit. The defaults here are higher, because large replies need little memory in this server.
     private ReadSettings reads() throws InvalidConfigException {
         long heapBytes = Runtime.getRuntime().maxMemory();
         long answerBytes = values.propertyLong(
@@ -71,8 +71,7 @@ final class ServiceSection {
 
     private NewSessions alone(NewSessions asked) {
         if (asked != NewSessions.GLOBAL) {
-            values.warn("localSessionsEnabled has no effect on a server that runs alone: nobody else would have to"
-                    + " hear of its sessions.");
+            values.warn("localSessionsEnabled has no effect on a standalone server: its sessions are not replicated" + " anyway.");
         }
         return NewSessions.GLOBAL;
     }

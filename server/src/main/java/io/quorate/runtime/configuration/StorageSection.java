@@ -7,7 +7,7 @@ import io.quorate.storage.snapshot.SnapshotForm;
 import java.time.Duration;
 import java.util.Locale;
 
-/// The keys that say how the log and the snapshots are kept.
+/// Reads the keys of the txn log and of snapshots.
 final class StorageSection {
     private static final int MIN_RETAINED_SNAPSHOTS = 3;
     private static final int MIN_SNAP_COUNT = 2;
@@ -16,7 +16,7 @@ final class StorageSection {
     private static final int MOST_SENSIBLE_PREALLOCATION_KIB = 4 << 20;
     private static final int MIN_RECENT_TXNS = 500;
 
-    /// What is read at least, whatever is proposed: limits may have been larger when a log was written.
+    /// Records of this size can always be read: the limits may have been higher when the log was written.
     private static final int LEAST_RECORD_BYTES = 2 * 1_048_575;
 
     private static final int MOST_RECORD_BYTES = Integer.MAX_VALUE - (16 << 20);
@@ -33,7 +33,7 @@ final class StorageSection {
         return new StorageSection(values, maxFrameBytes).storage();
     }
 
-    /// Whether this server counts and writes down what its tree adds up to.
+    /// Whether this server computes and stores the digest of its tree.
     static boolean digests(Values values) {
         return values.propertyFlag("digest.enabled", true);
     }
@@ -45,7 +45,7 @@ final class StorageSection {
         }
         boolean sync = !values.propertyIs("no", "forceSync", "yes");
         if (!sync) {
-            values.warn("forceSync=no: what clients were told may be lost when the power fails.");
+            values.warn("forceSync=no: acknowledged writes may be lost in a power failure.");
         }
         checkCloseSessionTxn();
         return new Storage(
@@ -79,8 +79,7 @@ final class StorageSection {
         String key = "preAllocSize";
         int kib = values.propertySpan(key, 65_536, "KiB");
         if (kib > MOST_SENSIBLE_PREALLOCATION_KIB) {
-            values.warn(key + "=" + kib + " are " + (kib >> 20)
-                    + " GiB for each file of the log: it is in KiB, and 65536 is" + " usual.");
+            values.warn(key + "=" + kib + " means " + (kib >> 20) + " GiB per log file: the unit is KiB, and the default is 65536.");
         }
         return kib * 1024L;
     }
@@ -93,7 +92,7 @@ final class StorageSection {
             case "gz" -> SnapshotForm.Compression.GZIP;
             case "snappy" -> SnapshotForm.Compression.SNAPPY;
             default -> {
-                values.warn(Values.unused(key, method, "gz, snappy or nothing") + ". Snapshots are not compressed.");
+                values.warn(Values.unused(key, method, "gz, snappy or an empty value") + ". Snapshots are not compressed.");
                 yield SnapshotForm.Compression.NONE;
             }
         };
@@ -101,17 +100,15 @@ final class StorageSection {
         return new SnapshotForm(compression, new Sections(digests(values), lastZxid));
     }
 
-    /// Servers that leave the list out cannot read what servers with the list write, nor the other way round.
+    /// Servers with different values of this key cannot read each other's closeSession txns.
     private void checkCloseSessionTxn() throws InvalidConfigException {
         if (!values.propertyFlag("closeSessionTxn.enabled", true)) {
-            throw new InvalidConfigException("closeSessionTxn.enabled=false cannot be used: here the txn that closes a"
-                    + " session always names the znodes that go with it, and all servers of an ensemble have to agree;"
-                    + " remove it from all of them first");
+            throw new InvalidConfigException("closeSessionTxn.enabled=false cannot be used: this server always lists" + " the ephemeral znodes in a closeSession txn, and all servers of an ensemble must use the same" + " format; remove the key on all servers first");
         }
     }
 
-    /// What servers with these settings read, ours or not. One that could not would stop at the first larger txn, and
-    /// so would all the others. A txn may be larger than the request it came from.
+    /// The largest txn that any server with these settings can read, including ZooKeeper. A larger txn would
+    /// stop all such servers. A txn can be larger than its request.
     private int maxTxnBytes() throws InvalidConfigException {
         int extra = values.propertyAtLeast(0, "jute.maxbuffer.extrasize", maxFrameBytes, "a number of bytes");
         return (int) Math.min((long) maxFrameBytes + Math.max(MIN_EXTRA_BYTES, extra), MOST_RECORD_BYTES);
@@ -138,13 +135,13 @@ final class StorageSection {
                 case "d" -> Duration.ofDays(amount);
                 default -> null;
             };
-            // Threads wait for numbers of milliseconds, so it must be one of those, too.
+            // The scheduler takes milliseconds, so the interval must not overflow in that unit.
             if (interval != null && interval.toMillis() >= 0) {
                 new Units(values).remark(key, interval);
                 return interval;
             }
         } catch (NumberFormatException | ArithmeticException e) {
-            // Falls through to the one sentence about it.
+            // Reported below.
         }
         throw InvalidConfigException.badValue(
                 key, text, "hours, 0 for never, or a number followed by ms, s, m, h or d");

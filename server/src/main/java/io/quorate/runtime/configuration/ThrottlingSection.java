@@ -5,7 +5,7 @@ import io.quorate.replica.ServiceSettings;
 import io.quorate.runtime.configuration.ServerConfig.ConnectionTokens;
 import io.quorate.runtime.configuration.ServerConfig.Throttling;
 
-/// The keys that slow clients down or turn them away, and those of them that make no sense here.
+/// Reads the keys that throttle requests and connections, and warns about those that have no effect here.
 final class ThrottlingSection {
     private static final String MILLIS = "milliseconds, a whole number";
     private static final String TOKENS = "a number of tokens";
@@ -32,7 +32,7 @@ final class ThrottlingSection {
                 section.tokens(service.newSessions() != NewSessions.GLOBAL));
     }
 
-    /// With weights, ZooKeeper counts the bucket and what flows into it in new global sessions.
+    /// With weights enabled, ZooKeeper measures the bucket's size and fill rate in new global sessions.
     private ConnectionTokens tokens(boolean local) {
         boolean weighted = values.propertyFlag("connection_throttle_weight_enabled", false);
         int light = values.propertyNumber("connection_throttle_local_session_weight", 1, 1, TOKENS);
@@ -67,21 +67,19 @@ final class ThrottlingSection {
                 return value;
             }
         } catch (NumberFormatException e) {
-            // Falls through to the one sentence about it.
+            // Reported below.
         }
-        values.warn(Values.unused(key, text, PROBABILITY) + ". " + absent + " counts.");
+        values.warn(Values.unused(key, text, PROBABILITY) + ". Using " + absent + ".");
         return absent;
     }
 
-    /// Says what has no meaning here, and what happens instead.
     private void remark() {
-        remark("request_throttle_stall_time", "requests that wait go on as soon as there is room.");
+        remark("request_throttle_stall_time", "throttled requests continue as soon as there is capacity.");
         if (!values.propertyFlag("request_throttle_drop_stale", true)) {
-            values.warn("request_throttle_drop_stale=false has no effect: what waits for its turn is forgotten when its"
-                    + " connection ends.");
+            values.warn("request_throttle_drop_stale=false has no effect: throttled requests are always dropped when" + " their connection closes.");
         }
         if (!values.propertyFlag("request_stale_connection_check", true)) {
-            values.warn("request_stale_connection_check=false has no effect: nobody could hear the answer.");
+            values.warn("request_stale_connection_check=false has no effect: a closed connection cannot get a reply.");
         }
         if (values.propertyFlag("request_stale_latency_check", false)) {
             values.warn("request_stale_latency_check=true has no effect: a request is answered or its connection"

@@ -6,7 +6,7 @@ import io.quorate.transport.tls.Certificates;
 import io.quorate.transport.tls.TlsSettings;
 import io.quorate.transport.tls.UnusableKeysException;
 
-/// Reads the keys that a configuration names, or ends the start.
+/// Loads the configured key store and trust store. If they are unusable, the start fails.
 public final class TlsKeys {
     private TlsKeys() {}
 

@@ -19,9 +19,9 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
-/// The keys about TLS. Those for clients begin with `ssl.`, those for the other servers with `ssl.quorum.`.
+/// Reads the TLS keys: `ssl.*` for clients, `ssl.quorum.*` for connections between servers.
 final class TlsSection {
-    /// Names of an `SSLContext` that stand for no version in particular.
+    /// `SSLContext` names that do not select a specific protocol version.
     private static final Set<String> ANY_VERSION = Set.of("tls", "ssl", "default");
 
     private final Values values;
@@ -32,7 +32,7 @@ final class TlsSection {
         this.prefix = prefix;
     }
 
-    /// Null where clients speak in the open, and always will.
+    /// Returns null if clients cannot use TLS, not even after a reconfiguration.
     static @Nullable ClientTls ofClients(Values values, ClientAddress secure) throws InvalidConfigException {
         boolean unified = values.propertyFlag("client.portUnification", false);
         if (unified) {
@@ -47,13 +47,13 @@ final class TlsSection {
         try {
             return ofClients(values, secure, false, "The port for TLS clients in the line of a server");
         } catch (InvalidConfigException e) {
-            // A reconfiguration may have made that line, and must not keep this server from starting.
+            // A reconfiguration may have written that line, and it must not prevent this server from starting.
             values.warn(e.getMessage() + ". The server starts without a port for TLS clients.");
             return null;
         }
     }
 
-    /// Whether a reconfiguration can open a port for them.
+    /// Whether a reconfiguration can open a TLS client port.
     static boolean mayComeForClients(Values values) throws InvalidConfigException {
         return values.flag("reconfigEnabled", false) && values.property("ssl.keyStore.location") != null;
     }
@@ -69,7 +69,7 @@ final class TlsSection {
         return new ClientTls(settings, unified, secure.host(), secure.port());
     }
 
-    /// Null where the servers of an ensemble speak in the open.
+    /// Returns null if servers do not use TLS with each other.
     static @Nullable PeerTls ofPeers(Values values) throws InvalidConfigException {
         boolean encrypted = values.flag("sslQuorum", false);
         boolean unified = values.flag("portUnification", false);
@@ -82,8 +82,8 @@ final class TlsSection {
         return new PeerTls(settings, encrypted, unified);
     }
 
-    /// Null where operators ask in the open. The keys are those for the other servers, as with ZooKeeper; but
-    /// browsers and monitors seldom have a certificate.
+    /// Returns null for plain HTTP. As in ZooKeeper, the admin server uses the `ssl.quorum.*` stores. Client
+    /// certificates are off by default, because browsers and monitoring systems seldom have one.
     static @Nullable AdminTls ofAdmin(Values values) throws InvalidConfigException {
         boolean encrypted = values.propertyFlag("admin.forceHttps", false);
         if (!encrypted && !values.propertyFlag("admin.portUnification", false)) {
@@ -95,11 +95,10 @@ final class TlsSection {
         return new AdminTls(settings.with(proof ? TlsSettings.Proof.NEED : TlsSettings.Proof.NONE), !encrypted);
     }
 
-    /// For the port of ZooKeeper's provider for Prometheus, which has keys of its own. Without others, a monitor needs
-    /// a
-    /// certificate, and this server an authority to believe.
+    /// Reads the TLS keys of the Prometheus port. By default, the scraper needs a client certificate, so this
+    /// server needs a trust store.
     ///
-    /// @param alsoPlain whether one may ask without TLS as well
+    /// @param alsoPlain whether the port also accepts plain HTTP
     static AdminTls ofMetrics(Values values, int port, boolean alsoPlain) throws InvalidConfigException {
         String prefix = "metricsProvider.ssl.";
         String why = "metricsProvider.httpsPort=" + port;
@@ -107,26 +106,26 @@ final class TlsSection {
         boolean need = values.propertyFlag(prefix + "need.client.auth", true);
         boolean want = values.propertyFlag(prefix + "want.client.auth", true);
         if (need && settings.accepting().trusted() == null) {
-            throw new InvalidConfigException(why + " asks monitors for certificates: expected " + prefix
-                    + "trustStore.location to name a file with their authorities, or " + prefix
+            throw new InvalidConfigException(why + " requires client certificates: expected " + prefix
+                    + "trustStore.location to name a file with their CAs, or " + prefix
                     + "need.client.auth=false");
         }
         TlsSettings.Proof unforced = want ? TlsSettings.Proof.WANT : TlsSettings.Proof.NONE;
         return new AdminTls(settings.with(need ? TlsSettings.Proof.NEED : unforced), alsoPlain);
     }
 
-    /// @param trustedClients the authorities of those who connect to this server; null if `trustStore` names them
-    /// @param shownToServers what this server shows when it connects; null if that is `keyStore`
+    /// @param trustedClients the trust store for incoming connections; null to use `trustStore`
+    /// @param clientKeyStore the key store for outgoing connections; null to use `keyStore`
     private TlsSettings read(String why, @Nullable KeyFile trustedClients, @Nullable KeyFile shownToServers)
             throws InvalidConfigException {
         KeyFile keys = file("keyStore");
         if (keys == null) {
-            throw new InvalidConfigException(why + " asks for TLS: expected " + prefix
+            throw new InvalidConfigException(why + " requires TLS: expected " + prefix
                     + "keyStore.location to name the file with this server's certificate and key");
         }
         if (values.property(prefix + "context.supplier.class") != null) {
             throw InvalidConfigException.unsupported(
-                    prefix + "context.supplier.class", "...", "a class that is written for Apache's server");
+                    prefix + "context.supplier.class", "...", "a class for Apache ZooKeeper");
         }
         KeyFile trusted = file("trustStore");
         return new TlsSettings(
@@ -167,12 +166,12 @@ final class TlsSection {
         if (versions.isEmpty()) {
             values.warn(Values.unused(
                             prefix + "protocol", String.join(",", named), "TLS or one of " + String.join(", ", offered))
-                    + ". It counts as TLS.");
+                    + ". Using TLS.");
         }
         return versions;
     }
 
-    /// Those that this Java has not disabled.
+    /// Returns the protocol versions that are enabled in this JVM.
     private List<String> versionsOfJava() throws InvalidConfigException {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
@@ -212,7 +211,7 @@ final class TlsSection {
     private void warnOfRest(String store) {
         for (String rest : List.of("password", "passwordPath", "type")) {
             if (values.property(prefix + store + "." + rest) != null) {
-                values.warn(prefix + store + "." + rest + " without " + prefix + store + ".location has no effect.");
+                values.warn(ConfigWarningKind.HARMLESS, prefix + store + "." + rest + " without " + prefix + store + ".location has no effect.");
             }
         }
     }
@@ -227,13 +226,13 @@ final class TlsSection {
                     ? InvalidConfigException.badValue(
                             prefix + store + ".location",
                             location,
-                            "a name that ends with .jks, .p12, .pem or .bcfks, or " + key + " to say what it is")
+                            "a name that ends with .jks, .p12, .pem or .bcfks, or " + key + " to set the format")
                     : InvalidConfigException.badValue(key, type, "JKS, PKCS12, PEM or BCFKS");
         }
         return form;
     }
 
-    /// From a file of its own, if there is one: what is in the configuration is read by many.
+    /// Prefers `passwordPath` to `password`, because many people can read the configuration file.
     private @Nullable String password(String store) throws InvalidConfigException {
         String key = prefix + store + ".passwordPath";
         String path = values.property(key);
@@ -244,7 +243,7 @@ final class TlsSection {
             String text = Files.readString(Path.of(path));
             return text.endsWith("\n") ? text.substring(0, text.length() - 1) : text;
         } catch (IOException e) {
-            throw InvalidConfigException.badValue(key, path, "a file with the password in it (" + e + ")");
+            throw InvalidConfigException.badValue(key, path, "a readable file with the password (" + e + ")");
         }
     }
 }

@@ -3,8 +3,8 @@ package io.quorate.runtime.configuration;
 import io.quorate.runtime.configuration.ServerConfig.Timing;
 import java.time.Duration;
 
-/// Notices numbers that make sense in another unit only: sessions are in milliseconds, limits among servers in ticks,
-/// and the time between purges in hours.
+/// Warns about values that were probably meant in another unit. Session timeouts are in milliseconds,
+/// `initLimit` and `syncLimit` in ticks, and the purge interval in hours.
 final class Units {
     private static final int LEAST_SENSIBLE_TICK_MILLIS = 50;
     private static final int LEAST_SENSIBLE_SESSION_MILLIS = 100;
@@ -20,8 +20,7 @@ final class Units {
     void remark(Timing timing) {
         int tick = timing.tickMillis();
         if (tick < LEAST_SENSIBLE_TICK_MILLIS) {
-            values.warn("tickTime=" + tick + " are milliseconds, in which no client can answer: if seconds are meant,"
-                    + " write " + tick * 1000 + ".");
+            values.warn("tickTime=" + tick + " is in milliseconds, too short for any client: if you meant seconds," + " write " + tick * 1000 + ".");
         }
         session(
                 "minSessionTimeout",
@@ -35,9 +34,9 @@ final class Units {
 
     private void session(String key, int millis, int tick, String what) {
         String text = values.text(key);
-        // 0 is written for no limit, and negative numbers for the usual one.
+        // Operators write 0 for no limit and negative numbers for the default: neither is a unit mistake.
         if (text != null && !text.startsWith("-") && !text.equals("0") && millis < LEAST_SENSIBLE_SESSION_MILLIS) {
-            values.warn(key + "=" + text + " are milliseconds, so " + what + ": if ticks are meant, write "
+            values.warn(key + "=" + text + " is in milliseconds, so " + what + ": if you meant ticks, write "
                     + (long) millis * tick + ".");
         }
     }
@@ -45,16 +44,15 @@ final class Units {
     private void limit(String key, int ticks, int tick) {
         Duration limit = Duration.ofMillis((long) ticks * tick);
         if (limit.compareTo(LONGEST_SENSIBLE_LIMIT) > 0) {
-            values.warn(key + "=" + ticks + " are ticks, together " + limit.toHours()
-                    + " h in which nobody notices a server that hangs: if milliseconds are meant, write "
+            values.warn(key + "=" + ticks + " is in ticks, so a hung server goes unnoticed for " + limit.toHours() + " h: if you meant milliseconds, write "
                     + Math.max(1, ticks / tick) + ".");
         }
     }
 
     void remark(String purgeKey, Duration purgeInterval) {
         if (purgeInterval.compareTo(LONGEST_SENSIBLE_PURGE_INTERVAL) > 0) {
-            values.warn(purgeKey + "=" + values.text(purgeKey) + " are hours, together " + purgeInterval.toDays() / 365
-                    + " years: a number of seconds or milliseconds needs an s or ms behind it.");
+            values.warn(purgeKey + "=" + values.text(purgeKey) + " is in hours, which is " + purgeInterval.toDays() / 365
+                    + " years: for seconds or milliseconds, append s or ms.");
         }
     }
 }

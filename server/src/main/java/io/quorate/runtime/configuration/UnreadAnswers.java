@@ -4,14 +4,14 @@ import io.quorate.operation.ResponseMemory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/// The room for large answers: a share of the heap, less what clients have not read yet. Asked by the replica's thread
-/// alone.
+/// Back-pressure for large replies: limits the bytes that clients have not read yet to a share of the heap.
+/// Only the replica thread uses it.
 public final class UnreadAnswers implements ResponseMemory {
-    /// Until then an answer has reached its connection, and is counted there.
+    /// Within this time a reply reaches its connection, which then counts it as unread.
     private static final long ON_THE_WAY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /// If nobody reads anything for so long, the next answer is given all the same. A client that never reads must not
-    /// hold up the others; it is closed as a slow reader once too much waits for all of them.
+    /// If no client reads anything for this long, the next reply is allowed anyway. A client that never reads
+    /// must not block the others; it is closed as a slow reader once the total output limit is exceeded.
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final long limitBytes;
@@ -20,12 +20,12 @@ public final class UnreadAnswers implements ResponseMemory {
     private long onTheWayBytes;
     private long lastNanos;
 
-    /// The least that was unread since there is no room, and when that was.
+    /// The lowest number of unread bytes since the limit was reached, and when it was seen.
     private long leastBytes = Long.MAX_VALUE;
 
     private long leastNanos;
 
-    UnreadAnswers(long limitBytes) {
+    public UnreadAnswers(long limitBytes) {
         this(limitBytes, System::nanoTime);
     }
 
@@ -34,7 +34,7 @@ public final class UnreadAnswers implements ResponseMemory {
         this.nanoClock = nanoClock;
     }
 
-    /// From now on `bytes` says what all clients together have not read. Before the replica starts.
+    /// Sets the source of the total unread bytes of all clients. Call it before the replica starts.
     public void are(LongSupplier bytes) {
         unread = bytes;
     }

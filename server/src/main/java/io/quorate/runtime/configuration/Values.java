@@ -12,9 +12,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Typed access to what the operator set. Settings come from the file alone; properties from the file or, second,
-/// from a system property with the prefix `zookeeper.` (a few have none). In the file, that prefix counts only for
-/// {@link PrefixedKeys some keys}.
+/// Typed access to configuration values. A setting comes only from the file. A property comes from the file or,
+/// failing that, from a system property, which usually has the prefix `zookeeper.`. In the file, only
+/// {@link PrefixedKeys some keys} take effect with that prefix.
 final class Values {
     private static final int HEXADECIMAL = 16;
 
@@ -37,14 +37,14 @@ final class Values {
         return List.copyOf(warnings);
     }
 
-    /// The keys in force that the file has with the prefix; here they are without it.
+    /// Returns the prefixed keys of the file that take effect, without their prefix.
     Set<String> prefixedKeys() {
         return prefixed.keySet();
     }
 
     // ---- settings
 
-    /// Null if not set or set to nothing.
+    /// Returns null if the key is missing or empty.
     @Nullable
     String text(String key) {
         String value = file.get(key);
@@ -79,7 +79,7 @@ final class Values {
         try {
             Path path = Path.of(value);
             if (!path.isAbsolute() && !value.startsWith("./")) {
-                warn(key + "=" + value + " is a relative path; write ./" + value + " to say that this is meant.");
+                warn(ConfigWarningKind.HARMLESS, key + "=" + value + " is a relative path; write ./" + value + " if this is intended.");
             }
             return path;
         } catch (InvalidPathException e) {
@@ -109,7 +109,7 @@ final class Values {
         return value == null ? absent : value;
     }
 
-    /// All properties whose keys begin so, by key.
+    /// Returns all properties whose keys start with `prefix`.
     SortedMap<String, String> family(String beginning) {
         SortedMap<String, String> found = new TreeMap<>();
         for (String name : system.stringPropertyNames()) {
@@ -130,18 +130,17 @@ final class Values {
         return found;
     }
 
-    /// One that ZooKeeper would not understand, or not work with: it then takes the usual one in silence, here with a
-    /// sentence.
+    /// Reads a numeric property. For an invalid value, ZooKeeper silently uses the default; this method also warns.
     int propertyNumber(String key, int absent, int atLeast, String expected) {
         return (int) propertyLong(key, absent, atLeast, Integer.MAX_VALUE, expected);
     }
 
-    /// The same where ZooKeeper takes whatever is less for the least that makes sense, such as -1 for no limit.
+    /// Like {@link #propertyNumber}, but raises smaller values to `min`, as ZooKeeper does for such keys.
     int propertyAtLeast(int least, String key, int absent, String expected) {
         return Math.max(least, propertyNumber(key, absent, Integer.MIN_VALUE, expected));
     }
 
-    /// The same where ZooKeeper counts further than can matter here.
+    /// Like {@link #propertyNumber}, for keys that ZooKeeper reads as a long. Clamps the value to a non-negative int.
     int propertySpan(String key, int absent, String expected) {
         long number = propertyLong(key, absent, Long.MIN_VALUE, expected);
         return Math.clamp(number, 0, Integer.MAX_VALUE);
@@ -158,9 +157,9 @@ final class Values {
                 return factor;
             }
         } catch (NumberFormatException e) {
-            // Falls through to the one sentence about it.
+            // Reported below.
         }
-        warn(unused(key, value, "a number, or -1 for never") + ". " + absent + " counts.");
+        warn(unused(key, value, "a number, or -1 for never") + ". Using " + absent + ".");
         return absent;
     }
 
@@ -180,13 +179,13 @@ final class Values {
                 return number;
             }
         } catch (NumberFormatException e) {
-            // Falls through to the one sentence about it.
+            // Reported below.
         }
-        warn(unused(key, value, expected) + (absent == -1 ? ". It counts as not set." : ". " + absent + " counts."));
+        warn(unused(key, value, expected) + (absent == -1 ? ". The key is ignored." : ". Using " + absent + "."));
         return absent;
     }
 
-    /// A comment belongs to the value, as in ZooKeeper, where nobody can tell whether it was meant to.
+    /// Builds the warning for an invalid value. As in ZooKeeper, a trailing comment is part of a property's value.
     static String unused(String key, String value, String expected) {
         return key + "=" + value + " cannot be used: expected " + expected
                 + (value.contains("#") ? ", and comments on lines of their own" : "");
@@ -196,16 +195,16 @@ final class Values {
     boolean propertyFlag(String key, boolean absent) {
         String value = property(key);
         if (value != null && !value.equalsIgnoreCase("true") && !value.equalsIgnoreCase("false")) {
-            warn(unused(key, value, "true or false") + ". It counts as false, as in ZooKeeper.");
+            warn(unused(key, value, "true or false") + ". Using false, as ZooKeeper does.");
         }
         return value == null ? absent : value.equalsIgnoreCase("true");
     }
 
-    /// Whether a property has the one value that ZooKeeper looks for, letter by letter.
+    /// Whether a property is exactly `word`. ZooKeeper compares such values case-sensitively.
     boolean propertyIs(String word, String key, String otherwise) {
         String value = property(key, otherwise);
         if (!value.equals(word) && !value.equals(otherwise)) {
-            warn(unused(key, value, word + " or " + otherwise) + ". It counts as " + otherwise + ", as in ZooKeeper.");
+            warn(unused(key, value, word + " or " + otherwise) + ". Using " + otherwise + ", as ZooKeeper does.");
         }
         return value.equals(word);
     }
@@ -219,7 +218,7 @@ final class Values {
                 return number;
             }
         } catch (NumberFormatException e) {
-            // Falls through to the one sentence about it.
+            // Reported below.
         }
         throw InvalidConfigException.badValue(key, value, expected);
     }

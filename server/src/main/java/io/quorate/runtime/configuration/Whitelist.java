@@ -6,20 +6,20 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// The key `4lw.commands.whitelist`.
+/// Reads `4lw.commands.whitelist`.
 public final class Whitelist {
     private static final String KEY = "4lw.commands.whitelist";
 
-    /// Straight ones from shells and YAML files, typographic ones from web pages.
+    /// Straight quotes come from shells and YAML files, typographic quotes from web pages.
     private static final Pattern QUOTES = Pattern.compile("[\"'\\u2018\\u2019\\u201c\\u201d]");
 
     private Whitelist() {}
 
-    /// The words that are allowed, with those that always are.
+    /// Returns the listed words plus those that are always allowed.
     static Set<String> read(Values values) {
         Set<String> words = new LinkedHashSet<>(Set.of("srvr"));
         if (Boolean.parseBoolean(values.property("readonlymode.enabled", "false"))) {
-            // How clients find a server that has a leader. They ask one that is alone, too.
+            // Read-only clients send `isro` to find a server that accepts writes, also to standalone servers.
             words.add("isro");
         }
         String value = values.property(KEY, "");
@@ -32,14 +32,14 @@ public final class Whitelist {
         List<String> unknown =
                 words.stream().filter(word -> !isKnown(word)).sorted().toList();
         if (!unknown.isEmpty()) {
-            values.warn(KEY + " names words that no server knows: " + String.join(", ", unknown)
-                    + ". Words are in lower case, with commas between them; * is all of them.");
+            values.warn(KEY + " contains unknown words: " + String.join(", ", unknown)
+                    + ". Use lower-case words separated by commas, or * for all.");
         }
         return words;
     }
 
-    /// The words of a value without quotes and a comment, and all that ZooKeeper allows for it: ZooKeeper only splits
-    /// at commas, also within a comment.
+    /// Returns the words of the value, ignoring quotes and a trailing comment. Also includes every word that
+    /// ZooKeeper would allow: it only splits at commas, even inside a comment.
     public static Set<String> words(String value) {
         Set<String> words = split(QUOTES.matcher(value.split("#", 2)[0]).replaceAll(""));
         split(value).stream().filter(Whitelist::isKnown).forEach(words::add);

@@ -6,13 +6,12 @@ import io.quorate.replica.CleanerSettings;
 import io.quorate.runtime.configuration.ServerConfig.Znodes;
 import io.quorate.tree.TtlForms;
 
-/// The part of the configuration that says what znodes there may be and what can be done with them: TTLs,
-/// containers, quotas, extension operations.
+/// Reads the keys for TTL znodes, containers, quotas and extension operations.
 final class ZnodesSection {
-    /// The owner field of a znode with a TTL begins with the byte 255, where session ids have the server's.
+    /// The `ephemeralOwner` of a TTL znode starts with the byte 255. Session ids have the server id in that byte.
     private static final long HIGHEST_ID_BESIDE_TTLS = 254;
 
-    /// In the layout of ZooKeeper 3.5.3, every negative owner but one is a TTL.
+    /// In the layout of ZooKeeper 3.5.3, every negative `ephemeralOwner` except the container marker is a TTL.
     private static final long HIGHEST_ID_BESIDE_TTLS_OF_353 = 127;
 
     private ZnodesSection() {}
@@ -59,7 +58,7 @@ final class ZnodesSection {
     private static void checkId(ServerId self, String key, long highest) throws InvalidConfigException {
         if (self.value() > highest) {
             throw new InvalidConfigException(key + " is true, but the id of this server is " + self
-                    + ": its sessions could be taken for TTLs; expected an id of at most " + highest);
+                    + ": its session ids could be mistaken for TTLs; expected an id of at most " + highest);
         }
     }
 }

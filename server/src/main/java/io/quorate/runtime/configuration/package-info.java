@@ -1,12 +1,11 @@
-/// What an operator wrote, checked and turned into values: zoo.cfg, myid, the arguments of the process.
+/// Reads and validates zoo.cfg, myid and the command-line arguments, and reloads zoo.cfg when it changes.
 ///
-/// Relies on the core's words for members and ensembles. Promises that whatever leaves this room is
-/// complete and consistent, and that whatever cannot be honoured is either said in one sentence
-/// ({@link io.quorate.runtime.configuration.ServerConfig#warnings()}) or stops the start ({@link
-/// io.quorate.runtime.configuration.InvalidConfigException}); a setting that protects something is
-/// never ignored. What a newcomer gets wrong: there are two kinds of keys. ZooKeeper's own settings
-/// are checked strictly; all others are system properties without their prefix, where the file wins
-/// over `-D` and anything but `true` is false.
+/// The result is complete and consistent. A key that cannot be applied either causes a warning
+/// ({@link io.quorate.runtime.configuration.ServerConfig#warnings()}) or prevents the start
+/// ({@link io.quorate.runtime.configuration.InvalidConfigException}). A security setting is never ignored silently.
+///
+/// There are two kinds of keys. ZooKeeper's own settings are checked strictly. All other keys are system
+/// properties without their prefix: the file overrides `-D`, and any value but `true` is false.
 @NullMarked
 package io.quorate.runtime.configuration;
 

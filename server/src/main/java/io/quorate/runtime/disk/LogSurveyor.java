@@ -13,7 +13,8 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Finds out what the log files hold for learners. One thread reads for all of them: the log needs the disk as well.
+/// Checks whether the log files hold the txns that a learner has missed. One thread serves all learners, so
+/// that these reads leave disk bandwidth for the log.
 public final class LogSurveyor {
     private static final Logger LOG = LoggerFactory.getLogger(LogSurveyor.class);
 
@@ -29,13 +30,13 @@ public final class LogSurveyor {
         this.fatalErrors = fatalErrors;
     }
 
-    /// @param isWanted whether anybody still waits for the answer
+    /// @param isWanted whether the learner is still connected
     public void survey(Effect.SurveyLog order, BooleanSupplier isWanted) {
         Runnable work = () -> done.accept(MissedTxns.survey(log, order, isWanted));
         try {
             executor.execute(() -> fatalErrors.guarded("log survey", ExitCode.UNEXPECTED, work));
         } catch (RejectedExecutionException e) {
-            LOG.info("The log files are not read for a learner any more: the server stops");
+            LOG.info("Not reading the log for a learner: the server is stopping");
         }
     }
 

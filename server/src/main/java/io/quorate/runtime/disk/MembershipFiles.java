@@ -21,17 +21,17 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The configurations on disk, as ZooKeeper keeps them beside the file that the server was started with:
+/// Writes the membership files, in ZooKeeper's layout, beside the server's configuration file:
 ///
 /// ```
-/// zoo.cfg                  what does not change, and dynamicConfigFile=, which names the next one
-/// zoo.cfg.dynamic.<hex>    server., group. and weight. lines in force; the name says their version
-/// zoo.cfg.dynamic.next     the same and a version= line: proposed, and perhaps never committed
-/// zoo.cfg.bak              zoo.cfg as it was before it was first divided
+/// zoo.cfg                  the static settings, and dynamicConfigFile=, which names the current dynamic file
+/// zoo.cfg.dynamic.<hex>    the current server., group. and weight. lines; <hex> is their version
+/// zoo.cfg.dynamic.next     the proposed lines and a version= line; perhaps never committed
+/// zoo.cfg.bak              the original zoo.cfg
 /// ```
 ///
-/// Each file is there as a whole or not at all, and the one that is named exists before it is named. Comments stay.
-/// Old dynamic files stay too. For the storage thread only.
+/// Each file is replaced atomically, and a dynamic file is written before zoo.cfg names it. Comments and old
+/// dynamic files are kept. Only the storage thread may use this class.
 public final class MembershipFiles {
     private static final Logger LOG = LoggerFactory.getLogger(MembershipFiles.class);
     private static final String DYNAMIC = ".dynamic.";
@@ -44,20 +44,20 @@ public final class MembershipFiles {
     private final ServerId self;
     private final Path file;
 
-    /// @param file that the server was started with; another one, which need not exist, if that cannot be written
+    /// @param file the configuration file, or its counterpart in `reconfigDirectory`, which need not exist yet
     public MembershipFiles(Disk disk, ServerId self, Path file) {
         this.disk = disk;
         this.self = self;
         this.file = file.toAbsolutePath();
     }
 
-    /// Returns once both are what a later start will find.
+    /// Returns when the current and the proposed configuration are durable.
     ///
     /// @throws StorageFailure if they cannot be written
     public void save(Configurations configurations) {
         try {
             EnsembleConfig current = configurations.current();
-            // Durable before what it replaces goes.
+            // Make the new proposal durable before the current configuration is replaced.
             if (configurations.isChanging()) {
                 write(sibling(DYNAMIC + "next"), configurations.lastSeen().text());
             }
@@ -73,10 +73,10 @@ public final class MembershipFiles {
         }
     }
 
-    /// What this start has read becomes durable. The last process may have ended between the renaming of a file and the
-    /// sync of its name; a server that goes by it must find it again.
+    /// Syncs the directory, so that the files read at start-up are durable. The previous process may have
+    /// crashed between a rename and the directory sync.
     ///
-    /// @throws StorageFailure if that cannot be had
+    /// @throws StorageFailure if the sync fails
     public void confirm() {
         try {
             disk.syncDirectory(directory());
@@ -86,7 +86,7 @@ public final class MembershipFiles {
         }
     }
 
-    /// Keeps `zoo.cfg` as its author wrote it, once.
+    /// Copies the original `zoo.cfg` to `zoo.cfg.bak`, unless that file exists.
     public void backUp() {
         try {
             if (!disk.exists(sibling(".bak")) && disk.exists(file)) {
@@ -95,7 +95,7 @@ public final class MembershipFiles {
         } catch (IOException cause) {
             throw new StorageFailure(
                     Kind.DIRECTORY,
-                    "reconfigEnabled=true needs to write beside " + file + ", which is not possible",
+                    "reconfigEnabled=true needs write access to the directory of " + file,
                     cause);
         }
     }
@@ -112,11 +112,11 @@ public final class MembershipFiles {
         String lines = config.lines().lines().sorted().collect(Collectors.joining("\n"));
         write(dynamic, lines);
         write(file, rewritten);
-        LOG.info("The configuration {} is in {}", Long.toHexString(config.version()), dynamic);
+        LOG.info("Saved configuration {} in {}", Long.toHexString(config.version()), dynamic);
     }
 
-    /// The lines of `zoo.cfg` that no reconfiguration changes. Where the new configuration says on which port clients
-    /// are served, `zoo.cfg` must not say something else.
+    /// Returns the lines of `zoo.cfg` that reconfigurations do not change. Drops the client port keys if the
+    /// new configuration has that port, so that the two cannot conflict.
     private String fixedPart(String text, EnsembleConfig config) {
         Member own = config.member(self);
         StringBuilder kept = new StringBuilder();
@@ -134,8 +134,8 @@ public final class MembershipFiles {
         return kept.toString();
     }
 
-    /// Clients are served where they were if the new list does not say where. If only the old one has said it,
-    /// `zoo.cfg` does so from now on.
+    /// If the old `server.N` line has client ports and the new one has none, the ports must stay. Returns the
+    /// lines that keep them in `zoo.cfg`.
     private String formerClientPorts(String text, EnsembleConfig config) {
         Member own = config.member(self);
         Member former = own == null || own.hasClientAddress() ? null : former();
@@ -154,7 +154,7 @@ public final class MembershipFiles {
                 + "\n";
     }
 
-    /// This server's line before the change.
+    /// Returns this server's `server.N` line before the change.
     private @Nullable Member former() {
         try {
             return DynamicFiles.read(file, path -> disk.exists(path) ? read(path) : null)
@@ -195,7 +195,7 @@ public final class MembershipFiles {
         return text.substring(0, end);
     }
 
-    /// An odd number of them: the entry goes on in the next line.
+    /// Whether the line ends with an odd number of backslashes, which continues the entry on the next line.
     private static boolean endsWithBackslash(String line) {
         int backslashes = 0;
         while (backslashes < line.length() && line.charAt(line.length() - 1 - backslashes) == '\\') {

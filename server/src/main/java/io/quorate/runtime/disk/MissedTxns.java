@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// What a learner has missed, from the log files: each txn as a proposal, and its commit.
+/// Streams the txns that a learner has missed from the log files, each as a proposal and a commit.
 public final class MissedTxns implements LongMessage {
     private static final int PIECE_BYTES = 64 << 10;
 
@@ -27,16 +27,16 @@ public final class MissedTxns implements LongMessage {
         this(log, order, PIECE_BYTES);
     }
 
-    /// @param pieceBytes a piece ends with the txn that makes it so long
+    /// @param chunkBytes a chunk ends with the txn that reaches this size
     public MissedTxns(TxnLog log, Effect.SendLog order, int pieceBytes) {
         this.log = log;
         this.order = order;
         this.pieceBytes = pieceBytes;
     }
 
-    /// Whether the log files prove that a learner can be sent what it has missed. Reads all of that.
+    /// Checks that the log files hold all txns that a learner has missed, by reading those txns.
     ///
-    /// @param isWanted whether anybody still waits for the answer
+    /// @param isWanted whether the learner is still connected
     public static Event survey(TxnLog log, Effect.SurveyLog order, BooleanSupplier isWanted) {
         try (HistoryReader txns = log.history(order.learners(), order.upTo())) {
             Zxid next = Zxid.UNKNOWN;
@@ -45,10 +45,10 @@ public final class MissedTxns implements LongMessage {
                 next = next.equals(Zxid.UNKNOWN) ? txn.zxid() : next;
                 bytes += txn.bytes().length + PeerCodec.COMMITTED_HEAD_BYTES;
                 if (bytes > order.mostBytes()) {
-                    return new Event.LogUnproven(order.link(), "what it missed is longer");
+                    return new Event.LogUnproven(order.link(), "the missed txns are too large for a DIFF");
                 }
                 if (!isWanted.getAsBoolean()) {
-                    return new Event.LogUnproven(order.link(), "it has gone");
+                    return new Event.LogUnproven(order.link(), "the learner has disconnected");
                 }
             }
             return new Event.LogSurveyed(order.link(), txns.before(), next);

@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Writes snapshots in the background and purges what they make superfluous. The log has every txn, so a
-/// failure of either is reported and does not end the server.
+/// Writes snapshots in the background, and purges old snapshots and log files. The log has every txn, so a
+/// failure of either is logged and does not stop the server.
 public final class SnapshotThread {
     private static final Logger LOG = LoggerFactory.getLogger("io.quorate.Snapshot");
 
@@ -54,7 +54,7 @@ public final class SnapshotThread {
                 Thread.ofPlatform().name("snapshot").daemon().factory());
     }
 
-    /// Purges now and again after each `interval`, instead of what was said before.
+    /// Purges now and then after each `interval`. Replaces the previous schedule.
     ///
     /// @param interval zero for never
     public synchronized void purgeEvery(Duration interval, int retainedSnapshots) {
@@ -85,7 +85,7 @@ public final class SnapshotThread {
             condition.succeeded(kind);
         } catch (Invariant.Broken e) {
             throw e;
-        } catch (RuntimeException e) { // the edge of the thread: the next attempt may succeed
+        } catch (RuntimeException e) { // not fatal: the next attempt may succeed
             String sentence = consequence + ": " + (e instanceof StorageFailure ? e.getMessage() : e);
             LOG.warn("{}", sentence, e);
             condition.failed(kind, sentence);
@@ -96,8 +96,8 @@ public final class SnapshotThread {
         try {
             executor.execute(() -> fatalErrors.guarded("snapshot", ExitCode.SNAPSHOT, () -> write(tree)));
         } catch (RejectedExecutionException e) {
-            // The server is about to stop; the log has it all.
-            LOG.info("No snapshot at {} any more: the server stops", tree.zxid());
+            // The server is stopping, and the log has every txn.
+            LOG.info("Skipped the snapshot at {}: the server is stopping", tree.zxid());
         }
     }
 
@@ -124,9 +124,9 @@ public final class SnapshotThread {
         LOG.info("Snapshot taken in {} ms, up to {}", TimeUnit.NANOSECONDS.toMillis(tookNanos), tree.zxid());
     }
 
-    /// Writes a snapshot for an operator and waits for it. The log has everything, so a failure ends nothing.
+    /// Writes a snapshot that an operator requested, and waits for it. A failure does not stop the server.
     ///
-    /// @throws IOException if there is none, and why
+    /// @throws IOException if the snapshot cannot be written
     public SnapshotExport export(Tree tree) throws IOException, InterruptedException {
         Callable<SnapshotExport> work = () -> {
             long began = System.nanoTime();
@@ -137,14 +137,14 @@ public final class SnapshotThread {
         try {
             return executor.submit(work).get();
         } catch (RejectedExecutionException e) {
-            throw new IOException("the server is about to stop", e);
+            throw new IOException("the server is stopping", e);
         } catch (ExecutionException e) {
             throw new IOException(
                     e.getCause() == null ? e.getMessage() : e.getCause().getMessage(), e);
         }
     }
 
-    /// Lets a snapshot that is being written be finished, within reason; what is left of it does no harm.
+    /// Waits up to `timeout` for a running snapshot, and then interrupts it. An unfinished file is harmless.
     public void stop(Duration patience) throws InterruptedException {
         executor.shutdown();
         if (!executor.awaitTermination(patience.toMillis(), TimeUnit.MILLISECONDS)) {

@@ -20,29 +20,29 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Carries out what concerns the disk, in the order it was asked for, and says when it is durable.
+/// Executes the replica's storage commands in order, and reports when they are durable.
 ///
-/// What waits is one batch of {@link StorageWork}. While that goes on the next orders gather,
-/// so the flushes grow with the load and a single txn waits for nobody.
+/// All queued commands form one batch of {@link StorageWork}. New commands queue up while a batch runs, so
+/// batches grow with the load and a single txn is not delayed.
 ///
-/// To wake a thread and to be woken by it takes about as long as a good disk needs for a txn. So whoever orders may
-/// also wait for the disk himself, if nobody else wants anything of him.
+/// A hand-off to this thread and back takes about as long as a flush on a fast disk. So an otherwise idle
+/// caller may flush on its own thread; see {@link #canExecuteInline}.
 public final class StorageThread {
     private static final Logger LOG = LoggerFactory.getLogger("io.quorate.Storage");
 
-    /// What may wait for the disk before the replica gets no more writes. The replica keeps a decoded copy of each
-    /// txn, so this takes twice as much of the heap.
+    /// Back-pressure: above this many queued bytes, the replica takes no more requests. The replica also keeps
+    /// a decoded copy of each txn, so the queue costs twice this much heap.
     private static final long LIMIT_BYTES = Math.clamp(Runtime.getRuntime().maxMemory() / 16, 4L << 20, 128L << 20);
 
-    /// Taken from the mailbox at a time, so that there is room again after a few flushes.
+    /// The size of a batch. It is small enough that the mailbox has room again after a few flushes.
     private static final long BATCH_BYTES = 2L << 20;
 
-    /// More than so many txns at a time mean that more are on their way.
+    /// A batch with more txns indicates load, so it goes to the storage thread.
     private static final int FEW_TXNS = 2;
 
     private static final long QUICK_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
-    /// What anything costs besides its content; on a leader that includes a version of the tree.
+    /// The memory overhead of a queued command. On a leader, it includes a version of the tree.
     private static final int ITEM_BYTES = 512;
 
     private final DataDirectory directory;
@@ -52,16 +52,16 @@ public final class StorageThread {
     private final Mailbox<Effect.StorageOrder> mailbox = new Mailbox<>(LIMIT_BYTES, StorageThread::weightBytes);
     private final Thread thread;
 
-    /// What has been left in the mailbox and is not done. Changed by whoever orders, and by this thread.
+    /// The number of commands that are queued or running. Both the caller and the storage thread update it.
     private final AtomicInteger unfinished = new AtomicInteger();
 
     private volatile long lastFlushNanos;
 
-    /// When the oldest order that waits was left here, 0 if none does; now and then that of the next one.
+    /// When the oldest queued command was added; 0 if none is queued. A race may record a later command instead.
     private volatile long oldestNanos;
 
-    /// @param membership null where no configuration ever changes
-    /// @param done is told what has become durable; must not wait for this thread
+    /// @param membership null if reconfiguration is disabled
+    /// @param done receives the completion events; must not block on this thread
     /// @param flushWarningMillis a flush that takes longer is logged
     public StorageThread(
             DataDirectory directory,
@@ -79,7 +79,7 @@ public final class StorageThread {
         warnAfter(flushWarningMillis);
     }
 
-    /// Flushes that take longer are logged.
+    /// Sets the duration above which a flush causes a warning.
     public void warnAfter(int millis) {
         flushWarningNanos = TimeUnit.MILLISECONDS.toNanos(millis);
     }
@@ -88,13 +88,13 @@ public final class StorageThread {
         thread.start();
     }
 
-    /// Returns once all that was asked for is done.
+    /// Returns when all queued commands are done.
     public void stop() throws InterruptedException {
         mailbox.close();
         thread.join();
     }
 
-    /// Whether the disk keeps up. Once it does again, an answer follows that wakes the replica.
+    /// Whether the queue is below its limit. After it has drained, a completion event wakes the replica.
     public boolean hasRoom() {
         return mailbox.hasRoom();
     }
@@ -107,7 +107,7 @@ public final class StorageThread {
         mailbox.add(orders);
     }
 
-    /// Whether `orders` are better carried out by whoever has them: few txns for a quick disk that does nothing else.
+    /// Whether the caller should execute `commands` itself: they are few appends, and the disk is fast and idle.
     public boolean isWorthWaitingFor(List<Effect.StorageOrder> orders) {
         return !orders.isEmpty()
                 && orders.size() <= FEW_TXNS
@@ -116,8 +116,8 @@ public final class StorageThread {
                 && orders.stream().allMatch(Effect.Append.class::isInstance);
     }
 
-    /// In the calling thread, which must be the one that calls {@link #add}; as long as {@link #isWorthWaitingFor}
-    /// says so.
+    /// Executes the commands on the calling thread, which must be the thread that calls {@link #add}. Allowed
+    /// only if {@link #canExecuteInline} returns true.
     public void carryOut(List<Effect.StorageOrder> orders) {
         long began = System.nanoTime();
         storageWork.carryOut(orders);
@@ -142,7 +142,7 @@ public final class StorageThread {
         }
     }
 
-    /// @param sinceNanos 0 if that is not known
+    /// @param sinceNanos when the oldest command was queued; 0 if unknown
     private void account(int orders, long sinceNanos) {
         measurements.add(Metric.SYNC_PROCESSOR_BATCH_SIZE, orders);
         if (sinceNanos != 0) {

@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Turns what a replica wants of its disk into operations, in the calling thread, and tells what has become durable.
+/// Executes the replica's storage commands on the calling thread, and reports what has become durable.
 ///
-/// Group commit: consecutive txns of a batch are appended and then flushed once; everything else is done after a flush
-/// of what was appended before it.
+/// Group commit: consecutive txns of a batch are appended and then flushed once. Any other command first
+/// flushes the txns before it.
 public final class StorageWork {
     private static final Logger LOG = LoggerFactory.getLogger("io.quorate.Storage");
 
@@ -34,9 +34,9 @@ public final class StorageWork {
     private final Consumer<Tree> snapshots;
     private final Consumer<Event> done;
 
-    /// @param membership null where no configuration ever changes
-    /// @param snapshots is given the trees to write with {@link DataDirectory#writeSnapshot}, whenever it likes
-    /// @param done is told what has become durable, in order
+    /// @param membership null if reconfiguration is disabled
+    /// @param snapshots receives the trees to write with {@link DataDirectory#writeSnapshot}; may write them later
+    /// @param done receives the completion events, in order
     public StorageWork(
             DataDirectory directory,
             @Nullable MembershipFiles membership,
@@ -45,7 +45,7 @@ public final class StorageWork {
         this(directory, membership, TtlForms.MARKED, directory.log()::flush, snapshots, done);
     }
 
-    /// @param flush flushes the directory's log, and may look at the clock meanwhile
+    /// @param flush flushes the directory's log; may also measure the time
     StorageWork(
             DataDirectory directory,
             @Nullable MembershipFiles membership,
@@ -61,9 +61,9 @@ public final class StorageWork {
         this.done = done;
     }
 
-    /// Reads what is on disk; from then on orders can be carried out.
+    /// Recovers the state from disk. Must be called before any command is executed.
     ///
-    /// @throws io.quorate.storage.StorageFailure if that is not a state this server may have
+    /// @throws io.quorate.storage.StorageFailure if the files do not hold a valid state
     public static Recovered recover(DataDirectory directory) {
         return recover(directory, new TreeRecovery(TtlForms.MARKED));
     }
@@ -80,16 +80,16 @@ public final class StorageWork {
                 directory.readers().read());
     }
 
-    /// Does all of it, in order. Each answer is given as soon as it is true.
+    /// Executes the commands in order, and reports each result as soon as it is durable.
     ///
-    /// @throws io.quorate.storage.StorageFailure if the disk fails; nothing may be asked for after that
+    /// @throws io.quorate.storage.StorageFailure if the disk fails; no further command may be executed then
     public void carryOut(List<? extends Effect.StorageOrder> orders) {
         boolean unflushed = false;
         for (Effect.StorageOrder order : orders) {
             if (order instanceof Effect.Append(LoggedTxn txn)) {
                 unflushed = true;
                 if (directory.log().add(txn)) {
-                    // Each flush is reported: the replica takes a disk that is silent for long as stalled.
+                    // Report each flush: the replica considers the disk stalled if it reports no progress.
                     flush();
                     unflushed = false;
                 }
@@ -118,7 +118,7 @@ public final class StorageWork {
                 done.accept(new Event.EpochsSaved(accepted, current));
             }
             case Effect.SaveConfigurations(Configurations configurations) ->
-                Invariant.present(membership, "no place for %s", configurations).save(configurations);
+                Invariant.present(membership, "no membership files to save %s", configurations).save(configurations);
             case Effect.SaveReaders(var bytes) -> directory.readers().write(bytes);
             case Effect.TruncateLog(Zxid zxid) -> truncate(zxid);
             case Effect.InstallSnapshot(Tree tree) -> {
@@ -130,7 +130,7 @@ public final class StorageWork {
                 done.accept(new Event.SnapshotInstalled(tree.zxid()));
             }
             case Effect.TakeSnapshot(Tree tree) -> {
-                // Begins a new log file, so that the old ones can be purged one day.
+                // Roll the log, so that the old files can be purged later.
                 directory.log().roll();
                 snapshots.accept(tree);
             }

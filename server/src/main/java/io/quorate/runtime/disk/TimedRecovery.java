@@ -8,7 +8,7 @@ import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.storage.TreeLoader;
 import io.quorate.tree.Tree;
 
-/// A {@link TreeRecovery} that knows afterwards what took how long: the snapshot, and the log behind it.
+/// Wraps a {@link TreeRecovery}, and measures how long it takes to load the snapshot and to replay the log.
 public final class TimedRecovery implements TreeLoader<Tree> {
     private final TreeRecovery recovery;
     private long snapshotBeganNanos = System.nanoTime();
@@ -43,7 +43,7 @@ public final class TimedRecovery implements TreeLoader<Tree> {
         return recovery.apply(state, txn);
     }
 
-    /// All has been recovered, just now.
+    /// Records the measurements. Call it right after recovery.
     public void tell(Measurements measurements) {
         measurements.took(Metric.STARTUP_SNAP_LOAD_TIME, logBeganNanos - snapshotBeganNanos);
         measurements.took(Metric.STARTUP_TXNS_LOAD_TIME, System.nanoTime() - logBeganNanos);

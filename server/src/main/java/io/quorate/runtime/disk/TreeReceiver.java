@@ -7,7 +7,7 @@ import io.quorate.replica.LinkId;
 import io.quorate.transport.quorum.SnapshotReceiver;
 import io.quorate.tree.TreeBuilder;
 
-/// A snapshot on its way becomes a tree.
+/// Builds a tree from a snapshot while it is being received.
 public record TreeReceiver(Zxid zxid, TreeBuilder builder) implements SnapshotReceiver {
     @Override
     public SnapshotSink sink() {

@@ -8,7 +8,7 @@ import io.quorate.tree.Tree;
 import io.quorate.tree.TreeBuilder;
 import io.quorate.tree.TtlForms;
 
-/// Makes the tree out of what is on disk, by the same means that change it live.
+/// Rebuilds the tree from a snapshot and the log. Txns are applied by the same code as in normal operation.
 public final class TreeRecovery implements TreeLoader<Tree> {
     private final TtlForms forms;
     private TreeBuilder builder;

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// The pages of a server: ZooKeeper's HTTP commands, its health, and its metrics.
+/// Routes the admin server's requests: ZooKeeper's HTTP commands, health checks, metrics and the console.
 final class AdminPages implements WebAnswers {
     private static final String TEXT = "text/plain";
     private static final String JSON = "application/json";
@@ -71,7 +71,7 @@ final class AdminPages implements WebAnswers {
                 WebResponse.text(
                         404,
                         TEXT,
-                        "There is nothing here. There is " + (pages.isEmpty() ? "" : "/console, ") + commandsPath
+                        "Not found. Available paths: " + (pages.isEmpty() ? "" : "/console, ") + commandsPath
                                 + ", /live, /ready, /health and /metrics.\n");
         };
     }
@@ -118,7 +118,7 @@ final class AdminPages implements WebAnswers {
         return good ? WebResponse.text(200, TEXT, word + "\n") : WebResponse.text(503, TEXT, "not " + word + "\n");
     }
 
-    /// For Prometheus, also where it has a port of its own.
+    /// Serves `/metrics`, and every request on a Prometheus port.
     static WebResponse metrics(Prometheus prometheus, WebRequest request) {
         String accepted = request.header("accept");
         return new WebResponse(200, prometheus.type(accepted), Map.of(), out -> prometheus.write(accepted, out));
@@ -129,7 +129,7 @@ final class AdminPages implements WebAnswers {
                 405,
                 TEXT,
                 Map.of("allow", allowed),
-                out -> out.write("This cannot be asked for in this way.\n"
+                out -> out.write("Method not allowed.\n"
                         .getBytes(java.nio.charset.StandardCharsets.US_ASCII)));
     }
 }

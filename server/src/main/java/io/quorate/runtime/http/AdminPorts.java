@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Opens the HTTP ports for operators. One that cannot be had is no reason not to serve clients: several servers on one
-/// machine all want the usual one.
+/// Opens the admin port and the metrics ports. If one is in use, the server still serves clients: several
+/// servers on one machine often share the same default port.
 public final class AdminPorts {
     private static final Logger LOG = LoggerFactory.getLogger(AdminPorts.class);
 
@@ -71,7 +71,7 @@ public final class AdminPorts {
         }
     }
 
-    /// By a timer and not by scrapes, which may come at any interval or not yet at all.
+    /// A timer advances the window, because scrapes may come at any interval or not at all.
     private QuantileWindow startWindow(LiveServerStats stats) {
         QuantileWindow window = new QuantileWindow(stats);
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
@@ -103,9 +103,9 @@ public final class AdminPorts {
         shutdown.add(web::close);
         try {
             int bound = web.start(InetSocketAddress.createUnresolved(host, port));
-            LOG.info("Port {} of {} is for {}", bound, host, purpose);
+            LOG.info("Listening on port {} of {} for {}", bound, host, purpose);
         } catch (PortUnavailableException e) {
-            LOG.warn("{} Clients are served all the same; {} chooses another port.", e.getMessage(), key);
+            LOG.warn("{} The server still serves clients; set {} to use another port.", e.getMessage(), key);
         }
     }
 }

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Who may use the HTTP commands that need authorization, and the form of their answers.
+/// Checks the authorization of protected HTTP commands, and formats their JSON replies.
 final class AuthorizedCommands {
-    /// What a command does for somebody who may use it.
+    /// The body of a command. It runs only for an authorized caller.
     interface Work {
         WebResponse answer(Tree tree) throws Refusal, InterruptedException;
     }
@@ -30,7 +30,7 @@ final class AuthorizedCommands {
         this.authorizer = new HttpAuthorizer(config.auth());
     }
 
-    /// @param command its proper name
+    /// @param command the command's primary name
     WebResponse answer(String command, WebRequest request, Work work) {
         try {
             Tree tree = stats.tree();
@@ -43,7 +43,7 @@ final class AuthorizedCommands {
             return json(e.status(), command, new Fields(), e.getMessage(), Map.of());
         } catch (InterruptedException ignored) {
             Thread.currentThread().interrupt();
-            return json(503, command, new Fields(), "The server is about to end.", Map.of());
+            return json(503, command, new Fields(), "The server is stopping.", Map.of());
         }
     }
 
@@ -55,7 +55,7 @@ final class AuthorizedCommands {
     }
 
     private void check(WebRequest request, Tree tree) throws Refusal {
-        // Browsers send the header Authorization to another site only after asking it.
+        // No cross-site check is needed: browsers send `Authorization` to another site only after a CORS preflight.
         guard.check(request, false);
         Znode root = tree.find("/");
         HttpAuthorizer.Verdict verdict = authorizer.judge(request, root == null ? List.of() : root.acl());

@@ -4,8 +4,8 @@ import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.transport.web.WebRequest;
 import java.util.Set;
 
-/// Keeps web pages of other sites away from a port that relies on being reachable from this machine only: a browser on
-/// the machine sends requests for any page that it shows.
+/// Protects a loopback-only admin port from web pages of other sites. A browser on the same machine can reach
+/// the port on behalf of any page.
 final class BrowserGuard {
     /// Values of the header `Sec-Fetch-Site`, which browsers set and pages cannot.
     private static final Set<String> OTHER_SITES = Set.of("cross-site", "same-site");
@@ -13,14 +13,15 @@ final class BrowserGuard {
     private final String host;
     private final boolean enabled;
 
-    /// A token or HTTPS keeps such pages out already, and proxies may then pass on any name.
+    /// The guard is off with a token or HTTPS. These already keep such pages out, and proxies may forward any
+    /// host name.
     BrowserGuard(ServerConfig.Admin admin) {
         boolean httpsOnly = admin.tls() != null && !admin.tls().alsoPlain();
         this.host = admin.host();
         this.enabled = admin.token() == null && !httpsOnly && HostHeader.isLoopback(host);
     }
 
-    /// @param isChange whether the request does more than read; a page can send it without reading the reply
+    /// @param isChange whether the request changes something; a page can send it even if it cannot read the reply
     void check(WebRequest request, boolean isChange) throws Refusal {
         if (!enabled) {
             return;

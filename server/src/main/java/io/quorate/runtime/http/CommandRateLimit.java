@@ -2,7 +2,7 @@ package io.quorate.runtime.http;
 
 import java.time.Duration;
 
-/// Lets through one call in each interval. From any thread.
+/// Allows one call per interval. Thread-safe.
 final class CommandRateLimit {
     private final long intervalNanos;
     private long lastNanos;

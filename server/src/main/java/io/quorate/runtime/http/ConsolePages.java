@@ -6,17 +6,17 @@ import io.quorate.runtime.monitoring.LiveServerStats;
 import io.quorate.transport.web.WebAnswers;
 import java.util.function.Supplier;
 
-/// Pages that another jar adds to the HTTP port, such as the console. They are found as a service, so that a server
-/// without them needs none of their libraries.
+/// Pages that another jar, such as the console, adds to the admin server. They are loaded with `ServiceLoader`,
+/// so a server without them needs none of their libraries.
 public interface ConsolePages extends WebAnswers, AutoCloseable {
     boolean serves(String path);
 
     @Override
     void close();
 
-    /// Named in `META-INF/services`.
+    /// Registered in `META-INF/services`.
     interface Provider {
-        /// @param clients where this server takes clients: `host:port`
+        /// @param clients supplies this server's client address as `host:port`
         ConsolePages open(LiveServerStats stats, RecentEvents events, Supplier<String> clients, ServerConfig config);
     }
 }

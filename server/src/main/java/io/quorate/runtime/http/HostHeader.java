@@ -24,8 +24,8 @@ public final class HostHeader {
 
     private HostHeader() {}
 
-    /// @param asked the header `Host`
-    /// @param host under which operators reach this server
+    /// @param hostHeader the value of the header `Host`
+    /// @param host the configured address of the admin server
     public static boolean isOwn(String asked, String host) {
         return isOwn(asked, host, HOSTS_FILE);
     }
@@ -35,7 +35,7 @@ public final class HostHeader {
         return OWN_NAME.matcher(name).matches() || name.equalsIgnoreCase(host) || isLoopbackIn(hostsFile, name);
     }
 
-    /// Only the machine's administrator can write that file.
+    /// The hosts file is trusted, because only the machine's administrator can write it.
     private static boolean isLoopbackIn(Path hostsFile, String name) {
         try (Stream<String> lines = Files.lines(hostsFile, StandardCharsets.ISO_8859_1)) {
             return lines.map(line -> line.split("#", 2)[0].strip().split("\\s+", -1))
@@ -61,7 +61,7 @@ public final class HostHeader {
 
     /// The message for a request that is rejected because of this header.
     static String rejection(String asked) {
-        return "This server answers by its address, and not to the name " + asked
+        return "This server does not accept the host name" + asked
                 + ". Use localhost or 127.0.0.1, or add the name to a loopback line of " + HOSTS_FILE + ".";
     }
 }

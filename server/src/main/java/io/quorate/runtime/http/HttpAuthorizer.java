@@ -8,12 +8,12 @@ import io.quorate.transport.web.WebRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/// Who asks over HTTP, by the header `Authorization: SCHEME CREDENTIALS`, and whether that is somebody who may do
-/// everything with a znode.
+/// Authenticates an HTTP request by its header `Authorization: SCHEME CREDENTIALS`, and checks that the caller
+/// has all permissions on a znode.
 ///
-/// `digest user:password`, `ip`, and `x509` for the certificate of the TLS connection, as with ZooKeeper.
+/// As in ZooKeeper, the schemes are `digest user:password`, `ip`, and `x509` for the TLS client certificate.
 final class HttpAuthorizer {
-    /// What is missing, in ZooKeeper's words.
+    /// The result, with ZooKeeper's status and message.
     enum Verdict {
         ENOUGH(200, ""),
         MISSING(401, "Auth info is missing for the command"),
@@ -45,7 +45,7 @@ final class HttpAuthorizer {
         this.settings = settings;
     }
 
-    /// @param acl of the znode that counts
+    /// @param acl the ACL of the znode that guards the command
     Verdict judge(WebRequest request, List<Acl> acl) {
         String header = request.header("authorization");
         if (header == null) {
@@ -55,7 +55,7 @@ final class HttpAuthorizer {
         if (identities.isEmpty()) {
             return Verdict.NONE;
         }
-        // To ask for all at once would ask for any of them.
+        // Check each permission separately: a combined mask would match if any one of them is granted.
         return EACH.stream().allMatch(permission -> settings.allows(acl, permission, identities))
                 ? Verdict.ENOUGH
                 : Verdict.TOO_LITTLE;

@@ -1,6 +1,6 @@
 package io.quorate.runtime.http;
 
-/// A command is not carried out; `status` is the HTTP status that says so, and the message tells why.
+/// Rejects an HTTP command with a status code and a message for the caller.
 final class Refusal extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -12,7 +12,8 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// ZooKeeper's HTTP command `shed_connections`: some clients are to go to other servers, as after a restart of these.
+/// ZooKeeper's HTTP command `shed_connections`. It closes a share of the client connections to rebalance the
+/// load, for example after other servers have restarted.
 final class ShedPage {
     private static final Logger LOG = LoggerFactory.getLogger("io.quorate.Clients");
 

@@ -22,11 +22,10 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// ZooKeeper's HTTP commands that carry whole snapshots: `snapshot` gives one out, `restore` takes one in and puts it
-/// in the place of everything.
+/// ZooKeeper's HTTP commands `snapshot`, which downloads a snapshot, and `restore`, which replaces the whole
+/// state with an uploaded one.
 ///
-/// Neither holds up anybody while bytes are on their way: what is given out is a file, and what comes in is a tree of
-/// its own until it is complete.
+/// Transfers do not block the server: a download is read from a file, and an upload is built into a separate tree.
 public final class SnapshotPages {
     private static final Logger LOG = LoggerFactory.getLogger("io.quorate.Snapshot");
 
@@ -35,10 +34,10 @@ public final class SnapshotPages {
     private static final Map<String, String> NAMES =
             Map.of(SNAPSHOT, SNAPSHOT, "snap", SNAPSHOT, RESTORE, RESTORE, "rest", RESTORE);
 
-    /// In a snapshot, besides its path and its data.
+    /// The size of a znode in a snapshot, without its path and data.
     private static final long ZNODE_BYTES = 76;
 
-    /// For the log, which grows meanwhile.
+    /// Disk space to leave free for the log, which keeps growing.
     private static final long RESERVE_BYTES = 64L << 20;
 
     private final ServerConfig config;
@@ -60,12 +59,12 @@ public final class SnapshotPages {
         this.restoreTurns = new CommandRateLimit(config.admin().snapshots().interval());
     }
 
-    /// Whether `name` is one of the commands', be it the proper one or not.
+    /// Whether `name` is the primary name or an alias of one of the two commands.
     static boolean knows(String name) {
         return NAMES.containsKey(name);
     }
 
-    /// How the command is asked for.
+    /// Returns the HTTP method that the command requires.
     static String method(String name) {
         return RESTORE.equals(NAMES.get(name)) ? "POST" : "GET";
     }
@@ -78,21 +77,21 @@ public final class SnapshotPages {
 
     private void checkSettings(boolean enabled, String key) throws Refusal {
         if (!enabled) {
-            throw new Refusal(503, "This is switched off by " + key + "=false.");
+            throw new Refusal(503, "This command is disabled by " + key + "=false.");
         }
         if (!config.storage().snapshotForm().sections().lastZxid()) {
-            throw new Refusal(500, "This needs serializeLastProcessedZxid.enabled=true.");
+            throw new Refusal(500, "This command requires serializeLastProcessedZxid.enabled=true.");
         }
     }
 
-    /// A server whose disk is full ends.
+    /// Rejects a snapshot that would fill the disk, because a full disk stops the server.
     private void checkRoom(Tree tree) throws Refusal {
         long needed = tree.approximateDataSize() + ZNODE_BYTES * tree.znodeCount();
         long free = config.directories().snapshots().toFile().getUsableSpace();
         if (free < needed + RESERVE_BYTES) {
             throw new Refusal(
                     500,
-                    "This takes some %d bytes in %s, which has %d left."
+                    "The snapshot needs about %d bytes in %s, but only %d are free."
                             .formatted(needed, config.directories().snapshots(), free));
         }
     }
@@ -102,12 +101,12 @@ public final class SnapshotPages {
             measurements.count(tooMany);
             throw new Refusal(
                     429,
-                    "This can be done once in %d ms, as admin.rateLimiterIntervalInMS says."
+                    "This command is allowed once every %d ms (admin.rateLimiterIntervalInMS)."
                             .formatted(config.admin().snapshots().interval().toMillis()));
         }
     }
 
-    // ---- out
+    // ---- snapshot
 
     private WebResponse snapshot(WebRequest request, Tree tree) throws Refusal, InterruptedException {
         checkSettings(config.admin().snapshots().mayTake(), "admin.snapshot.enabled");
@@ -140,11 +139,11 @@ public final class SnapshotPages {
         try {
             export.content().close();
         } catch (IOException e) {
-            LOG.debug("Closing {} failed, which was only read", export.name(), e);
+            LOG.debug("Cannot close {} after reading it", export.name(), e);
         }
     }
 
-    // ---- in
+    // ---- restore
 
     private WebResponse restore(WebRequest request) throws Refusal, InterruptedException {
         checkSettings(config.admin().snapshots().mayRestore(), "admin.restore.enabled");
@@ -152,8 +151,7 @@ public final class SnapshotPages {
         if (!config.membership().standalone() && !forced) {
             throw new Refusal(
                     409,
-                    "This server belongs to an ensemble, all of which would get this state and lose what it has;"
-                            + " with ?force=true its leader does that.");
+                    "This server belongs to an ensemble, and a restore replaces the data on all its servers." + " To do that, send the request to the leader with ?force=true.");
         }
         take(restoreTurns, Metric.RESTORE_RATE_LIMITED_COUNT);
         long began = System.nanoTime();
@@ -165,7 +163,7 @@ public final class SnapshotPages {
                 throw new Refusal(
                         500,
                         restored == null
-                                ? "The snapshot is on this server's disk, but no leader has been found since."
+                                ? "The snapshot is on this server's disk, but no leader has been elected since."
                                 : "The snapshot was not restored: " + restored.objection() + ".");
             }
             measurements.took(Metric.RESTORE_TIME, System.nanoTime() - began);
@@ -184,7 +182,7 @@ public final class SnapshotPages {
             return builder.build(zxid);
         } catch (IOException | MalformedException e) {
             throw new Refusal(
-                    500, "What was sent is not a whole snapshot, and nothing was changed: " + e.getMessage() + ".");
+                    500, "The request body is not a complete snapshot, so nothing was changed:" + e.getMessage() + ".");
         }
     }
 }

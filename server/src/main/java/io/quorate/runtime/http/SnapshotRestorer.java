@@ -11,25 +11,25 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Hands to the replica what an operator wants restored, and waits for what becomes of it.
+/// Passes an uploaded snapshot to the replica, and waits for the result of the restore.
 public final class SnapshotRestorer {
-    /// A large state takes its time on the way to the disk, and then somebody must lead again.
+    /// Allows for writing a large snapshot and for the election that follows.
     private static final int PATIENCE_MINUTES = 10;
 
     private final Consumer<Event> inbox;
     private final BlockingQueue<Effect.Restored> outcomes = new ArrayBlockingQueue<>(1);
 
-    /// Instead of `synchronized`: in Java 21, a virtual thread in there keeps its carrier while it waits, and the
-    /// election that follows a restore needs some.
+    /// Not `synchronized`: in Java 21, a virtual thread that blocks inside a monitor pins its carrier, and the
+    /// election after a restore needs carriers.
     private final Lock turn = new ReentrantLock();
 
     public SnapshotRestorer(Consumer<Event> inbox) {
         this.inbox = inbox;
     }
 
-    /// One at a time. Returns once clients are served with it, or never will be.
+    /// Returns when clients are served with the restored state, or the restore has failed. Runs one restore at a time.
     ///
-    /// @return null if nobody leads for long afterwards, or the server ends
+    /// @return null on timeout: no leader was elected, or the server is stopping
     Effect.@Nullable Restored restore(Tree tree) throws InterruptedException {
         turn.lockInterruptibly();
         try {
@@ -41,9 +41,9 @@ public final class SnapshotRestorer {
         }
     }
 
-    /// From the replica's thread, which does not wait.
+    /// Called on the replica thread. Does not block.
     public void ended(Effect.Restored outcome) {
-        // Nobody waits any more for one that finds no room.
+        // If the queue is full, the caller has already timed out, and the result can be dropped.
         var unused = outcomes.offer(outcome);
     }
 }

@@ -19,10 +19,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Lets those in who know this server's token. Programs say it in a header (RFC 6750), browsers in a cookie,
-/// which they get when they come with `?token=`.
+/// Admits only requests with this server's token. Programs send it as a bearer token (RFC 6750). Browsers send
+/// a cookie, which they get by opening a URL with `?token=`.
 final class TokenAuthenticator implements WebAnswers {
-    /// For those who only want to know whether the server is there, such as supervisors.
+    /// Liveness and readiness probes need no token.
     private static final Set<String> OPEN = Set.of("/live", "/ready");
 
     private static final String BEARER = "Bearer ";
@@ -39,7 +39,7 @@ final class TokenAuthenticator implements WebAnswers {
         this.behind = behind;
     }
 
-    /// @param file with the token in it; made if it is not there, for the server's own user alone
+    /// @param file the token file; if it is missing, it is created, readable only by the server's user
     static TokenAuthenticator with(Path file, WebAnswers behind) {
         try {
             if (!Files.exists(file)) {
@@ -48,7 +48,7 @@ final class TokenAuthenticator implements WebAnswers {
             String secret = Files.readString(file).strip();
             if (secret.isEmpty()) {
                 throw new IOException(file
-                        + " should hold the token for the HTTP pages, and is empty; without it, a new one is made");
+                        + " is empty: write the admin token into it, or delete it to generate a new token");
             }
             return new TokenAuthenticator(file, secret, behind);
         } catch (IOException e) {
@@ -81,8 +81,8 @@ final class TokenAuthenticator implements WebAnswers {
         if (TokenForm.isFor(request)) {
             return TokenForm.answer(request, file.toAbsolutePath().toString());
         }
-        byte[] sentence = ("This page is for those who know the token in " + file.toAbsolutePath()
-                        + " on the server: say it in the header Authorization (Bearer TOKEN), or come with ?token=TOKEN.\n")
+        byte[] sentence = ("This page requires the token in " + file.toAbsolutePath()
+                        + " on the server: send the header 'Authorization: Bearer TOKEN', or add ?token=TOKEN.\n")
                 .getBytes(StandardCharsets.UTF_8);
         return new WebResponse(
                 401, "text/plain; charset=utf-8", Map.of("www-authenticate", "Bearer"), out -> out.write(sentence));
@@ -100,7 +100,7 @@ final class TokenAuthenticator implements WebAnswers {
                         .anyMatch(cookie -> isSecret(cookie.substring(COOKIE.length())));
     }
 
-    /// In the same time whatever was said.
+    /// Compares in constant time.
     private boolean isSecret(@Nullable String said) {
         return said != null
                 && MessageDigest.isEqual(

@@ -5,7 +5,7 @@ import io.quorate.transport.web.WebResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
-/// Asks people with a browser for the token.
+/// The HTML form that asks browser users for the token.
 final class TokenForm {
     private static final String PAGE = """
             <!doctype html>
@@ -42,7 +42,7 @@ final class TokenForm {
         return request.method().equals("GET") && accepted != null && accepted.contains("text/html");
     }
 
-    /// @param file where the token is, on the server
+    /// @param file the path of the token file on the server
     static WebResponse answer(WebRequest request, String file) {
         String languages = request.header("accept-language");
         boolean chinese = languages != null && languages.startsWith("zh");

@@ -1,8 +1,7 @@
-/// The HTTP port for operators: commands, health, metrics, snapshots, and the pages that other jars bring.
+/// The HTTP admin server: commands, health checks, metrics, snapshots, and pages from other jars.
 ///
-/// Relies on {@link io.quorate.transport.web} for HTTP and on {@link io.quorate.admin} for what is told. Promises that
-/// a port that cannot be had keeps no client waiting. What a newcomer gets wrong: the console is not here; it is found
-/// as a service.
+/// {@link io.quorate.transport.web} implements HTTP, and {@link io.quorate.admin} builds the replies. If the port is
+/// in use, the server still serves clients. The console is not in this package; it is loaded as a service.
 @NullMarked
 package io.quorate.runtime.http;
 

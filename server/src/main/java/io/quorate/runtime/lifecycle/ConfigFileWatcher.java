@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The file that the server was started with, read again when it has changed. Contents are compared, not times:
-/// Kubernetes exchanges whole directories behind a link.
+/// Reloads the configuration file when it changes. It compares contents, not modification times, because
+/// Kubernetes swaps whole directories behind a symbolic link.
 public final class ConfigFileWatcher {
     private static final Logger LOG = LoggerFactory.getLogger(ConfigFileWatcher.class);
     private static final int BETWEEN_LOOKS_SECONDS = 5;
@@ -27,14 +27,14 @@ public final class ConfigFileWatcher {
             Thread.ofPlatform().name("configuration").daemon().factory());
     private String last;
 
-    /// @param revised hears of each change that can be used, on a thread of its own
+    /// @param onReload receives each valid change, on the watcher's thread
     public ConfigFileWatcher(Path file, Consumer<Revision> revised) {
         this.file = file;
         this.revised = revised;
         try {
             start = text();
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + file + " once more", e);
+            throw new UncheckedIOException("cannot reread " + file, e);
         }
         last = start;
     }
@@ -57,9 +57,9 @@ public final class ConfigFileWatcher {
             }
         } catch (InvalidConfigException e) {
             LOG.warn(
-                    "{} has changed and cannot be used, so what it said before still counts: {}", file, e.getMessage());
+                    "{} has changed but is invalid, so the previous settings stay in effect: {}", file, e.getMessage());
         } catch (IOException e) {
-            // It is being replaced, or gone: then nothing is said that could count.
+            // The file is being replaced or was deleted. Keep the current settings.
             LOG.debug("{} cannot be read: {}", file, e.toString());
         }
     }

@@ -8,46 +8,46 @@ import java.util.function.IntConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What happens when a thread of the server meets something it cannot go on from: one ERROR with the reason, then the
-/// end of the process. A server that is gone is a case the protocol handles; one that limps is not.
+/// Handles a fatal error in a server thread: logs one ERROR with the cause, and ends the process. The protocol
+/// tolerates a crashed server, but not one that keeps running in a broken state.
 public final class FatalErrorHandler {
     private static final Logger LOG = LoggerFactory.getLogger(FatalErrorHandler.class);
 
     private final IntConsumer halt;
     private final AtomicBoolean ended = new AtomicBoolean();
 
-    /// @param halt ends everything at once, with an exit code; need not return
+    /// @param halt ends the process immediately with an exit code; need not return
     public FatalErrorHandler(IntConsumer halt) {
         this.halt = halt;
     }
 
-    /// A thread that ends the server when `work` fails. It has not been started.
+    /// Returns an unstarted thread that stops the server if `work` throws.
     public Thread thread(String name, ExitCode otherwise, Runnable work) {
         return Thread.ofPlatform().name(name).unstarted(() -> guarded(name, otherwise, work));
     }
 
-    /// Does `work`; whatever it throws ends the server.
+    /// Runs `work`, and stops the server if it throws.
     ///
-    /// @param otherwise the exit code of what has none of its own
+    /// @param defaultCode the exit code for failures that have none of their own
     @SuppressWarnings("CatchAndPrintStackTrace")
     public void guarded(String where, ExitCode otherwise, Runnable work) {
         try {
             work.run();
-        } catch (Throwable e) { // the edge of a thread: nothing may pass it unseen, an Error even less
+        } catch (Throwable e) { // top of the thread: no failure may go unnoticed, especially no Error
             end(where, otherwise, e);
         }
     }
 
     private void end(String where, ExitCode otherwise, Throwable cause) {
         if (!ended.compareAndSet(false, true)) {
-            // What fails because of the first failure adds nothing.
+            // Later failures are only consequences of the first.
             return;
         }
         int code = cause instanceof StorageFailure failure ? failure.exitCode() : otherwise.number();
         try {
             explain(where, code, cause);
         } finally {
-            // Also where words fail, as they do when memory has run out: the thread is gone either way.
+            // Halt even if logging fails, as it can when memory has run out.
             halt.accept(code);
         }
     }
@@ -55,14 +55,14 @@ public final class FatalErrorHandler {
     private static void explain(String where, int code, Throwable cause) {
         switch (cause) {
             case StorageFailure ignored ->
-                LOG.error("The disk failed this server, which ends with code {}: {}", code, cause.getMessage(), cause);
+                LOG.error("Storage failure, exiting with code {}: {}", code, cause.getMessage(), cause);
             case Invariant.Broken ignored ->
                 LOG.error(
-                        "What must always hold does not, so this server ends with code {}: {}",
+                        "Invariant violated, exiting with code {}: {}",
                         code,
                         cause.getMessage(),
                         cause);
-            default -> LOG.error("Thread {} failed, so this server ends with code {}", where, code, cause);
+            default -> LOG.error("Thread {} failed, exiting with code {}", where, code, cause);
         }
     }
 }

@@ -4,7 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
-/// What was started, to be stopped in the opposite order.
+/// Stops the parts of a server in the reverse order of their start.
 public final class ShutdownSequence {
     private final Deque<Part> started = new ArrayDeque<>();
 
@@ -16,14 +16,14 @@ public final class ShutdownSequence {
         started.push(part);
     }
 
-    /// Stops what has been started. The second time there is nothing left to do.
+    /// Stops all added parts. A second call does nothing.
     public synchronized void stop() {
         @Nullable Part part;
         while ((part = started.poll()) != null) {
             try {
                 part.stop();
             } catch (InterruptedException e) {
-                // Whoever is in such a hurry ends the process, which is as safe: what was promised is durable.
+                // The interrupting thread is about to end the process. That is safe: acknowledged txns are durable.
                 Thread.currentThread().interrupt();
                 return;
             }

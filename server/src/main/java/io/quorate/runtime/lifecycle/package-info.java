@@ -1,4 +1,4 @@
-/// How a server ends, in order or by a fatal error, and what it does when its configuration file changes.
+/// How a server stops: orderly shutdown, failed starts, fatal errors, and exit codes.
 @NullMarked
 package io.quorate.runtime.lifecycle;
 

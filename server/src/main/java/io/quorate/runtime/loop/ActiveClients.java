@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Whether more than one client is being served: whoever is alone makes nobody wait. For one thread.
+/// Tracks whether more than one client is active. With only one, an inline flush delays no other. Not thread-safe.
 final class ActiveClients {
-    /// Who has said nothing for so long is not waited for.
+    /// A client that has sent no request for this long counts as inactive.
     private static final long PRESENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
     private @Nullable ConnectionId last;
@@ -24,7 +24,7 @@ final class ActiveClients {
         }
     }
 
-    /// Whether no two clients have asked for something lately.
+    /// Whether at most one client has sent requests recently.
     boolean isOneAtMost(long nowNanos) {
         return last == null || nowNanos - changedNanos > PRESENCE_NANOS;
     }

@@ -2,12 +2,12 @@ package io.quorate.runtime.loop;
 
 import java.util.concurrent.TimeUnit;
 
-/// How many events of clients the replica takes at a time: many if they are cheap, since each batch has a price of its
-/// own, and few if they are dear, since whoever comes in the middle of a batch waits for its end. For one thread.
+/// Chooses how many client events the replica takes per batch. Cheap events get large batches, which spread the fixed
+/// cost of a batch. Expensive events get small ones, because new requests wait until a batch ends. Not thread-safe.
 final class BatchPace {
     static final int MOST = 1000;
 
-    /// About how long a batch is to take.
+    /// The target duration of a batch.
     private static final long TARGET_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private double nanosPerEvent;
@@ -16,7 +16,7 @@ final class BatchPace {
         return nanosPerEvent <= 0 ? MOST : (int) Math.clamp(TARGET_NANOS / nanosPerEvent, 1, MOST);
     }
 
-    /// A batch of so many events has taken so long.
+    /// Updates the moving average with a finished batch.
     void took(int events, long nanos) {
         if (events > 0) {
             nanosPerEvent += ((double) nanos / events - nanosPerEvent) / 4;

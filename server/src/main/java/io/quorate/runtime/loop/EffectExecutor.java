@@ -14,8 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Carries out what the replica wants done, in its order: hands it to the rooms that do it. For the
-/// replica's thread, which waits here for nothing but a quick disk, and only if that holds up nobody.
+/// Executes the replica's effects in order, by passing them to the transport and to storage. Runs on the
+/// replica thread. It blocks only for an inline flush on a fast disk, and only if that delays no other client.
 public final class EffectExecutor {
     private final ClientListener clients;
     private final ClientPortBinding clientPortBinding;
@@ -26,11 +26,10 @@ public final class EffectExecutor {
     private final ReplicaMetrics metrics;
     private final ReplicaLog replicaLog;
 
-    /// What concerns the disk, until the end of a batch: handed over one by one, the first txn
-    /// would be flushed alone.
+    /// Storage commands are collected until the batch ends. Otherwise the first txn would be flushed alone.
     private final List<Effect.StorageOrder> orders = new ArrayList<>();
 
-    /// @param peers null for a server alone
+    /// @param peers null for a standalone server
     public EffectExecutor(
             ClientListener clients,
             ClientPortBinding clientPortBinding,
@@ -55,14 +54,14 @@ public final class EffectExecutor {
         return storage.hasRoom();
     }
 
-    /// When {@link #carryOut} is to be called again at the latest, whether anything has happened or not.
+    /// The latest time at which {@link #execute} must be called again, even without new effects.
     long wakeAtNanos() {
         return clients.wakeAtNanos();
     }
 
-    /// What is said to clients and peers leaves at the end, together.
+    /// Messages to clients and peers are flushed together at the end.
     ///
-    /// @param quiet whether one client at most would notice if the disk were waited for
+    /// @param quiet whether an inline flush would delay at most one client
     void carryOut(List<Effect> effects, boolean quiet) {
         for (Effect effect : effects) {
             carryOut(effect);
@@ -130,7 +129,7 @@ public final class EffectExecutor {
 
     private Peers peers(Effect effect) {
         if (peers == null) {
-            throw Invariant.broken("a server alone has no peers, but wants %s", effect);
+            throw Invariant.broken("a standalone server has no peers, but got the effect %s", effect);
         }
         return peers;
     }

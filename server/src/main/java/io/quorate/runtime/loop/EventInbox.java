@@ -14,23 +14,24 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/// Where the replica's events gather.
+/// The replica's event queue.
 ///
-/// What one connection says stays in its order; connections take turns of a few events, so that
-/// whoever says much waits behind its own words and not in front of others'. What peers and the
-/// storage say has no such turns: all of it is taken at once, before the clients'.
+/// The events of one connection stay in order. Connections are served round-robin, a few events per turn, so a
+/// busy client does not delay the others. Events from peers and from storage are all taken first.
 ///
-/// Nobody waits here for events: a bell rings with the first one, and the taker takes until nothing is left.
+/// The consumer never blocks here. The first event triggers a wake-up callback, and the consumer then takes
+/// events until the inbox is empty.
 public final class EventInbox implements Inbox {
-    /// Events that may wait. Whoever brings more waits as well: an event loop that waits does not read from its
-    /// sockets, and so the pressure goes back to where it comes from.
+    /// Back-pressure: above this many queued events, producers block. A blocked event loop stops reading from
+    /// its sockets, which slows down the senders.
     private static final int LIMIT_EVENTS = 16 * 1024;
 
-    /// Events of one turn. The answers of a turn leave together: with one at a time, a client that
-    /// has asked four things at once would cost four writes.
+    /// The events per turn of a connection. The replies of a turn are sent together; with one event per turn,
+    /// four pipelined requests would cost four socket writes.
     static final int TURN_EVENTS = 8;
 
-    /// Not for ever: the taker waits for an event loop when it opens or closes a port.
+    /// Producers block only this long, to avoid a deadlock: the consumer waits for an event loop when it opens
+    /// or closes a port.
     private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final ReentrantLock lock = new ReentrantLock();
@@ -38,13 +39,13 @@ public final class EventInbox implements Inbox {
 
     private List<Event> others = new ArrayList<>();
 
-    /// What each connection has said: from its first event until its last, {@link Event.ClientGone}, has been taken.
+    /// The queue of each connection. It exists until the last event, {@link Event.ClientGone}, has been taken.
     private final Map<ConnectionId, PendingQueue<Event>> lines = new HashMap<>();
 
-    /// Lines that are not empty, in the order of their turns.
+    /// The non-empty connection queues, in round-robin order.
     private final ArrayDeque<PendingQueue<Event>> turns = new ArrayDeque<>();
 
-    /// What is to be done when the last event of a connection has been taken.
+    /// Callbacks to run when the last event of a connection has been taken.
     private final Map<ConnectionId, Runnable> afterLast = new HashMap<>();
 
     private int clientEvents;
@@ -52,15 +53,14 @@ public final class EventInbox implements Inbox {
 
     private @Nullable Runnable bell;
 
-    /// Whether the bell has rung and the taker has not yet seen that nothing is left.
+    /// Whether the consumer was woken up and has not yet found the inbox empty.
     private boolean rung;
 
-    /// What comes from the taker's own thread never waits: it could only wait for itself.
+    /// The consumer's own thread never blocks when it posts, because it would wait for itself.
     private @Nullable Thread taker;
 
-    /// From now on `newBell` is rung when events are there for a taker who has seen that there were
-    /// none; at once, if there are some already. Rung by whoever brings the event, so it must not
-    /// block.
+    /// Sets the callback that wakes an idle consumer when an event arrives. It runs at once if events are
+    /// already queued. It runs on the producer's thread, so it must not block.
     void ring(Runnable newBell) {
         lock.lock();
         try {
@@ -78,7 +78,7 @@ public final class EventInbox implements Inbox {
         }
     }
 
-    /// From the sockets.
+    /// Posts an event from a socket. May block while the inbox is full.
     @Override
     public void post(Event event) {
         lock.lock();
@@ -90,7 +90,7 @@ public final class EventInbox implements Inbox {
         }
     }
 
-    /// Those of one read: they wait for room together.
+    /// Posts the events of one socket read. Blocks at most once for all of them.
     @Override
     public void post(List<Event> events) {
         lock.lock();
@@ -130,7 +130,7 @@ public final class EventInbox implements Inbox {
         }
     }
 
-    /// From storage, for which the replica may have to wait: it must never wait itself.
+    /// Posts without blocking. Storage must use this method, because the replica may be waiting for storage.
     public void postAtOnce(Event event) {
         lock.lock();
         try {
@@ -156,15 +156,15 @@ public final class EventInbox implements Inbox {
             line.add(event);
             clientEvents++;
         } else {
-            // Also what has been negotiated: the connection may be gone, and its line with it.
+            // SASL results also go here: their connection and its queue may already be gone.
             others.add(event);
         }
         ringOnce();
     }
 
-    /// Takes what is next; always called by the same thread.
+    /// Takes the next batch. Must always be called by the same thread.
     ///
-    /// @param mostOfClients how many events of clients are taken
+    /// @param maxClientEvents the maximum number of client events in the batch
     List<Event> take(int mostOfClients) {
         lock.lock();
         try {
@@ -199,12 +199,12 @@ public final class EventInbox implements Inbox {
         }
     }
 
-    /// Whether the taker has to come again by itself; if not, the bell will ring.
+    /// Whether the consumer must call {@link #take} again. If false, the next event triggers the wake-up callback.
     boolean hasMore() {
         return hasMore(true);
     }
 
-    /// @param ofClients whether the taker wants events of clients at present
+    /// @param ofClients whether the consumer currently accepts client events
     boolean hasMore(boolean ofClients) {
         lock.lock();
         try {
@@ -215,7 +215,7 @@ public final class EventInbox implements Inbox {
         }
     }
 
-    /// Takes in nothing more. What is inside can still be taken.
+    /// Drops all further events. Queued events can still be taken.
     void close() {
         lock.lock();
         try {

@@ -8,8 +8,8 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.ToLongFunction;
 
-/// What some threads leave for one other, which takes it in batches. Adding never blocks: the
-/// producer checks {@link #hasRoom} and slows down.
+/// A queue for many producers and one consumer, which takes items in batches. Adding never blocks: the producer
+/// checks {@link #hasRoom} and slows down.
 public final class Mailbox<T> {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition filled = lock.newCondition();
@@ -19,13 +19,13 @@ public final class Mailbox<T> {
     private final AtomicLong weight = new AtomicLong();
     private boolean closed;
 
-    /// @param limit of the weight of all that waits
+    /// @param limit the total weight of queued items at which {@link #hasRoom} becomes false
     public Mailbox(long limit, ToLongFunction<T> weightOf) {
         this.limit = limit;
         this.weightOf = weightOf;
     }
 
-    /// Adds whatever the weight.
+    /// Adds the items, even if that exceeds the limit.
     public void add(List<? extends T> items) {
         if (items.isEmpty()) {
             return;
@@ -50,8 +50,8 @@ public final class Mailbox<T> {
         return weight.get() < limit;
     }
 
-    /// Waits for something, and takes the oldest items until they weigh `enough` or none is left. Nothing, if the
-    /// mailbox was closed and is empty.
+    /// Blocks until an item is queued, and takes the oldest items until their weight reaches `batchWeight`.
+    /// Returns an empty list if the mailbox is closed and empty.
     public List<T> take(long enough) {
         lock.lock();
         try {
@@ -71,7 +71,7 @@ public final class Mailbox<T> {
         }
     }
 
-    /// Takes in nothing more. What is inside can still be taken.
+    /// Drops all further items. Queued items can still be taken.
     public void close() {
         lock.lock();
         try {

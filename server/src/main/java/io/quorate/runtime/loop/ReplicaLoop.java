@@ -17,18 +17,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Steps the replica: takes what has happened, publishes what the replica has become, and has the effects carried out.
+/// Drives the replica: passes it the queued events, publishes its status, and executes its effects.
 ///
-/// All of it happens on one event loop, between two looks at the sockets. So a request that comes in there is answered
-/// in the same round, and no thread wakes another for it.
+/// All of this runs on one event loop, between two polls of the sockets. A request that arrives on this loop is
+/// answered in the same iteration, without waking another thread.
 public final class ReplicaLoop {
-    /// Events between two looks at the clock, and between two flushes of what is said to clients and peers, at most.
+    /// The maximum number of events between two clock readings, and between two flushes to clients and peers.
     private static final int BATCH_EVENTS = BatchPace.MOST;
 
-    /// What more events need would push out of the processor's caches what the first ones need.
+    /// How many events are prefetched at a time. More would evict the data of the first ones from the CPU caches.
     private static final int EVENTS_AHEAD = 64;
 
-    /// A loop that has ended says nothing.
+    /// A terminated event loop never runs a query, so queries time out.
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private final Replica replica;
@@ -42,10 +42,10 @@ public final class ReplicaLoop {
     private final BatchPace pace = new BatchPace();
     private final ActiveClients activeClients = new ActiveClients();
 
-    /// For when the loop is told to come here, if nothing else brings it here before; `Long.MAX_VALUE` if it is not.
+    /// When the next scheduled wake-up is due; `Long.MAX_VALUE` if none is scheduled.
     private long alarmNanos = Long.MAX_VALUE;
 
-    /// Set while the replica is stepped, so it stays set if that fails: nothing goes on from there.
+    /// Also set during each step, so it stays set if the step throws and the replica is never used again.
     private boolean stopped;
 
     public ReplicaLoop(
@@ -74,13 +74,13 @@ public final class ReplicaLoop {
         }));
     }
 
-    /// Something has happened that no port and no disk tells of. From any thread.
+    /// Posts an event that comes from neither a socket nor storage. Thread-safe.
     public void post(Event event) {
         inbox.postAtOnce(event);
     }
 
-    /// Waits until the replica has been asked between two batches; null if it does not go on. From any thread but the
-    /// event loop's.
+    /// Runs `query` between two batches and waits for its result. Returns null if the loop has stopped. Must
+    /// not be called on the event loop.
     public <T> @Nullable T ask(Function<Replica, T> question) {
         CompletableFuture<@Nullable T> answer = new CompletableFuture<>();
         home.execute(() -> answer.complete(stopped ? null : question.apply(replica)));
@@ -88,7 +88,7 @@ public final class ReplicaLoop {
                 .join();
     }
 
-    /// Returns once the events that are there have been dealt with.
+    /// Returns when the queued events have been processed.
     public void stop() throws InterruptedException {
         inbox.close();
         CountDownLatch done = new CountDownLatch(1);
@@ -119,8 +119,8 @@ public final class ReplicaLoop {
         }
     }
 
-    /// Requests wait while the disk does not keep up. The loop itself must not: the replica needs the time to notice a
-    /// stalled disk. A server that does not serve only rejects clients.
+    /// Requests wait while the disk is behind. The loop itself keeps running, because the replica needs ticks
+    /// to detect a stalled disk. A server that is not serving takes requests anyway, as it only rejects them.
     private boolean takesRequests() {
         return executor.hasRoom() || !stats.status().serving();
     }
@@ -146,27 +146,27 @@ public final class ReplicaLoop {
         finishBatch();
         long tookNanos = System.nanoTime() - began;
         if (!events.isEmpty() && events.getFirst() instanceof Event.ClientRequest) {
-            // What peers and the disk say comes first, and one word of theirs may let a thousand txns be applied: that
-            // tells nothing of what a request costs.
+            // Measure only batches of client events. Events from peers and storage come first in a batch, and
+            // one of them can commit a thousand txns, which would distort the cost per request.
             pace.took(events.size(), tookNanos);
         }
         metrics.worked(events.size(), tookNanos);
     }
 
     private void finishBatch() {
-        // Published first: who hears an answer and asks for the state must not get one from before.
+        // Publish first: a client that gets a reply and then queries the status must not see an older state.
         Status now = replica.status();
         Tree tree = replica.tree();
         stats.diskCondition().setStalled(replica.isDiskStalled());
         stats.publish(now, tree);
         metrics.became(now);
         metrics.holds(tree);
-        // Learners have something to say while the disk is busy: that they have the txn.
+        // With learners, an inline flush would delay the processing of their acks.
         boolean quiet = now.learners().connected() == 0 && activeClients.isOneAtMost(System.nanoTime());
         executor.carryOut(effects.drain(), quiet);
     }
 
-    /// An alarm that comes too early does no harm, so a later time needs no new one.
+    /// Schedules a wake-up only if it is earlier than the pending one. Waking too early is harmless.
     private void setAlarm() {
         long wake = Math.min(replica.wakeAtNanos(), executor.wakeAtNanos());
         if (wake < alarmNanos) {

@@ -14,10 +14,9 @@ import io.quorate.tree.Tree;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Counts and times what passes between the replica and the world. For the replica's thread.
+/// Derives metrics from the replica's status and effects. Only the replica thread uses it.
 ///
-/// It looks at the clock when something has changed, and for one txn at a time: many are under way together, and what
-/// they take is alike.
+/// To save clock readings, it times only one txn at a time. Concurrent txns have similar latencies.
 public final class ReplicaMetrics {
     private final Measurements measurements;
     private final LongSupplier nanoClock;
@@ -29,15 +28,15 @@ public final class ReplicaMetrics {
     private long ttlsCreated;
     private long ttlsDeleted;
 
-    /// The txn that is timed; null if there is none.
+    /// The txn that is being timed; null if there is none.
     private @Nullable Zxid timed;
 
     private long timedSinceNanos;
 
-    /// The last that is on its way; null if there was none in this batch.
+    /// The last txn of this batch that was passed to the log; null if there was none.
     private @Nullable Zxid logged;
 
-    /// The event that watchers are being told of, and how many have been.
+    /// The notification that is being sent to watchers, and the number of its recipients so far.
     private ServerMessage.@Nullable Notification event;
 
     private int told;
@@ -48,9 +47,9 @@ public final class ReplicaMetrics {
         lookingSinceNanos = nanoClock.getAsLong();
     }
 
-    // ---- what the replica becomes
+    // ---- status
 
-    /// After each batch.
+    /// Called after each batch.
     void became(Status now) {
         Status before = last;
         last = now;
@@ -99,7 +98,7 @@ public final class ReplicaMetrics {
         }
     }
 
-    /// After each batch.
+    /// Called after each batch.
     void holds(Tree tree) {
         if (tree.ttlsCreated() != ttlsCreated) {
             measurements.count(Metric.TTL_NODE_CREATED_COUNT, growth(ttlsCreated, tree.ttlsCreated()));
@@ -111,14 +110,14 @@ public final class ReplicaMetrics {
         }
     }
 
-    /// A tree that was loaded from a snapshot meanwhile counts from 0.
+    /// The counters restart at 0 when the tree is loaded from a snapshot.
     private static long growth(long before, long now) {
         return now < before ? now : now - before;
     }
 
-    // ---- what the replica wants done
+    // ---- effects
 
-    /// A txn is on its way to the log, and from a leader to its followers.
+    /// Records that a txn was passed to the log and, on a leader, proposed to the followers.
     void proposed(Zxid zxid) {
         logged = zxid;
         boolean leads = last != null && last.state() == ServerState.LEADING;
@@ -131,7 +130,7 @@ public final class ReplicaMetrics {
         }
     }
 
-    /// Counted as ZooKeeper counts it: the path and its new data.
+    /// Records the size of a write as ZooKeeper does: the path plus the new data.
     void written(Txn txn) {
         switch (txn) {
             case Txn.Create create -> written(create.path(), create.data());
@@ -166,8 +165,8 @@ public final class ReplicaMetrics {
         }
     }
 
-    /// One watcher is told.
-    @SuppressWarnings("ReferenceEquality") // all watchers are told of an event by one instance
+    /// Records a notification to one watcher.
+    @SuppressWarnings("ReferenceEquality") // all watchers of an event get the same instance
     void notified(ServerMessage.Notification notification) {
         if (notification != event) {
             finishEvent();
@@ -176,7 +175,7 @@ public final class ReplicaMetrics {
         told++;
     }
 
-    /// All that a batch wants done has been seen.
+    /// Called after the last effect of a batch.
     void endBatch() {
         if (event != null) {
             finishEvent();
@@ -204,7 +203,7 @@ public final class ReplicaMetrics {
         };
     }
 
-    // ---- how the replica works
+    // ---- batches
 
     void worked(int events, long nanos) {
         measurements.add(Metric.PREP_PROCESSOR_QUEUE_SIZE, events);

@@ -1,8 +1,8 @@
-/// The event loop that carries the replica: events wait in the inbox, the loop steps the replica with them, and
-/// its effects are carried out in their order.
+/// The event loop that drives the replica. Events queue up in the inbox, the loop passes them to the replica,
+/// and its effects are executed in order.
 ///
-/// Relies on {@link io.quorate.replica} for every decision. Promises that only one thread ever touches the
-/// replica. What a newcomer gets wrong: nothing here may block, as this thread also serves sockets.
+/// {@link io.quorate.replica} makes all decisions. Only one thread ever accesses the replica. Code in this
+/// package must not block, because that thread also serves sockets.
 @NullMarked
 package io.quorate.runtime.loop;
 

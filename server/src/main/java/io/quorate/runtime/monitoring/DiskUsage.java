@@ -13,12 +13,12 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// What a server's files take, and what room is left. Looks at the disk each time.
+/// Reports the size of the data files and the free disk space. Each call accesses the disk.
 final class DiskUsage {
     private final ServerConfig.Directories directories;
     private final int maxRecordBytes;
 
-    /// A running server keeps its directories, whatever its file says later.
+    /// The directories are fixed at start-up; a reload does not change them.
     DiskUsage(ServerConfig config) {
         directories = config.directories();
         maxRecordBytes = config.storage().maxRecordBytes();
@@ -44,7 +44,7 @@ final class DiskUsage {
         try {
             return Files.getFileStore(directories.logs()).getUsableSpace();
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot ask for the space below " + directories.logs(), e);
+            throw new UncheckedIOException("cannot get the free space of " + directories.logs(), e);
         }
     }
 
@@ -60,7 +60,7 @@ final class DiskUsage {
         long sum = 0;
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, names)) {
             for (Path file : files) {
-                // 0 for a file that was purged while we looked.
+                // The length is 0 if the file has just been purged.
                 sum += file.toFile().length();
             }
         } catch (IOException e) {

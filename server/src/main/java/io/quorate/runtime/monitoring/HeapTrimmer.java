@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps the process small, with the G1 collector. By itself, G1 lets old objects fill nearly half of
-/// the heap before it looks for garbage among them, and keeps all memory that it has once used.
+/// Keeps the process's memory small under G1. By default, G1 lets old objects fill nearly half of the heap
+/// before it collects them, and keeps all memory that it has once used.
 public final class HeapTrimmer {
     private static final long SECONDS_BETWEEN_LOOKS = 10;
 
-    /// What the heap has beside what lives when it is used again: G1 would otherwise have to grow it step by step.
+    /// The free heap after a trim. Without it, G1 would have to grow the heap step by step when load returns.
     private static final long ROOM_BYTES = 256L << 20;
 
-    /// G1 begins after 100 ms, and pauses for 10 ms after each 128 MB. It does not tell when it is done.
+    /// G1 starts to return memory after 100 ms, and pauses for 10 ms after each 128 MB. It does not report completion.
     private static final long RETURN_MILLIS = 2000;
 
     private static final long RETURN_MILLIS_PER_GIGABYTE = 250;
@@ -35,14 +35,14 @@ public final class HeapTrimmer {
         this.old = old;
     }
 
-    /// For as long as the process lives, which must be a server's alone.
+    /// Runs until the process ends. Use it only in a process that runs nothing but a server.
     public static void start() {
         Thread.ofPlatform().daemon().name("heap-trimmer").start(HeapTrimmer::watch);
     }
 
     private static void watch() {
         try {
-            // Not before: a start has more urgent things to load.
+            // Sleep first, so that loading the management classes does not slow down the start.
             TimeUnit.SECONDS.sleep(SECONDS_BETWEEN_LOOKS);
             HeapTrimmer trimmer = ofThisJvm();
             var schedule = new TrimSchedule();
@@ -57,12 +57,12 @@ public final class HeapTrimmer {
                 TimeUnit.SECONDS.sleep(SECONDS_BETWEEN_LOOKS);
             }
         } catch (InterruptedException ignored) {
-            // Nobody does that, and nothing depends on this thread.
+            // This thread is never interrupted, and the server does not depend on it.
         }
     }
 
-    /// Null where `System.gc()` would stop all threads: with other collectors, and without the options of the start
-    /// scripts.
+    /// Returns null if `System.gc()` would stop all threads: with another collector, or without the JVM options
+    /// of the start scripts.
     static @Nullable HeapTrimmer ofThisJvm() {
         HotSpotDiagnosticMXBean jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
         if (jvm == null || !isOn(jvm, "UseG1GC") || !isOn(jvm, "ExplicitGCInvokesConcurrent")) {
@@ -84,14 +84,14 @@ public final class HeapTrimmer {
         try {
             return Boolean.parseBoolean(jvm.getVMOption(option).getValue());
         } catch (IllegalArgumentException ignored) {
-            // A JVM without this collector.
+            // This JVM does not have G1.
             return false;
         }
     }
 
-    /// Returns memory to the system, without a long pause. G1 resizes the heap at the end of a
-    /// concurrent collection, by limits that can be changed: after the first one it is hardly larger
-    /// than what lives, after the second one it has room again, which takes no memory until it is used.
+    /// Returns memory to the operating system without a long pause. G1 resizes the heap after each concurrent
+    /// collection, according to the free ratios. The first collection shrinks the heap to about the live data.
+    /// The second grows it again, which takes no physical memory until the space is used.
     void trim() throws InterruptedException {
         String least = jvm.getVMOption(LEAST_FREE).getValue();
         String most = jvm.getVMOption(MOST_FREE).getValue();
@@ -106,9 +106,9 @@ public final class HeapTrimmer {
         limitFree(least, most);
     }
 
-    /// In percent of the heap.
+    /// Sets the minimum and maximum free ratio, in percent of the heap.
     private void limitFree(String least, String most) {
-        // At no time may the first be above the second.
+        // The JVM rejects a minimum above the maximum, even temporarily.
         jvm.setVMOption(LEAST_FREE, "0");
         jvm.setVMOption(MOST_FREE, most);
         jvm.setVMOption(LEAST_FREE, least);

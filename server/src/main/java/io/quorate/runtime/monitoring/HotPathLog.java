@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Writes into the log every few minutes which paths are read and written most.
+/// Periodically logs the most read and most written paths.
 final class HotPathLog {
     private static final Logger LOG = LoggerFactory.getLogger(HotPathLog.class);
 

@@ -44,9 +44,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// What can be seen of a running server from outside: published by the replica's thread, read by anybody.
+/// The statistics and admin operations of a running server. The replica thread publishes its state here, and
+/// any thread may read it.
 public final class LiveServerStats implements ServerStats {
-    /// ZooKeeper's at its start.
+    /// ZooKeeper's default trace mask.
     private static final long USUAL_TRACE_MASK = 0b1_0011_0010;
 
     private static final int USUAL_CLIENT_PORT = 2181;
@@ -92,11 +93,11 @@ public final class LiveServerStats implements ServerStats {
         try {
             return file == null ? "" : Files.readString(file, StandardCharsets.ISO_8859_1);
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + file + " once more", e);
+            throw new UncheckedIOException("cannot reread " + file, e);
         }
     }
 
-    /// From the replica's thread, after each batch.
+    /// Called on the replica thread after each batch.
     public void publish(Status now, Tree applied) {
         if (isLeader(now) && !isLeader(status)) {
             leaderSinceNanos = System.nanoTime();
@@ -109,23 +110,23 @@ public final class LiveServerStats implements ServerStats {
 
     public void revised(Revision revision) {
         SortedMap<String, String> changed = new TreeMap<>(revision.changed());
-        // Shown with the others.
+        // configured() already reports this key.
         changed.remove("maxClientCnxns");
         changedSettings = changed;
         config = revision.config();
     }
 
-    /// Whom to ask what is not published after each batch.
+    /// Sets the access to the replica, for state that is not published after each batch.
     public void asks(ReplicaLoop loop) {
         replica = loop;
     }
 
-    /// Whom to ask about those who learn from this server.
+    /// Sets the source of statistics about learners.
     public void asks(ObserverLinks all) {
         observers = all;
     }
 
-    /// From the replica's thread: a txn went to this server's log.
+    /// Called on the replica thread for each txn that is passed to the log.
     @SuppressWarnings("NonAtomicOperationOnVolatileField") // one writer
     public void logged(int bytes) {
         if (status.state() == ServerState.LEADING) {
@@ -133,16 +134,17 @@ public final class LiveServerStats implements ServerStats {
         }
     }
 
-    /// Clients are listened to.
+    /// Records the open client ports.
     ///
-    /// @param port -1 for none, likewise `securePort`, where only TLS is spoken
+    /// @param port the plain port; -1 for none
+    /// @param securePort the TLS-only port; -1 for none
     public void listens(ClientListener listener, int port, int securePort) {
         clients = listener;
         clientPort = port;
         secureClientPort = securePort;
     }
 
-    /// A reconfiguration has moved clients; -1 for nowhere.
+    /// Records the client port after a reconfiguration; -1 for none.
     public void listensAt(int port) {
         clientPort = port;
     }
@@ -151,11 +153,11 @@ public final class LiveServerStats implements ServerStats {
         secureClientPort = port;
     }
 
-    /// Where a client on this machine reaches this server: at the port for TLS clients if there is no other.
+    /// Returns the address for clients on this machine: the plain port or, if there is none, the TLS port.
     public String clientAddress() {
         String host = clientHost();
         int port = hasPlainPort() ? clientPort : secureClientPort;
-        // Without any, the address is only a name for connections of `connect`.
+        // Without any port, the address only labels the connections that `connect` opens.
         return (host.contains(":") ? "[" + host + "]" : host) + ":" + (port < 0 ? USUAL_CLIENT_PORT : port);
     }
 
@@ -170,7 +172,7 @@ public final class LiveServerStats implements ServerStats {
         return clientPort >= 0;
     }
 
-    /// A client connection to this server from the host of {@link #clientAddress}; see {@link OwnConnections}.
+    /// Opens a client connection to this server from the host of {@link #clientAddress}; see {@link OwnConnections}.
     public Socket connect(int timeoutMillis) throws IOException {
         ClientListener listener = clients;
         if (listener == null) {
@@ -228,7 +230,7 @@ public final class LiveServerStats implements ServerStats {
         return ask(Replica::survey);
     }
 
-    /// What is committed and applied here; null if this server belongs to no ensemble at work, or is about to end.
+    /// Returns the committed tree; null if the server is not in Zab's broadcast phase, or is stopping.
     @Nullable
     public Tree tree() {
         return ask(replica -> replica.status().phase().equals("broadcast") ? replica.tree() : null);
@@ -394,9 +396,9 @@ public final class LiveServerStats implements ServerStats {
         }
     }
 
-    /// Ends a share of the connections, at most 100 percent.
+    /// Closes the given percentage of the client connections.
     ///
-    /// @return how many
+    /// @return the number of closed connections
     public int shedConnections(int percentage) {
         ClientListener listener = clients;
         return listener == null ? 0 : listener.shed(percentage);

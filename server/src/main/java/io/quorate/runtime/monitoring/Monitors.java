@@ -11,7 +11,7 @@ import java.net.URI;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Starts what watches a server beyond what it always does, as far as its operator wants that.
+/// Starts the JMX beans and the optional monitors: JVM pauses, hot paths and traces.
 public final class Monitors {
     private static final Logger LOG = LoggerFactory.getLogger(Monitors.class);
 
@@ -19,7 +19,7 @@ public final class Monitors {
     private final LiveServerStats stats;
     private final ShutdownSequence shutdown;
 
-    /// @param shutdown gets what has to be stopped
+    /// @param shutdown receives everything that must be stopped
     public Monitors(ServerConfig config, LiveServerStats stats, ShutdownSequence shutdown) {
         this.config = config;
         this.stats = stats;
@@ -33,7 +33,7 @@ public final class Monitors {
         traceSlowRequests(clients);
     }
 
-    /// Always, as an agent in this JVM or a tool on this machine may look at any time.
+    /// JMX is always on, because an agent or a local tool can attach at any time.
     private void showBeans() {
         Beans beans = new Beans(stats, ManagementFactory::getPlatformMBeanServer);
         shutdown.add(beans::close);

@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/// Notices when the whole process stands still: for its garbage collector, or since the machine gives its time to
-/// others. A thread that sleeps and wakes too late has seen it.
+/// Detects pauses of the whole process, caused by garbage collection or by an overloaded machine. A thread
+/// sleeps for a fixed time and measures how late it wakes up.
 final class PauseMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(PauseMonitor.class);
 
@@ -48,18 +48,18 @@ final class PauseMonitor {
                         collectedMillis - collectedBefore);
             }
         } catch (InterruptedException ignored) {
-            // Asked to stop.
+            // Interrupted by `stop`.
         }
     }
 
-    /// @param collectingMillis what the garbage collector took meanwhile
+    /// @param collectingMillis the time spent in garbage collection during the sleep
     void overslept(long nanos, long collectingMillis) {
         measurements.took(Metric.JVM_PAUSE_TIME_MS, nanos);
         long millis = TimeUnit.NANOSECONDS.toMillis(nanos);
         if (millis > settings.infoMillis()) {
             LOG.atLevel(millis > settings.warnMillis() ? Level.WARN : Level.INFO)
                     .log(
-                            "This process stood still for about {} ms, {} ms of it for garbage collections",
+                            "The JVM paused for about {} ms, including {} ms of garbage collection",
                             millis,
                             collectingMillis);
         }

@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Writes down what the replica reports, in the words operators look for. For the replica's thread.
+/// Logs the replica's reports, with ZooKeeper's wording where operators search for it. Runs on the replica thread.
 public final class ReplicaLog {
     private static final Logger LOG = LoggerFactory.getLogger("io.quorate.Replica");
-    /// Apart from the rest, so that `quorate up` finds it and operators can silence it.
+    /// A separate logger, so that `quorate up` can find these lines and operators can silence them.
     private static final Logger ELECTION = LoggerFactory.getLogger("io.quorate.election");
 
     private static final int LINES_PER_SECOND = 20;
@@ -36,7 +36,7 @@ public final class ReplicaLog {
     private final SnapshotRestorer restorations;
     private @Nullable ServerState state;
 
-    /// @param audit null if nobody wants one
+    /// @param audit null if the audit log is disabled
     public ReplicaLog(
             LongSupplier nanoClock,
             Measurements measurements,
@@ -69,7 +69,7 @@ public final class ReplicaLog {
                 }
             }
             case Effect.Synchronised(var learner, String how, var zxid) ->
-                LOG.info("Server {} is synchronised up to {} ({})", learner, zxid, how);
+                LOG.info("Server {} is synchronized up to {} ({})", learner, zxid, how);
             case Effect.SessionExpired(var session, int timeoutMillis) -> {
                 measurements.count(Metric.STALE_SESSIONS_EXPIRED);
                 if (expiries.allows(nanoClock.getAsLong(), count -> LOG.info("Expired {} more sessions", count))) {
@@ -86,9 +86,7 @@ public final class ReplicaLog {
                 measurements.count(Metric.TXNS_TOO_LARGE);
                 if (warnings.allows(nanoClock.getAsLong(), count -> LOG.warn("... and {} more warnings", count))) {
                     LOG.warn(
-                            "Refused a write of session {}: its txn would have more than {} bytes, and server {} reads no"
-                                    + " more (jute.maxbuffer and jute.maxbuffer.extrasize together). Start every server"
-                                    + " with the same -Djute.maxbuffer",
+                            "Rejected a write of session {}: its txn would exceed {} bytes, the limit of server {}" + " (jute.maxbuffer plus jute.maxbuffer.extrasize). Start every server" + " with the same -Djute.maxbuffer",
                             session,
                             limitBytes,
                             reader);
@@ -125,6 +123,6 @@ public final class ReplicaLog {
     }
 
     private AuditLog audit() {
-        return Invariant.present(audit, "there is something to write into the audit log, and none");
+        return Invariant.present(audit, "got an audit report, but the audit log is disabled");
     }
 }

@@ -1,20 +1,19 @@
 package io.quorate.runtime.monitoring;
 
-/// When to look for garbage among what has become old, and when to return memory, by what the collector has done since
-/// the last look.
+/// Decides from the collector's statistics when to collect the old generation and when to return memory.
 final class TrimSchedule {
     enum Step {
         NOTHING,
-        /// Old objects have gathered that may be garbage.
+        /// The old generation has grown and may contain garbage.
         COLLECT,
-        /// A busy server has become quiet.
+        /// A busy server has become idle: return memory.
         TRIM
     }
 
-    /// As much as this, and as much as there was after the last collection, may gather.
+    /// A collection is due when the old generation has grown by this much and has at least doubled.
     private static final long MOST_GATHERED_BYTES = 64L << 20;
 
-    /// With fewer young collections since the last time there is hardly anything to return.
+    /// With fewer young collections since the last trim, there is little memory to return.
     private static final long WORTH_COLLECTIONS = 5;
 
     private static final int QUIET_LOOKS = 3;
@@ -24,14 +23,14 @@ final class TrimSchedule {
     private int quietLooks;
     private long leastOldBytes = Long.MAX_VALUE;
 
-    /// @param youngCollections since the start
-    /// @param oldBytes what old objects take, garbage included
+    /// @param youngCollections the number of young collections since the start
+    /// @param oldBytes the used size of the old generation, including garbage
     Step next(long youngCollections, long oldBytes) {
         quietLooks = youngCollections == collections ? quietLooks + 1 : 0;
         collections = youngCollections;
         leastOldBytes = Math.min(leastOldBytes, oldBytes);
         if (quietLooks >= QUIET_LOOKS && youngCollections - trimmedAt >= WORTH_COLLECTIONS) {
-            // The two collections of the trimming itself do not count.
+            // Do not count the two collections of the trim itself.
             trimmedAt = youngCollections + 2;
             leastOldBytes = Long.MAX_VALUE;
             return Step.TRIM;

@@ -1,7 +1,6 @@
-/// What operators see of a running server: statistics for every interface, log lines, warnings on pauses.
+/// Monitoring of a running server: the statistics behind all admin interfaces, log lines, and pause detection.
 ///
-/// Promises that no question disturbs the replica: it publishes a summary after each batch, and others read
-/// that.
+/// The replica publishes its status after each batch. Most queries read that status and do not delay the replica.
 @NullMarked
 package io.quorate.runtime.monitoring;
 

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/// The observers that learn from this server, with what has passed over their links.
+/// The traffic statistics of the observers that are connected to this server.
 public final class ObserverLinks {
     private final QuorumPort port;
 
@@ -17,7 +17,7 @@ public final class ObserverLinks {
         this.port = port;
     }
 
-    /// Those that `status` says are in step, in the order of their ids.
+    /// Returns the synchronized observers, ordered by id.
     public List<ServerStats.Observer> inStep(Status status) {
         List<ServerStats.Observer> observers = new ArrayList<>();
         status.learners().observing().forEach((link, server) -> {

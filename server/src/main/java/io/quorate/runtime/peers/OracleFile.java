@@ -12,10 +12,10 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Asks the oracle of an ensemble of two, again and again. It is a file whose first character says whether this server
-/// may go on when the other one has gone: `1` if it may. Whatever else is there, or nothing, means that it may not.
+/// Polls the oracle file of an ensemble of two. If its first character is `1`, this server may continue without
+/// the other one. Any other content, or a missing file, forbids that.
 ///
-/// The file may lie where reading it takes long, so a thread of its own does it.
+/// The file may be on a slow file system, so a separate thread reads it.
 public final class OracleFile {
     private static final Logger LOG = LoggerFactory.getLogger(OracleFile.class);
 
@@ -25,20 +25,20 @@ public final class OracleFile {
             Thread.ofPlatform().name("oracle").factory());
     private boolean readable = true;
 
-    /// @param told hears each answer; must not wait
+    /// @param listener receives each result; must not block
     public OracleFile(Path file, Consumer<Event> told) {
         this.file = file;
         this.told = told;
     }
 
-    /// Has asked once when it returns, so that there is an oracle before anything is decided.
+    /// Reads the file once before it returns, so that the replica has a result before its first decision.
     public void askEvery(long millis) {
         ask();
         var unused = thread.scheduleWithFixedDelay(this::ask, millis, millis, TimeUnit.MILLISECONDS);
     }
 
     private void ask() {
-        // Taken before: the answer is from a later time.
+        // Take the time first, so that the result is at least as recent as its timestamp.
         long askedAtNanos = System.nanoTime();
         told.accept(new Event.OracleSpoke(mayGoOnAlone(), askedAtNanos));
     }
@@ -51,7 +51,7 @@ public final class OracleFile {
         } catch (IOException e) {
             if (readable) {
                 LOG.warn(
-                        "The oracle cannot be read, so this server does nothing without the other one: {}",
+                        "Cannot read the oracle file, so this server will not continue without the other one: {}",
                         e.toString());
             }
             readable = false;

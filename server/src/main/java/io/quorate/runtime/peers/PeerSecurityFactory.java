@@ -14,13 +14,13 @@ import io.quorate.transport.tls.UnusableKeysException;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Makes of a configuration how the servers of an ensemble protect what they say to one another.
+/// Builds the TLS and SASL setup for connections between servers.
 public final class PeerSecurityFactory {
     private PeerSecurityFactory() {}
 
-    /// @param knownHosts those of the ensemble, by name
-    /// @throws UnusableKeysException naming the file that is of no use
-    /// @throws LoginFailure naming the section that is
+    /// @param knownHosts tests whether a host name belongs to the ensemble
+    /// @throws UnusableKeysException if a key store or trust store is unusable; the message names the file
+    /// @throws LoginFailure if a JAAS login fails; the message names the section
     public static PeerSecurity of(
             @Nullable PeerTls tls, @Nullable PeerSasl sasl, Predicate<String> knownHosts, LoginListener listener)
             throws UnusableKeysException, LoginFailure {

@@ -41,8 +41,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The other servers of the ensemble, as the effects of the replica reach them: over the election port and over the
-/// links of the quorum port.
+/// Executes the replica's effects that address other servers, through the election port and the quorum port.
 public final class Peers {
     private static final Logger LOG = LoggerFactory.getLogger(Peers.class);
 
@@ -54,15 +53,16 @@ public final class Peers {
     private final LogSurveyor surveyor;
     private Configurations configurations;
 
-    /// Where this server is.
+    /// This server's addresses.
     private List<PeerAddress> own;
 
     private volatile boolean stopped;
 
-    /// Of all servers of the ensemble; looked at by others as well.
+    /// The host names of all servers of the ensemble. Other threads read it too.
     private volatile Set<String> hosts = Set.of();
 
-    /// @param recent is told which servers go away and come back
+    /// @param ownVotes receives the notifications that this server sends to itself; must not block
+    /// @param recent records lost and restored connections to other servers
     public Peers(
             ServerConfig config,
             SocketLoops loops,
@@ -120,7 +120,7 @@ public final class Peers {
         }
     }
 
-    /// @throws io.quorate.transport.PortUnavailableException if the election port is taken
+    /// @throws io.quorate.transport.PortUnavailableException if the election port is in use
     public void start() {
         tellWhere();
         election.start();
@@ -129,12 +129,12 @@ public final class Peers {
 
     private void tellWhere() {
         LOG.info(
-                "Election at {}, followers at {} while leading",
+                "Election address {}, quorum address {} (used while leading)",
                 listening(PeerAddress::electionPort),
                 listening(PeerAddress::quorumPort));
     }
 
-    /// Where the configuration in force sends the others is where this server has to be.
+    /// Rebinds the election and quorum ports if the current configuration has changed this server's addresses.
     private void move(@Nullable Member self) {
         List<PeerAddress> next = self == null ? own : ownAddresses(self);
         if (!next.equals(own)) {
@@ -145,7 +145,7 @@ public final class Peers {
         }
     }
 
-    /// From now on these say where the others are. Whoever is in the proposed one, too, must be reached.
+    /// Updates the addresses of the other servers. Members of a proposed configuration must be reachable too.
     public void configured(Configurations next) {
         configurations = next;
         hosts = Stream.of(next.lastSeen(), next.current())
@@ -157,8 +157,8 @@ public final class Peers {
         election.members(electionAddresses(next));
     }
 
-    /// Where servers are, and where they will be if what is proposed comes into force; but not where another one is as
-    /// yet, which would be taken for them.
+    /// Returns each server's current and proposed election addresses. Skips a proposed address that another
+    /// server still uses, because that server would be mistaken for the new owner.
     static Map<ServerId, List<InetSocketAddress>> electionAddresses(Configurations configurations) {
         Map<ServerId, List<InetSocketAddress>> addresses = new HashMap<>();
         Set<InetSocketAddress> taken = new HashSet<>();
@@ -174,8 +174,8 @@ public final class Peers {
         return addresses;
     }
 
-    /// The others notice at once, and elect another leader if this was theirs. The second time there is nothing left to
-    /// do.
+    /// Closes all peer connections. If this server was the leader, the others start an election at once. A
+    /// second call does nothing.
     public void stop() {
         if (stopped) {
             return;
@@ -207,7 +207,7 @@ public final class Peers {
         quorum.dial(dial.link(), addresses(dial.leader(), PeerAddress::quorumPort), dial.timeoutMillis());
     }
 
-    /// All followers serve observers on the port that this server would do it on.
+    /// Assumes that all followers use the same `observerMasterPort` as this server.
     public void dial(Effect.DialObserverMaster dial) {
         quorum.dial(
                 dial.link(),
@@ -215,7 +215,7 @@ public final class Peers {
                 dial.timeoutMillis());
     }
 
-    /// Looks into the log files for the learner at the other end of a link.
+    /// Checks whether the log files hold the txns that a learner has missed.
     public void survey(Effect.SurveyLog order) {
         surveyor.survey(order, () -> quorum.has(order.link()));
     }
@@ -227,7 +227,7 @@ public final class Peers {
     private List<InetSocketAddress> addresses(ServerId server, ToIntFunction<PeerAddress> port) {
         Member member = configurations.member(server);
         if (member == null) {
-            throw Invariant.broken("server %s is to be followed, but is not in the ensemble", server);
+            throw Invariant.broken("cannot follow server %s: it is not in the ensemble", server);
         }
         return member.addresses().stream()
                 .map(address -> unresolved(address.host(), port.applyAsInt(address)))
@@ -235,7 +235,7 @@ public final class Peers {
                 .toList();
     }
 
-    /// All that the others may dial; without `multiAddress.enabled` just one.
+    /// Returns the addresses on which this server accepts peers: only one without `multiAddress.enabled`.
     private List<PeerAddress> ownAddresses(Member self) {
         return membership.severalAddresses() ? self.addresses() : List.of(self.address());
     }
@@ -254,12 +254,12 @@ public final class Peers {
                 .toList();
     }
 
-    /// Names are looked up at each attempt: containers come back with other addresses.
+    /// Host names are resolved at each attempt, because a restarted container may have a new address.
     private static InetSocketAddress unresolved(String host, int port) {
         return InetSocketAddress.createUnresolved(host, port);
     }
 
-    /// What this server says of itself when it dials.
+    /// The election addresses that this server sends when it connects to a peer.
     private List<String> advertised() {
         return own.stream().map(Peers::electionAddress).toList();
     }

@@ -4,7 +4,7 @@ import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.zab.election.TxnLimits;
 import java.util.Properties;
 
-/// How long txns may be, here and on servers that do not say what they read.
+/// Computes the txn size limits of this server, and the assumed limit of ZooKeeper peers, which do not report theirs.
 public final class TxnSizeLimits {
     private static final String KEY = "jute.maxbuffer";
     private static final int USUAL_FRAME_BYTES = 1_048_575;
@@ -20,8 +20,8 @@ public final class TxnSizeLimits {
                 ofZooKeeper(storage.maxTxnBytes(), config.clients().maxFrameBytes(), system));
     }
 
-    /// What a ZooKeeper reads that is set up like this server. It takes `jute.maxbuffer` as an option of the JVM
-    /// only, and `jute.maxbuffer.extrasize` from the file as well; without the latter it reads as much again.
+    /// Returns the limit of a ZooKeeper with this server's settings. ZooKeeper reads `jute.maxbuffer` only as a JVM
+    /// option, but `jute.maxbuffer.extrasize` also from the file. The extra size defaults to `jute.maxbuffer`.
     private static int ofZooKeeper(int txnBytes, int frameBytes, Properties system) {
         int frame = frameBytesByOption(system);
         int extra = txnBytes - frameBytes;
@@ -29,7 +29,7 @@ public final class TxnSizeLimits {
         return (int) Math.min((long) frame + (usual ? Math.max(LEAST_EXTRA_BYTES, frame) : extra), Integer.MAX_VALUE);
     }
 
-    /// As ZooKeeper reads it: what is no number is not there.
+    /// As in ZooKeeper, a value that is not a number is ignored.
     private static int frameBytesByOption(Properties system) {
         try {
             String option = system.getProperty(KEY);

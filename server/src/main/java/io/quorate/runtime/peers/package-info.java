@@ -1,5 +1,5 @@
-/// The other servers of the ensemble: election port, quorum port, how both are protected, and what others can
-/// read.
+/// Connections to the other servers of the ensemble: the election port, the quorum port, their TLS and SASL
+/// setup, the oracle, and the txn size limits of peers.
 @NullMarked
 package io.quorate.runtime.peers;
 

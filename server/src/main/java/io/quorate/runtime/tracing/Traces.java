@@ -33,8 +33,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Makes a trace of each slow request, with a span for each part of its way, and sends it by OTLP. What comes faster
-/// than it can be sent is left out.
+/// Exports a trace of each slow request by OTLP, with one span per stage. Drops traces if the export cannot keep up.
 public final class Traces implements Consumer<SlowRequest>, AutoCloseable {
     private static final int MOST_WAITING = 1000;
     private static final int MOST_SPANS = 8192;
@@ -53,7 +52,7 @@ public final class Traces implements Consumer<SlowRequest>, AutoCloseable {
             Thread.ofPlatform().daemon().name("traces").factory(),
             new ThreadPoolExecutor.DiscardPolicy());
 
-    /// @param endpoint where a collector takes traces: `http://host:4318/v1/traces`; a user and password in it are
+    /// @param endpoint the collector's URL, such as `http://host:4318/v1/traces`; a user and password in it are
     ///     sent as basic authentication
     public Traces(URI endpoint, ServerId self, TxnTimes times) {
         this.times = times;
@@ -91,10 +90,10 @@ public final class Traces implements Consumer<SlowRequest>, AutoCloseable {
                 .build();
     }
 
-    /// Returns at once; from any thread.
+    /// Does not block. Thread-safe.
     @Override
     public void accept(SlowRequest slow) {
-        // A request that waits here keeps neither its data nor a long path.
+        // Drop the data and shorten the path, to bound the memory of the queue.
         String path = slow.request().path();
         SlowRequest withoutData = new SlowRequest(
                 new Request.Bare(slow.request().op()),
@@ -107,7 +106,7 @@ public final class Traces implements Consumer<SlowRequest>, AutoCloseable {
         thread.execute(new Trace(withoutData, path == null ? null : LongPaths.shortened(path))::send);
     }
 
-    /// Sends what waits, for some seconds at most.
+    /// Exports the queued traces, and waits a few seconds at most.
     @Override
     public void close() {
         thread.close();
@@ -118,7 +117,7 @@ public final class Traces implements Consumer<SlowRequest>, AutoCloseable {
         private final SlowRequest slow;
         private final @Nullable String path;
 
-        /// From the clock that only knows differences to the one of the calendar.
+        /// The offset that converts monotonic time to wall-clock time.
         private final long sinceEpochNanos =
                 TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()) - System.nanoTime();
 
@@ -152,7 +151,7 @@ public final class Traces implements Consumer<SlowRequest>, AutoCloseable {
             end(whole, slow.answeredNanos());
         }
 
-        /// Empty as well if that was before the request: it became no txn.
+        /// Also empty if the stage was reached before the request arrived: the request then produced no txn.
         private OptionalLong reached(Stage stage) {
             OptionalLong when = slow.zxid().equals(Zxid.ZERO)
                     ? OptionalLong.empty()

@@ -1,7 +1,7 @@
-/// Slow requests as traces of OpenTelemetry, for the collector that an operator names.
+/// Exports slow requests as OpenTelemetry traces to the configured collector.
 ///
-/// Promises that nobody who serves clients ever waits for it. Nothing in here, and no class of OpenTelemetry's, is
-/// loaded unless traces are wanted: only `Monitors` may name this room.
+/// Threads that serve clients never wait for the export. This package and OpenTelemetry are loaded only if
+/// tracing is enabled, so only `Monitors` may refer to this package.
 @NullMarked
 package io.quorate.runtime.tracing;
 

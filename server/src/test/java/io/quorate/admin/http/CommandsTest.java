@@ -8,7 +8,7 @@ import io.quorate.replica.Status;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/// Answers are laid out as ZooKeeper's HTTP admin server lays them out, since scripts cut them up with `grep`.
+/// Replies must have the layout of ZooKeeper's admin server, because scripts parse them with `grep`.
 final class CommandsTest {
     private static String answer(String name, Status status) {
         return answer(name, status, Map.of());

@@ -27,7 +27,7 @@ final class BeansTest {
         return new ObjectName("org.apache.ZooKeeperService:" + keys);
     }
 
-    /// Tools ask for attributes by name, and take them for what Apache's interfaces say.
+    /// Tools read attributes by name, and expect the types of ZooKeeper's MBean interfaces.
     private void assertAsIn(Class<?> apache, String keys) throws Exception {
         Map<String, String> known = Arrays.stream(apache.getMethods())
                 .filter(method -> method.getParameterCount() == 0)

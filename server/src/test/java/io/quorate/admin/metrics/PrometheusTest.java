@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Dashboards made for ZooKeeper find their numbers.
+/// Dashboards for ZooKeeper must find their metrics.
 final class PrometheusTest {
     private static Prometheus prometheus(boolean withJvm) {
         FixedSubject stats = new FixedSubject(FixedSubject.LEADER);
@@ -125,7 +125,7 @@ final class PrometheusTest {
                         "quota_bytes_usage_per_namespace{key=\"app\"} 72.0");
     }
 
-    /// What Prometheus 3 sends where it collects native histograms or creation times.
+    /// Prometheus 3 sends this header when it collects native histograms or creation times.
     @ParameterizedTest
     @ValueSource(
             strings = {

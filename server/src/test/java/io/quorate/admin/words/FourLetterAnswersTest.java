@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// The words are asked of a server whose every number is set by hand.
+/// Runs the four-letter words against fixed statistics.
 final class FourLetterAnswersTest {
     @Test
     void srvrOfAServerAlone() {

@@ -14,7 +14,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// The lines are ZooKeeper's, since programs read them.
+/// The lines must have ZooKeeper's format, because programs parse them.
 final class AccountTest {
     private static final byte[] NO_DATA = {};
 
@@ -71,7 +71,7 @@ final class AccountTest {
                 .contains("operation=getChildren2\tznode=/a\t");
     }
 
-    /// Neither by a path, nor by the name that somebody logs in with, nor by an ACL.
+    /// Covers injection through a path, a user name and an ACL.
     @Test
     void nobodyCanForgeALineOrAField() {
         assertThat(lines(new Request.Delete("/a\nsession=0x1", -1), ErrorCode.BAD_ARGUMENTS, null))

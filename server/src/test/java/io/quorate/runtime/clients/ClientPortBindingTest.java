@@ -19,12 +19,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 
-/// Two servers whose clients are sent elsewhere.
+/// Reconfigures the client ports of two servers.
 final class ClientPortBindingTest {
     private static final int MOST_LOOKS = 2_000;
     private static final long BETWEEN_LOOKS_NANOS = 10_000_000;
 
-    /// Each has to give up its port before the other one can have it.
+    /// Each server must release its port before the other can bind it.
     @Test
     void twoServersExchangeTheirPorts() throws Exception {
         try (SocketLoops loops = new SocketLoops(1);
@@ -42,7 +42,7 @@ final class ClientPortBindingTest {
         }
     }
 
-    /// The second port stands for the one with TLS. What only the server's own file says holds on.
+    /// The second port represents the TLS port. A port that only zoo.cfg configures stays open.
     @Test
     void aLineThatNamesOnePortClosesTheOtherThatALineHasNamed() throws Exception {
         try (SocketLoops loops = new SocketLoops(1);

@@ -9,17 +9,17 @@ import java.nio.file.Path;
 import java.util.Properties;
 import org.apache.zookeeper.server.quorum.QuorumPeerConfig;
 
-/// What Apache ZooKeeper's own server makes of a zoo.cfg. Much of it is kept in static fields of its classes, so each
-/// question has classes of its own, loaded after the file was read, as at a start.
+/// Reports how Apache ZooKeeper reads a zoo.cfg. ZooKeeper keeps many settings in static fields, so each query
+/// loads its classes anew after parsing the file, as a real start does.
 final class ApacheConfig {
     static final String REFUSED = "refused";
 
-    /// The answer where nothing but that is asked.
+    /// The query and the result when a test only checks that the file is accepted.
     static final String STARTS = "starts";
 
     private ApacheConfig() {}
 
-    /// @param where a getter of `QuorumPeerConfig`, or a static method or field behind the name of its class
+    /// @param where a getter of `QuorumPeerConfig`, or `Class#member` for a static method or field
     static String ask(Path file, String where) throws ReflectiveOperationException {
         Properties before = (Properties) System.getProperties().clone();
         try {
@@ -57,7 +57,7 @@ final class ApacheConfig {
         return String.valueOf(field.get(null));
     }
 
-    /// Loads ZooKeeper's classes anew, and nothing else.
+    /// Reloads ZooKeeper's classes, and delegates all others.
     private static final class Fresh extends ClassLoader {
         Fresh() {
             super(ApacheConfig.class.getClassLoader());

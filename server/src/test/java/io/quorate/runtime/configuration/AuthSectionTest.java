@@ -49,7 +49,7 @@ class AuthSectionTest {
         }
     }
 
-    // ---- what is known
+    // ---- built-in schemes
 
     @Test
     void withoutAWordItIsAsInZooKeeper() throws Exception {
@@ -108,7 +108,7 @@ class AuthSectionTest {
                         .schemes()
                         .named("ensemble"))
                 .isNotNull();
-        // What is in the file comes last.
+        // The file overrides the system property.
         assertThat(AuthSection.read(new Values(Map.of("authProvider.a", DIGEST), system), false)
                         .schemes()
                         .named("ensemble"))
@@ -123,7 +123,7 @@ class AuthSectionTest {
         assertThat(warnings("skipACL", "yes")).hasSize(1);
     }
 
-    // ---- schemes of others
+    // ---- custom schemes
 
     @Test
     void aClassOfAnOperatorIsAScheme() throws Exception {
@@ -134,7 +134,7 @@ class AuthSectionTest {
                 .isEqualTo(new Authentication.Accepted(List.of(new Identity("stamp", "eve"))));
     }
 
-    /// Wants to be a scheme that there is.
+    /// Uses the name of a built-in scheme.
     public static final class Pretender implements Scheme {
         @Override
         public String word() {
@@ -147,7 +147,7 @@ class AuthSectionTest {
         }
     }
 
-    /// As in ZooKeeper: whoever has only that scheme to prove something by gets nothing.
+    /// As in ZooKeeper, a client that relies on the missing scheme gets no access.
     @Test
     void whatCannotBeASchemeIsLeftOutAndTheLogSaysWhatToDo() throws Exception {
         assertThat(read("authProvider.x", "com.example.Lost").schemes().named("digest"))
@@ -202,7 +202,7 @@ class AuthSectionTest {
                 .containsExactly(new Identity("x509", "CN=root"), Identity.SUPER);
     }
 
-    // ---- what must be proved
+    // ---- required authentication
 
     @Test
     void clientsMustProveWhatTheOperatorNames() throws Exception {

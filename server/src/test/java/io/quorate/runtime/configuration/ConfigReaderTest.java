@@ -25,7 +25,7 @@ import org.apache.zookeeper.server.quorum.QuorumPeerConfig;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A file is written, read, and the values or the sentence looked at.
+/// Each test writes a configuration file, reads it, and checks the values or the message.
 final class ConfigReaderTest {
     private static final String THREE_SERVERS = """
             initLimit=10
@@ -104,7 +104,7 @@ final class ConfigReaderTest {
                 .isEqualTo(new Member(new ServerId(2), "fe80::2", 2888, 3888, Member.Role.PARTICIPANT, "0.0.0.0:2182"));
     }
 
-    /// As in ZooKeeper, what names lead to is compared.
+    /// As in ZooKeeper, resolved addresses are compared.
     /// As in ZooKeeper 3.10.
     @Test
     void theLineMaySayWhereTlsClientsConnect() throws Exception {
@@ -295,7 +295,7 @@ final class ConfigReaderTest {
         assertThat(most.storage().maxRecordBytes()).isBetween(1 << 30, Integer.MAX_VALUE - (1 << 21));
     }
 
-    /// What was written when limits were larger can still be read.
+    /// Records that were written with higher limits must stay readable.
     @Test
     void txnsOfTheUsualSizeAreReadHoweverSmallFramesAre() throws Exception {
         for (String small : List.of("jute.maxbuffer=4096", "jute.maxbuffer.extrasize=0")) {

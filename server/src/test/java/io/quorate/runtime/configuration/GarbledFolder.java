@@ -8,14 +8,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
 
-/// A process that makes the data directory of a configuration in UTF-8 as Apache ZooKeeper does, or looks for it as a
-/// server does. The locale in which a JVM writes names of files is given to it at its start.
+/// A subprocess that either creates the data directory of a UTF-8 configuration as ZooKeeper does, or locates
+/// it as this server does. A subprocess is needed because a JVM's file name encoding is fixed at its start.
 final class GarbledFolder {
     private static final String SNAPSHOT = "version-2/snapshot.0";
 
     private GarbledFolder() {}
 
-    /// @return what the process says
+    /// @return the output of the process
     static String in(String locale, String what, Path directory) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// A server that was started by ZooKeeper, or by our first release, has its data in the folder that those made of the
-/// line. The folders are made as they made them, and the configuration is read again.
+/// ZooKeeper and release 0.1.0 may have put the data into a directory with a misread name. Each test creates
+/// the directory as they did, and then reads the configuration.
 final class NamedFolderTest {
     @TempDir
     Path directory;
@@ -42,7 +42,7 @@ final class NamedFolderTest {
         }
     }
 
-    /// Names of files are written in the letters of the process's locale: question marks in `C`.
+    /// File names are encoded in the process's locale. In the `C` locale, non-ASCII characters become question marks.
     @ParameterizedTest
     @CsvSource({"C.UTF-8, C.UTF-8", "C, C.UTF-8", "C, C"})
     void dataThatAreInAFolderOfGarbledLettersAreStillUsed(String apaches, String ours) throws Exception {

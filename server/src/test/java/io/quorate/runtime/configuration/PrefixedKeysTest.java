@@ -17,7 +17,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Keys of `zoo.cfg` with the prefix `zookeeper.`: they can close a server, and cannot open it.
+/// Keys in `zoo.cfg` with the prefix `zookeeper.` can restrict access to a server, but never widen it.
 final class PrefixedKeysTest {
     private final Properties system = new Properties();
 

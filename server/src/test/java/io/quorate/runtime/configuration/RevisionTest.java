@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A file as it was at the start, and what it has become.
+/// Compares a configuration file at start-up with a changed version.
 final class RevisionTest {
     @TempDir
     Path directory;

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// One configuration, saved as editors and systems save files: a server starts with it as with the clean one.
+/// Saves one configuration as various editors and systems do. Each variant must give the same settings.
 final class SavedFilesTest {
     private static final String CLEAN = """
             tickTime=500
@@ -88,7 +88,7 @@ final class SavedFilesTest {
                         "server.1=a:1:2:participant\nserver.2=b:1:2:participant\nserver.3=c:1:2:participant\nversion=a");
     }
 
-    /// Servers write paths into a file whose encoding is its author's.
+    /// Servers write paths into a file whose encoding the operator chose.
     @Test
     void escapedValuesAreReadAlikeInEveryEncoding() throws Exception {
         String line = "dynamicConfigFile=" + ConfigText.escaped("/配置/zoo.cfg.dynamic.a");

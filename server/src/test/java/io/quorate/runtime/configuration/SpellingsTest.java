@@ -19,14 +19,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Each line of the table is a line of zoo.cfg as people write it, what counts here, what counts in Apache ZooKeeper
-/// (which is asked), and a part of what the log or the refusal says; `-` stands for nothing. The other lines are those
-/// of one of three servers.
+/// Each table row has a zoo.cfg line as people write it, the resulting value here, the value in Apache
+/// ZooKeeper (checked live), and a part of the warning or error; `-` means none. The rest of the file
+/// configures one of three servers.
 final class SpellingsTest {
     private static final List<String> OTHERS = List.of(
             "clientPort=0", "initLimit=10", "syncLimit=5", "server.1=a:1:2", "server.2=b:1:2", "server.3=c:1:2");
 
-    /// @param here what a server of ours goes by
+    /// @param here reads the value that this server uses
     /// @param apache see {@link ApacheConfig}
     private record Effect(Function<ServerConfig, @Nullable Object> here, String apache) {}
 

@@ -7,7 +7,7 @@ import io.quorate.auth.Scheme;
 import io.quorate.model.Identity;
 import java.util.List;
 
-/// A scheme as an operator could have it: who knows the stamp is whoever he says.
+/// A custom scheme: a client that knows the stamp may claim any identity.
 public final class StampScheme implements Scheme {
     @Override
     public String word() {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Configurations are written beside a zoo.cfg and read again as a start does.
+/// Saves configurations beside a zoo.cfg, and reads them back as a starting server does.
 class MembershipFilesTest {
     private static final String MEMBERS = """
             server.1=127.0.0.1:2881:3881:participant;127.0.0.1:2181
@@ -103,7 +103,7 @@ class MembershipFilesTest {
         assertThat(read().clients().port()).isEqualTo(2181);
     }
 
-    /// The running server goes on there as well.
+    /// The running server also keeps that port.
     @Test
     void theClientPortStaysWhereOnlyTheListBeforeHasSaidIt() throws Exception {
         files.save(Configurations.of(config(MEMBERS.replace("127.0.0.1:2181", "127.0.0.1:2191") + "version=5")));

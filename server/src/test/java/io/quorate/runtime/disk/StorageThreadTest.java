@@ -33,8 +33,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The thread works on a real directory; what is asked for before it starts waits, so that a test
-/// decides what comes together.
+/// Uses a real directory. Commands that are added before the thread starts stay queued, so a test controls
+/// which commands form a batch.
 @Timeout(30)
 final class StorageThreadTest {
     @TempDir

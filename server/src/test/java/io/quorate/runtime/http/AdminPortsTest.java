@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A whole server in this JVM, asked over a bare socket so that any header can be set.
+/// Sends requests to an in-process server over a raw socket, so that any header can be set.
 @Timeout(120)
 final class AdminPortsTest {
     private static final String FOREIGN = "Host: other.example:8080";

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Instead of ending the process, the codes it would end with are kept.
+/// Records the exit codes instead of ending the process.
 final class FatalErrorHandlerTest {
     private final List<Integer> codes = new ArrayList<>();
     private final FatalErrorHandler fatalErrors = new FatalErrorHandler(codes::add);
@@ -30,7 +30,7 @@ final class FatalErrorHandlerTest {
         assertThat(codes).containsExactly(10);
     }
 
-    /// As when memory has run out, and there is none for words either.
+    /// Simulates running out of memory while the failure is logged.
     @Test
     void whatCannotBeLoggedEndsTheProcessToo() {
         assertThatThrownBy(() -> fatalErrors.guarded("work", ExitCode.SNAPSHOT, () -> {

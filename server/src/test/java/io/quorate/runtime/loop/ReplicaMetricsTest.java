@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/// A member of an ensemble looks for a leader, is in step, and works; time passes only when the test says so.
+/// Takes a server through election, synchronization and broadcast, with a manual clock.
 final class ReplicaMetricsTest {
     private final Measurements measured = new Measurements();
     private long nanos = 1;

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-/// In a JVM of its own, with the options of a server.
+/// Runs in a separate JVM with the server's JVM options.
 @Timeout(60)
 final class HeapTrimmerTest {
     private static final int GARBAGE_BYTES = 1 << 16;

@@ -36,7 +36,7 @@ final class TrimScheduleTest {
         assertThat(next(1, 200)).isEqualTo(Step.NOTHING);
         assertThat(next(2, 400)).isEqualTo(Step.NOTHING);
         assertThat(next(3, 401)).isEqualTo(Step.COLLECT);
-        // It is cleared by and by.
+        // The garbage is collected gradually.
         assertThat(next(4, 390)).isEqualTo(Step.NOTHING);
         assertThat(next(5, 210)).isEqualTo(Step.NOTHING);
         assertThat(next(6, 420)).isEqualTo(Step.NOTHING);

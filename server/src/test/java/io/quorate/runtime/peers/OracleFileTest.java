@@ -36,7 +36,7 @@ final class OracleFileTest {
             oracle.askEvery(1);
             String _ = Files.writeString(file, "1").toString();
             while (!(told.take() instanceof Event.OracleSpoke(boolean mayGoOnAlone, long _) && mayGoOnAlone)) {
-                // It has not looked since.
+                // The file has not been polled since the change.
             }
         } finally {
             oracle.stop();

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// The collector is a small HTTP server that reads what OpenTelemetry's protocol says.
+/// The collector is a small HTTP server that decodes OTLP.
 @Timeout(60)
 final class TracesTest {
     private static final long MILLI = TimeUnit.MILLISECONDS.toNanos(1);

@@ -1,6 +1,5 @@
 package io.quorate.admin;
 
-import io.quorate.admin.metrics.Numbers;
 import io.quorate.metrics.PathUses;
 import java.util.List;
 import java.util.Locale;

@@ -23,7 +23,7 @@ import io.quorate.runtime.disk.TreeRecovery;
 import io.quorate.runtime.http.AdminPorts;
 import io.quorate.runtime.http.SnapshotPages;
 import io.quorate.runtime.http.SnapshotRestorer;
-import io.quorate.runtime.lifecycle.ConfigFileWatcher;
+import io.quorate.runtime.configuration.ConfigFileWatcher;
 import io.quorate.runtime.lifecycle.FatalErrorHandler;
 import io.quorate.runtime.lifecycle.ShutdownSequence;
 import io.quorate.runtime.loop.EffectExecutor;
@@ -80,7 +80,7 @@ final class Assembly {
         Recovered recovered = recover(directory, config.znodes().ttlForms(), measurements);
         Replica replica = replica(recovered, directory.begin(System.currentTimeMillis()));
         RecentEvents recentEvents = new RecentEvents();
-        LiveServerStats stats = new LiveServerStats(config, measurements, recentEvents, replica);
+        LiveServerStats stats = new LiveServerStats(config, Version.current().line(), measurements, recentEvents, replica);
         EventInbox inbox = new EventInbox();
         SocketLoops loops = SocketLoops.forThisMachine();
         shutdown.add(loops::close);
@@ -105,7 +105,7 @@ final class Assembly {
         ClientListener clients = clientPorts.open(loops, inbox);
         Peers peers = openPeerPorts(loops, inbox, directory, recentEvents, audit);
         ReplicaMetrics replicaMetrics = new ReplicaMetrics(measurements, System::nanoTime);
-        ReplicaLog replicaLog = new ReplicaLog(System::nanoTime, measurements, audit, recentEvents, restorations);
+        ReplicaLog replicaLog = new ReplicaLog(System::nanoTime, measurements, audit, recentEvents, restorations::ended);
         EffectExecutor effects = new EffectExecutor(
                 clients,
                 clientPorts.binding(clients),
@@ -242,7 +242,7 @@ final class Assembly {
             return null;
         }
         LogSurveyor surveyor = new LogSurveyor(directory.log(), inbox::post, fatalErrors);
-        Peers peers = new Peers(config, loops, inbox, surveyor, recentEvents, new LoginLog(audit));
+        Peers peers = new Peers(config, loops, inbox, inbox::postAtOnce, surveyor, recentEvents, new LoginLog(audit));
         shutdown.add(peers::stop);
         try {
             peers.start();

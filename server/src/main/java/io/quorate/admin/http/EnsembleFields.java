@@ -1,7 +1,7 @@
 package io.quorate.admin.http;
 
 import io.quorate.admin.Fields;
-import io.quorate.admin.Mode;
+import io.quorate.protocol.peer.ServerState;
 import io.quorate.admin.ServerStats;
 import io.quorate.model.ServerId;
 import io.quorate.replica.Status;
@@ -73,7 +73,7 @@ final class EnsembleFields {
         ServerStats.@Nullable Peer own = peer(self);
         Fields fields = new Fields()
                 .with("myid", self)
-                .with("is_leader", Mode.of(status).equals("leader"));
+                .with("is_leader", status.state() == ServerState.LEADING);
         if (own != null) {
             fields.with("quorum_address", addresses(own.quorumAddresses()))
                     .with("election_address", addresses(own.electionAddresses()))

@@ -6,7 +6,7 @@ import io.quorate.admin.Mode;
 import io.quorate.admin.Secrets;
 import io.quorate.admin.ServerStats;
 import io.quorate.admin.metrics.Monitor;
-import io.quorate.admin.metrics.Numbers;
+import io.quorate.admin.Numbers;
 import io.quorate.admin.words.ConnectionLine;
 import io.quorate.admin.words.Environment;
 import io.quorate.metrics.Metric;

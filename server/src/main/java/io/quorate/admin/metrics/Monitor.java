@@ -1,5 +1,6 @@
 package io.quorate.admin.metrics;
 
+import io.quorate.admin.Numbers;
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.quorate.admin.Connections;
 import io.quorate.admin.Mode;

@@ -1,5 +1,6 @@
 package io.quorate.admin.metrics;
 
+import io.quorate.admin.Numbers;
 import io.quorate.metrics.Distribution;
 import io.quorate.metrics.Metric;
 import java.util.Map;

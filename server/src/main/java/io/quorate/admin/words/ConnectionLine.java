@@ -1,7 +1,7 @@
 package io.quorate.admin.words;
 
 import io.quorate.admin.Connections;
-import io.quorate.admin.metrics.Numbers;
+import io.quorate.admin.Numbers;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import java.net.Inet6Address;

@@ -5,7 +5,7 @@ import io.quorate.admin.HotPathList;
 import io.quorate.admin.Mode;
 import io.quorate.admin.ServerStats;
 import io.quorate.admin.metrics.Monitor;
-import io.quorate.admin.metrics.Numbers;
+import io.quorate.admin.Numbers;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Status;

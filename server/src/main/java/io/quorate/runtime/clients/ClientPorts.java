@@ -1,5 +1,6 @@
 package io.quorate.runtime.clients;
 
+import io.quorate.runtime.monitoring.ConnectionTranslation;
 import io.quorate.admin.words.FourLetterAnswers;
 import io.quorate.runtime.ExitCode;
 import io.quorate.runtime.StartFailedException;
@@ -7,7 +8,7 @@ import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.configuration.TlsKeys;
 import io.quorate.runtime.configuration.UnreadAnswers;
 import io.quorate.runtime.lifecycle.ShutdownSequence;
-import io.quorate.runtime.loop.EventInbox;
+import io.quorate.transport.Inbox;
 import io.quorate.runtime.monitoring.LiveServerStats;
 import io.quorate.transport.PortUnavailableException;
 import io.quorate.transport.SocketLoops;
@@ -50,7 +51,7 @@ public final class ClientPorts {
         clients.limit(transportSettings(next));
     }
 
-    public ClientListener open(SocketLoops loops, EventInbox inbox) {
+    public ClientListener open(SocketLoops loops, Inbox inbox) {
         FourLetterWords answers = new FourLetterWords() {
             @Override
             public boolean allows(String word) {

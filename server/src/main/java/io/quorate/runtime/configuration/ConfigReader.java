@@ -45,7 +45,7 @@ public final class ConfigReader {
     /// @param system the process's system properties
     public static ServerConfig read(List<String> arguments, Properties system) throws InvalidConfigException {
         if (arguments.size() == 1) {
-            return readFile(Path.of(arguments.getFirst()), system);
+            return readFile(Path.of(arguments.getFirst()), system).config();
         }
         List<String> names = List.of("clientPort", "dataDir", "tickTime", "maxClientCnxns");
         SortedMap<String, String> entries = new TreeMap<>(Map.of("maxClientCnxns", "0"));
@@ -81,7 +81,7 @@ public final class ConfigReader {
         return new Values(ConfigText.read(file).entries(), System.getProperties());
     }
 
-    private static ServerConfig readFile(Path file, Properties system) throws InvalidConfigException {
+    static CheckedConfig readFile(Path file, Properties system) throws InvalidConfigException {
         ConfigText text = ConfigText.read(file);
         ConfigReader reader = new ConfigReader(text.entries(), system);
         for (String key : text.repeated()) {
@@ -90,7 +90,8 @@ public final class ConfigReader {
                     + (KnownKeys.isSetting(key) ? ", " + text.entries().get(key) + "," : "") + " is used.");
         }
         text.remarks().forEach(reader.values::warn);
-        return reader.config(file, null);
+        ServerConfig config = reader.config(file, null);
+return new CheckedConfig(config, reader.values.warningKinds());
     }
 
     /// @param self null to read the server id from the myid file

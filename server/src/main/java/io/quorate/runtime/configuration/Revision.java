@@ -1,6 +1,7 @@
 package io.quorate.runtime.configuration;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -63,7 +64,7 @@ public record Revision(
     public static Revision of(Path file, String start, String now, Properties system) throws InvalidConfigException {
         SortedMap<String, String> former = ConfigText.parse(start).located().entries();
         SortedMap<String, String> present = ConfigText.parse(now).located().entries();
-        List<String> warnings = ConfigReader.read(present, file, system).warnings();
+        List<String> warnings = new ArrayList<>(ConfigReader.read(present, file, system).warnings());
         SortedMap<String, String> inForce = new TreeMap<>(former);
         Set<String> prefixed =
                 new HashSet<>(PrefixedKeys.inForce(former, system).keySet());
@@ -72,7 +73,7 @@ public record Revision(
         inForce.keySet().removeIf(key -> AT_ONCE.contains(meant.apply(key)));
         SortedMap<String, String> changed = new TreeMap<>();
         SortedSet<String> later = new TreeSet<>();
-        Set<String> altered = new HashSet<>();
+        boolean hasChanges = false;
         Set<String> keys = new HashSet<>(former.keySet());
         keys.addAll(present.keySet());
         for (String key : keys) {
@@ -89,15 +90,11 @@ public record Revision(
             } else if (KnownKeys.isSupported(meant.apply(key))) {
                 later.add(key);
             }
-            altered.add(key);
+            hasChanges = true;
         }
-        return new Revision(
-                ConfigReader.read(inForce, file, system),
-                changed,
-                later,
-                warnings.stream()
-                        .filter(sentence -> altered.stream().anyMatch(sentence::startsWith))
-                        .toList());
+        warnings.removeAll(ConfigReader.read(former, file, system).warnings());
+        // A reconfiguration also rewrites the file, but that causes no warnings.
+        return new Revision(ConfigReader.read(inForce, file, system), changed, later, hasChanges ? warnings : List.of());
     }
 
     private static boolean isOfMembership(String key, @Nullable String value) {

@@ -106,7 +106,7 @@ final class SaslSection {
         String others = text(values, "quorum.auth.server.saslLoginContext", "QuorumServer");
         for (String section : learner ? List.of(own, others) : List.of(others)) {
             if (!isThere(section, values)) {
-                throw new InvalidConfigException("quorum.auth.enableSasl=true requires a section" + section
+                throw new InvalidConfigException("quorum.auth.enableSasl=true requires a section " + section
                         + " in the file that -Djava.security.auth.login.config names");
             }
         }

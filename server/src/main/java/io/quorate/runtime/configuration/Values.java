@@ -2,7 +2,8 @@ package io.quorate.runtime.configuration;
 
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.LinkedHashSet;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -21,7 +22,7 @@ final class Values {
     private final Map<String, String> file;
     private final SortedMap<String, String> prefixed;
     private final Properties system;
-    private final Set<String> warnings = new LinkedHashSet<>();
+    private final Map<String, ConfigWarningKind> warnings = new LinkedHashMap<>();
 
     Values(Map<String, String> file, Properties system) {
         this.file = file;
@@ -30,11 +31,19 @@ final class Values {
     }
 
     void warn(String sentence) {
-        warnings.add(sentence);
+warn(ConfigWarningKind.GENERAL, sentence);
+}
+
+void warn(ConfigWarningKind kind, String sentence) {
+warnings.put(sentence, kind);
     }
 
     List<String> warnings() {
-        return List.copyOf(warnings);
+        return List.copyOf(warnings.keySet());
+}
+
+Map<String, ConfigWarningKind> warningKinds() {
+return Collections.unmodifiableMap(warnings);
     }
 
     /// Returns the prefixed keys of the file that take effect, without their prefix.

@@ -9,7 +9,6 @@ import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.runtime.ExitCode;
 import io.quorate.runtime.lifecycle.FatalErrorHandler;
-import io.quorate.runtime.loop.Mailbox;
 import io.quorate.storage.DataDirectory;
 import io.quorate.tree.TtlForms;
 import java.util.List;

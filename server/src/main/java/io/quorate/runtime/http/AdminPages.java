@@ -84,9 +84,9 @@ final class AdminPages implements WebAnswers {
         if (ShedPage.knows(name)) {
             return request.method().equals("POST") ? shed.answer(request) : notAllowed("POST");
         }
-        String allowed = commands.isChange(name) ? "GET, HEAD, POST" : "GET, HEAD";
-        if (!(allowed + ",").contains(request.method() + ",")) {
-            return notAllowed(allowed);
+        List<String> allowed = commands.isChange(name) ? List.of("GET", "HEAD", "POST") : List.of("GET", "HEAD");
+        if (!allowed.contains(request.method())) {
+            return notAllowed(String.join(", ", allowed));
         }
         try {
             if (commands.isSensitive(name)) {

@@ -61,7 +61,7 @@ public final class HostHeader {
 
     /// The message for a request that is rejected because of this header.
     static String rejection(String asked) {
-        return "This server does not accept the host name" + asked
+        return "This server does not accept the host name " + asked
                 + ". Use localhost or 127.0.0.1, or add the name to a loopback line of " + HOSTS_FILE + ".";
     }
 }

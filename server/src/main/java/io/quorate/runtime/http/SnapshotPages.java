@@ -182,7 +182,7 @@ public final class SnapshotPages {
             return builder.build(zxid);
         } catch (IOException | MalformedException e) {
             throw new Refusal(
-                    500, "The request body is not a complete snapshot, so nothing was changed:" + e.getMessage() + ".");
+                    500, "The request body is not a complete snapshot, so nothing was changed: " + e.getMessage() + ".");
         }
     }
 }

@@ -7,6 +7,7 @@ import io.quorate.replica.Status;
 import io.quorate.runtime.ExitCode;
 import io.quorate.runtime.lifecycle.FatalErrorHandler;
 import io.quorate.runtime.monitoring.LiveServerStats;
+import io.quorate.runtime.monitoring.ReplicaAccess;
 import io.quorate.transport.HomeLoop;
 import io.quorate.tree.Tree;
 import java.time.Duration;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// All of this runs on one event loop, between two polls of the sockets. A request that arrives on this loop is
 /// answered in the same iteration, without waking another thread.
-public final class ReplicaLoop {
+public final class ReplicaLoop implements ReplicaAccess {
     /// The maximum number of events between two clock readings, and between two flushes to clients and peers.
     private static final int BATCH_EVENTS = BatchPace.MOST;
 
@@ -74,13 +75,12 @@ public final class ReplicaLoop {
         }));
     }
 
-    /// Posts an event that comes from neither a socket nor storage. Thread-safe.
+    @Override
     public void post(Event event) {
         inbox.postAtOnce(event);
     }
 
-    /// Runs `query` between two batches and waits for its result. Returns null if the loop has stopped. Must
-    /// not be called on the event loop.
+    @Override
     public <T> @Nullable T ask(Function<Replica, T> question) {
         CompletableFuture<@Nullable T> answer = new CompletableFuture<>();
         home.execute(() -> answer.complete(stopped ? null : question.apply(replica)));

@@ -14,11 +14,8 @@ import io.quorate.replica.Event;
 import io.quorate.replica.Replica;
 import io.quorate.replica.Status;
 import io.quorate.replica.Survey;
-import io.quorate.runtime.Version;
-import io.quorate.runtime.clients.ConnectionTranslation;
 import io.quorate.runtime.configuration.Revision;
 import io.quorate.runtime.configuration.ServerConfig;
-import io.quorate.runtime.loop.ReplicaLoop;
 import io.quorate.runtime.peers.ObserverLinks;
 import io.quorate.transport.clients.ClientListener;
 import io.quorate.transport.clients.OwnConnections;
@@ -54,7 +51,7 @@ public final class LiveServerStats implements ServerStats {
 
     private volatile ServerConfig config;
     private volatile SortedMap<String, String> changedSettings = Collections.emptySortedMap();
-    private final String version = Version.current().line();
+    private final String version;
     private final long startedNanos = System.nanoTime();
 
     private final AtomicLong traceMask = new AtomicLong(USUAL_TRACE_MASK);
@@ -71,12 +68,13 @@ public final class LiveServerStats implements ServerStats {
     private volatile int clientPort = -1;
     private volatile int secureClientPort = -1;
     private volatile @Nullable ClientListener clients;
-    private volatile @Nullable ReplicaLoop replica;
+    private volatile @Nullable ReplicaAccess replica;
     private volatile @Nullable ObserverLinks observers;
 
     public LiveServerStats(
-            ServerConfig config, Measurements measurements, RecentEvents recentEvents, Replica initially) {
+            ServerConfig config, String version, Measurements measurements, RecentEvents recentEvents, Replica initially) {
         this.config = config;
+this.version = version;
         this.measurements = measurements;
         this.recentEvents = recentEvents;
         this.initialConfiguration = Secrets.without(text(config.file()));
@@ -117,7 +115,7 @@ public final class LiveServerStats implements ServerStats {
     }
 
     /// Sets the access to the replica, for state that is not published after each batch.
-    public void asks(ReplicaLoop loop) {
+    public void asks(ReplicaAccess loop) {
         replica = loop;
     }
 
@@ -353,7 +351,7 @@ public final class LiveServerStats implements ServerStats {
     }
 
     private <T> @Nullable T ask(Function<Replica, T> question) {
-        ReplicaLoop loop = replica;
+        ReplicaAccess loop = replica;
         return loop == null ? null : loop.ask(question);
     }
 
@@ -382,7 +380,7 @@ public final class LiveServerStats implements ServerStats {
 
     @Override
     public void terminateSession(SessionId session) {
-        ReplicaLoop loop = replica;
+        ReplicaAccess loop = replica;
         if (loop != null) {
             loop.post(new Event.SessionTerminated(session));
         }

@@ -8,7 +8,7 @@ import io.quorate.model.Sentence;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Effect;
 import io.quorate.runtime.audit.AuditLog;
-import io.quorate.runtime.http.SnapshotRestorer;
+import java.util.function.Consumer;
 import io.quorate.transport.LogRateLimit;
 import java.time.Duration;
 import java.util.function.LongSupplier;
@@ -33,7 +33,7 @@ public final class ReplicaLog {
     private final Measurements measurements;
     private final @Nullable AuditLog audit;
     private final RecentEvents recent;
-    private final SnapshotRestorer restorations;
+    private final Consumer<Effect.Restored> restorations;
     private @Nullable ServerState state;
 
     /// @param audit null if the audit log is disabled
@@ -42,7 +42,7 @@ public final class ReplicaLog {
             Measurements measurements,
             @Nullable AuditLog audit,
             RecentEvents recent,
-            SnapshotRestorer restorations) {
+            Consumer<Effect.Restored> restorations) {
         this.recent = recent;
         this.restorations = restorations;
         this.audit = audit;
@@ -110,7 +110,7 @@ public final class ReplicaLog {
                 } else {
                     LOG.warn("Did not restore an operator's snapshot: {}", restored.objection());
                 }
-                restorations.ended(restored);
+                restorations.accept(restored);
             }
             case Effect.Answered answered -> audit().write(answered);
             case Effect.EphemeralsGone gone -> audit().write(gone);

@@ -11,7 +11,8 @@ import io.quorate.runtime.StartFailedException;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.disk.LogSurveyor;
 import io.quorate.runtime.disk.TreeReceiver;
-import io.quorate.runtime.loop.EventInbox;
+import io.quorate.transport.Inbox;
+import java.util.function.Consumer;
 import io.quorate.sasl.LoginFailure;
 import io.quorate.sasl.LoginListener;
 import io.quorate.transport.PeerSecurity;
@@ -46,7 +47,7 @@ public final class Peers {
     private static final Logger LOG = LoggerFactory.getLogger(Peers.class);
 
     private final ServerConfig.Membership membership;
-    private final EventInbox inbox;
+    private final Consumer<Event> ownVotes;
     private final ElectionPort election;
     private final QuorumPort quorum;
     private final PeerSecurity security;
@@ -66,7 +67,7 @@ public final class Peers {
     public Peers(
             ServerConfig config,
             SocketLoops loops,
-            EventInbox inbox,
+            Inbox inbox, Consumer<Event> ownVotes,
             LogSurveyor surveyor,
             RecentEvents recent,
             LoginListener logins) {
@@ -75,7 +76,7 @@ public final class Peers {
         configurations = membership.configurations();
         ServerConfig.PeerTiming timing = config.peers();
         TtlForms forms = config.znodes().ttlForms();
-        this.inbox = inbox;
+        this.ownVotes = ownVotes;
         security = security(config, logins);
         own = ownAddresses(membership.own());
         election = new ElectionPort(
@@ -197,7 +198,7 @@ public final class Peers {
 
     public void notify(ServerId to, ElectionNotification notification) {
         if (to.equals(membership.self())) {
-            inbox.postAtOnce(new Event.NotificationReceived(to, notification));
+            ownVotes.accept(new Event.NotificationReceived(to, notification));
         } else {
             election.notify(to, notification);
         }

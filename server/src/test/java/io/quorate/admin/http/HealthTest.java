@@ -20,7 +20,7 @@ final class HealthTest {
         assertThat(health.isAlive()).isTrue();
         assertThat(health.isReady()).isFalse();
         assertThat(health.report())
-                .contains("\"status\" : \"not serving\"", "this server is in the phase of election.");
+                .contains("\"status\" : \"not serving\"", "this server is in the election phase.");
     }
 
     @Test

@@ -159,14 +159,14 @@ class AuthSectionTest {
                 .startsWith("authProvider.x=java.lang.Object cannot be used: expected a public class that implements"
                         + " io.quorate.auth.Scheme and has a public constructor without arguments");
         assertThat(warning("java.lang.Math")).contains("a public constructor without arguments");
-        assertThat(warning(Pretender.class.getName())).contains("a scheme of a name of its own instead of \"digest\"");
+        assertThat(warning(Pretender.class.getName())).contains("a unique scheme name instead of \"digest\"");
         assertThat(warning(APACHES + "KeyAuthenticationProvider"))
                 .contains("one of ZooKeeper's schemes ip, digest, sasl");
         assertThat(warnings(
                         "authProvider.1", StampScheme.class.getName(), "authProvider.2", StampScheme.class.getName()))
                 .singleElement()
                 .asString()
-                .contains("a scheme of a name of its own instead of \"stamp\"");
+                .contains("a unique scheme name instead of \"stamp\"");
     }
 
     @Test
@@ -220,8 +220,8 @@ class AuthSectionTest {
     @Test
     void proofThatNobodyCanGiveStopsTheStart() {
         assertThat(sentence("enforce.auth.enabled", "true"))
-                .isEqualTo("enforce.auth.enabled=true says that clients must prove who they are: expected"
-                        + " enforce.auth.schemes to say how, such as digest");
+                .isEqualTo("enforce.auth.enabled=true requires clients to authenticate: set"
+                        + " enforce.auth.schemes to a scheme, such as digest");
         assertThat(sentence("enforce.auth.enabled", "true", "enforce.auth.schemes", "digest,sasl"))
                 .startsWith("enforce.auth.schemes=sasl cannot be used");
         assertThat(sentence(
@@ -240,6 +240,6 @@ class AuthSectionTest {
         assertThat(warnings("enforce.auth.schemes", "digest"))
                 .containsExactly("enforce.auth.schemes has no effect without enforce.auth.enabled=true.");
         assertThat(warnings("enforce.auth.enabled", "true", "enforce.auth.schemes", "ip"))
-                .containsExactly("enforce.auth.schemes names ip, which every client has: none is refused.");
+                .containsExactly("enforce.auth.schemes includes ip, which every client satisfies: no client is rejected.");
     }
 }

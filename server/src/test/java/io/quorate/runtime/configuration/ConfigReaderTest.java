@@ -122,7 +122,7 @@ final class ConfigReaderTest {
             assertThat(config.auth().schemes().named("x509")).isNotNull();
         }
         assertThat(sentence(line + "secureClientPort=2282\n"))
-                .isEqualTo("The line of server.1 has TLS clients connect to 127.0.0.1:2281, but its zoo.cfg has"
+                .isEqualTo("The line of server.1 has the TLS client address 127.0.0.1:2281, but its zoo.cfg has"
                         + " secureClientPort=2282: expected the same, or none of these keys");
         assertThat(sentence(line + "secureClientPort=2281\nsecureClientPortAddress=127.0.0.2\n"))
                 .contains("secureClientPortAddress=127.0.0.2");
@@ -168,7 +168,7 @@ final class ConfigReaderTest {
         Path empty = Files.writeString(directory.resolve("zoo.cfg.dynamic"), "");
         ServerConfig config = read("clientPort=1\ndynamicConfigFile=" + empty + "\n");
         assertThat(config.membership().standalone()).isTrue();
-        assertThat(config.warnings()).containsExactly(empty + " names no server, so this one belongs to no ensemble.");
+        assertThat(config.warnings()).containsExactly(empty + " lists no servers, so this server belongs to no ensemble.");
     }
 
     @Test
@@ -247,9 +247,9 @@ final class ConfigReaderTest {
         assertThat(config.storage().sync()).isTrue();
         assertThat(config.warnings())
                 .containsExactly(
-                        "zookeeper.authProvider.1 has no effect in the file: there the key is authProvider.1.",
-                        "zookeeper.forceSync has no effect in the file: there the key is forceSync.",
-                        "zookeeper.skipACL has no effect in the file: there the key is skipACL.");
+                        "zookeeper.authProvider.1 has no effect in the file: remove the prefix and write authProvider.1.",
+                        "zookeeper.forceSync has no effect in the file: remove the prefix and write forceSync.",
+                        "zookeeper.skipACL has no effect in the file: remove the prefix and write skipACL.");
     }
 
     @Test
@@ -291,7 +291,7 @@ final class ConfigReaderTest {
     void framesAreNoLargerThanBuffersCanBe() throws Exception {
         ServerConfig most = read("clientPort=1\njute.maxbuffer=2147483647\njute.maxbuffer.extrasize=2147483647\n");
         assertThat(most.clients().maxFrameBytes()).isEqualTo(1 << 30);
-        assertThat(most.warnings()).singleElement().asString().endsWith("1073741824 counts.");
+        assertThat(most.warnings()).singleElement().asString().endsWith("Using 1073741824.");
         assertThat(most.storage().maxRecordBytes()).isBetween(1 << 30, Integer.MAX_VALUE - (1 << 21));
     }
 
@@ -498,7 +498,7 @@ final class ConfigReaderTest {
     void anOracleIsForTwoVoters() throws Exception {
         myid("1");
         String two = "clientPort=1\ninitLimit=5\nsyncLimit=2\nserver.1=a:1:2\nserver.2=b:1:2\n";
-        assertThat(read(two).warnings()).singleElement().asString().contains("an odd number is better");
+        assertThat(read(two).warnings()).singleElement().asString().contains("use an odd number");
         ServerConfig config = read(two + "oraclePath=/x/mastership\n");
         assertThat(config.membership().oracle()).isEqualTo(Path.of("/x/mastership"));
         assertThat(config.warnings()).isEmpty();
@@ -512,7 +512,7 @@ final class ConfigReaderTest {
     void unknownKeysAreAcceptedWithTheNearestKnownOne() throws Exception {
         assertThat(read("clientPort=1\ntickTim=2000\nsomething.else=1\n").warnings())
                 .containsExactlyInAnyOrder(
-                        "tickTim is not a known key and has no effect; is tickTime meant?",
+                        "tickTim is not a known key and has no effect; did you mean tickTime?",
                         "something.else is not a known key and has no effect.");
     }
 
@@ -530,7 +530,7 @@ final class ConfigReaderTest {
                 .containsExactlyInAnyOrder(
                         "audit.impl.class is not supported yet and has no effect.",
                         "jmx.log4j.disable is not supported yet and has no effect.",
-                        "Without effect here, since what they tune is built differently:"
+                        "These keys tune ZooKeeper internals and have no effect here:"
                                 + " commitProcessor.numWorkerThreads.");
     }
 
@@ -546,9 +546,9 @@ final class ConfigReaderTest {
         assertThat(config.warnings())
                 .containsExactlyInAnyOrder(
                         "ssl.quorum.server.keyStore.location is not a known key and has no effect;"
-                                + " is ssl.quorum.keyStore.location meant?",
+                                + " did you mean ssl.quorum.keyStore.location?",
                         "ssl.quorum.client.trustStore.location is not a known key and has no effect;"
-                                + " is ssl.quorum.trustStore.location meant?",
+                                + " did you mean ssl.quorum.trustStore.location?",
                         "ssl.client.keyStore.location is for clients; in a server's configuration it has no effect.");
     }
 
@@ -565,10 +565,10 @@ final class ConfigReaderTest {
         assertThat(config.timing().tickMillis()).isEqualTo(3000);
         assertThat(config.warnings())
                 .containsExactlyInAnyOrder(
-                        "-Dzookeeper.tickTime has no effect: tickTime is read from the configuration file alone.",
-                        "-Dzookeeper.snapCout is not a known key and has no effect; is -Dzookeeper.snapCount meant?",
+                        "-Dzookeeper.tickTime has no effect: tickTime is read only from the configuration file.",
+                        "-Dzookeeper.snapCout is not a known key and has no effect; did you mean -Dzookeeper.snapCount?",
                         "-Dzookeeper.audit.impl.class is not supported yet and has no effect.",
-                        "Without effect here, since what they tune is built differently: -Dzookeeper.flushDelay.");
+                        "These keys tune ZooKeeper internals and have no effect here: -Dzookeeper.flushDelay.");
     }
 
     @Test
@@ -626,7 +626,7 @@ final class ConfigReaderTest {
     void whatDoesNotFitTogetherStopsTheStart() throws Exception {
         myid("1");
         assertThat(sentence("dataDir=\n")).isEqualTo("dataDir is not set");
-        assertThat(sentence("dataDir=\ndatadir=/x\n")).startsWith("dataDir is not set; datadir is");
+        assertThat(sentence("dataDir=\ndatadir=/x\n")).startsWith("dataDir is not set; the file has datadir, but");
         assertThat(sentence("clientPortAddress=h\n")).isEqualTo("clientPortAddress is set but clientPort is not set");
         assertThat(sentence("secureClientPortAddress=h\n"))
                 .isEqualTo("secureClientPortAddress is set but secureClientPort is not set");
@@ -649,7 +649,7 @@ final class ConfigReaderTest {
                 .isEqualTo("quorum.auth.enableSasl is disabled, so cannot enable quorum.auth.serverRequireSasl");
         assertThat(sentence(
                         "clientPort=1\nclientPortAddress=a\n" + THREE_SERVERS.replace("zk1:2888:3888", "h:1:2;b:1")))
-                .isEqualTo("Client address in the line of server.1 is b:1, but clientPortAddress and clientPort say"
+                .isEqualTo("Client address in the line of server.1 is b:1, but clientPortAddress and clientPort are"
                         + " a:1: expected the same, or no clientPortAddress");
     }
 
@@ -657,7 +657,7 @@ final class ConfigReaderTest {
     void wrongValuesAreNamedWithWhatWasExpected() throws Exception {
         assertThat(sentence("clientPort=http\n"))
                 .isEqualTo(
-                        "clientPort=http cannot be used: expected a port from 1 to 65535, or 0 for any that is free");
+                        "clientPort=http cannot be used: expected a port from 1 to 65535, or 0 for any free port");
         assertThat(sentence("clientPort=70000\n")).startsWith("clientPort=70000 cannot be used");
         assertThat(sentence("tickTime=2s\n"))
                 .isEqualTo("tickTime=2s cannot be used: expected milliseconds, a whole number, such as 2000");
@@ -685,14 +685,14 @@ final class ConfigReaderTest {
                 .startsWith("serverid two is not a number")
                 .endsWith("myid");
         myid("4");
-        assertThat(sentence(THREE_SERVERS)).endsWith("but the configuration names only 1, 2, 3");
+        assertThat(sentence(THREE_SERVERS)).endsWith("but the configuration lists only 1, 2, 3");
     }
 
     @Test
     void whatProtectsSomethingAndIsNotSupportedStopsTheStart() throws Exception {
         myid("1");
         assertThat(sentence(THREE_SERVERS + "quorum.auth.enableSasl=true\n"))
-                .isEqualTo("quorum.auth.enableSasl=true asks for a section QuorumServer in the file that"
+                .isEqualTo("quorum.auth.enableSasl=true requires a section QuorumServer in the file that"
                         + " -Djava.security.auth.login.config names");
     }
 

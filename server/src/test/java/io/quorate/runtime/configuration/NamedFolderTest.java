@@ -67,7 +67,7 @@ final class NamedFolderTest {
         assertThatExceptionOfType(InvalidConfigException.class)
                 .isThrownBy(() -> read("data # snapshots"))
                 .withMessageContaining("data' and '")
-                .withMessageContaining("there are data in each");
+                .withMessageContaining("each contains data");
         assertThat(read("data").directories().data())
                 .as("no name but this one is written")
                 .isEqualTo(directory.resolve("data"));

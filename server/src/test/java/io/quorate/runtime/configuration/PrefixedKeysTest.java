@@ -203,7 +203,7 @@ final class PrefixedKeysTest {
     @Test
     void aFailedStartNamesThePrefixedKeysInForce() {
         assertThatThrownBy(() -> read("zookeeper.enforce.auth.enabled=true\n"))
-                .hasMessageContaining("expected enforce.auth.schemes")
+                .hasMessageContaining("set enforce.auth.schemes")
                 .hasMessageContaining("zookeeper.enforce.auth.enabled");
     }
 

@@ -45,7 +45,15 @@ final class RevisionTest {
     @Test
     void aSlipOfThePenIsNamed() throws Exception {
         assertThat(revision("hostName=a\n", "hostName=a\nmaxClientCnxn=7\n").warnings())
-                .isEqualTo(List.of("maxClientCnxn is not a known key and has no effect; is maxClientCnxns meant?"));
+                .isEqualTo(List.of("maxClientCnxn is not a known key and has no effect; did you mean maxClientCnxns?"));
+    }
+
+    @Test
+    void aNewWarningIsReportedWhateverItsWording() throws Exception {
+        assertThat(revision("forceSync=no\n", "forceSync=no\nmaxBatchSize=5\n").warnings())
+                .singleElement()
+                .asString()
+                .endsWith("maxBatchSize.");
     }
 
     @Test

@@ -135,12 +135,12 @@ final class SpellingsTest {
             tickTime=                                    | 3000      | refused      | -
             tickTime=0                                   | refused   | refused      | tickTime is not set
             tickTime=-1                                  | refused   | refused      | tickTime=-1 cannot be used
-            tickTime=2                                   | 2         | 2            | if seconds are meant, write 2000
+            tickTime=2                                   | 2         | 2            | if you meant seconds, write 2000
             initLimit=-1                                 | refused   | -1           | initLimit=-1 cannot be used
-            initLimit=20000                              | 20000     | 20000        | if milliseconds are meant, write 6
-            syncLimit=5000                               | 5000      | 5000         | syncLimit=5000 are ticks, together 4 h
-            syncLimit=2147483647                         | refused   | 2147483647   | less than 25 days of ticks
-            minSessionTimeout=2                          | 2         | 2            | if ticks are meant, write 6000
+            initLimit=20000                              | 20000     | 20000        | if you meant milliseconds, write 6
+            syncLimit=5000                               | 5000      | 5000         | syncLimit=5000 is in ticks, so a hung server goes unnoticed for 4 h
+            syncLimit=2147483647                         | refused   | 2147483647   | less than 25 days in total
+            minSessionTimeout=2                          | 2         | 2            | if you meant ticks, write 6000
             minSessionTimeout=0                          | 1         | 0            | -
             minSessionTimeout=-5                         | 1         | -5           | -
             minSessionTimeout=90000                      | refused   | refused      | must not be larger than maxSessionTimeout
@@ -158,7 +158,7 @@ final class SpellingsTest {
             autopurge.purgeInterval=1 # hour             | 1         | refused      | is read as 1
             autopurge.purgeInterval=90m                  | 1         | 1            | -
             autopurge.purgeInterval=2d                   | 48        | 48           | -
-            autopurge.purgeInterval=86400000             | 86400000  | -425         | are hours, together 9863 years
+            autopurge.purgeInterval=86400000             | 86400000  | -425         | is in hours, which is 9863 years
             autopurge.purgeInterval=daily                | refused   | refused      | expected hours
             autopurge.snapRetainCount=1                  | 3         | 3            | 3 snapshots are kept
             reconfigEnabled=TRUE                         | true      | true         | -
@@ -173,39 +173,39 @@ final class SpellingsTest {
             peerType=Participant                         | PARTICIPANT | PARTICIPANT | -
             peerType=voter                               | refused   | refused      | Unrecognised peertype: voter
             skipACL=yes                                  | true      | true         | every client may read and change every znode
-            skipACL=yes # for now                        | false     | false        | comments on lines of their own. It counts as no
+            skipACL=yes # for now                        | false     | false        | comments on lines of their own. Using no
             skipACL=true                                 | false     | false        | expected yes or no
-            zookeeper.skipACL=yes                        | false     | false        | zookeeper.skipACL has no effect in the file: there the key is skipACL
-            forceSync=no                                 | false     | starts         | may be lost when the power fails
+            zookeeper.skipACL=yes                        | false     | false        | zookeeper.skipACL has no effect in the file: remove the prefix and write skipACL
+            forceSync=no                                 | false     | starts         | may be lost in a power failure
             forceSync=NO                                 | true      | starts         | forceSync=NO cannot be used: expected no or yes
             leaderServes=NO                              | true      | starts       | leaderServes=NO cannot be used: expected no or yes
-            zookeeper.forceSync=no                       | true      | starts         | there the key is forceSync
+            zookeeper.forceSync=no                       | true      | starts         | remove the prefix and write forceSync
             snapCount=7                                  | 7         | 7            | -
             snapCount=0                                  | 2         | 2            | -
             snapCount=-1                                 | 2         | 2            | -
-            snapCount=50,000                             | 100000    | 100000       | snapCount=50,000 cannot be used: expected a number of txns. 100000 counts
-            snapCount=50000 # as before                  | 100000    | 100000       | and comments on lines of their own. 100000 counts
-            snapCount=3000000000                         | 100000    | 100000       | 100000 counts
-            zookeeper.snapCount=7                        | 100000    | 100000       | there the key is snapCount
+            snapCount=50,000                             | 100000    | 100000       | snapCount=50,000 cannot be used: expected a number of txns. Using 100000
+            snapCount=50000 # as before                  | 100000    | 100000       | and comments on lines of their own. Using 100000
+            snapCount=3000000000                         | 100000    | 100000       | Using 100000
+            zookeeper.snapCount=7                        | 100000    | 100000       | remove the prefix and write snapCount
             snapSizeLimitInKb=4000000000                 | 2199023254528 | 4096000000000 | -
             snapSizeLimitInKb=-1                         | 0         | -1024        | -
-            preAllocSize=64M                             | 67108864  | 67108864     | preAllocSize=64M cannot be used: expected KiB. 65536 counts
-            preAllocSize=67108864                        | 68719476736 | 68719476736 | 64 GiB for each file of the log
+            preAllocSize=64M                             | 67108864  | 67108864     | preAllocSize=64M cannot be used: expected KiB. Using 65536
+            preAllocSize=67108864                        | 68719476736 | 68719476736 | 64 GiB per log file
             fsync.warningthresholdms=-1                  | 0         | -1           | -
             fsync.warningthresholdms=99999999999         | 2147483647 | 99999999999 | -
-            fsync.warningthresholdms=1s                  | 1000      | 1000         | 1000 counts
+            fsync.warningthresholdms=1s                  | 1000      | 1000         | Using 1000
             snapshot.compression.method=GZ               | GZIP      | GZIP         | -
             snapshot.compression.method=zip              | NONE      | CHECKED      | Snapshots are not compressed
             enforceQuota=True                            | true      | true         | -
             enforceQuota=yes                             | false     | false        | enforceQuota=yes cannot be used: expected true or false
-            digest.enabled=on                            | false     | false        | It counts as false, as in ZooKeeper
-            fastleader.minNotificationInterval=0         | 200       | 0            | 200 counts
-            fastleader.minNotificationInterval=300ms     | 200       | 200          | 200 counts
+            digest.enabled=on                            | false     | false        | Using false, as ZooKeeper does
+            fastleader.minNotificationInterval=0         | 200       | 0            | Using 200
+            fastleader.minNotificationInterval=300ms     | 200       | 200          | Using 200
             connection_throttle_tokens=-1                | 0         | -1           | -
             connection_throttle_tokens=5                 | 5         | 5            | -
-            4lw.commands.whitelist=srvr,Ruok             | `[Ruok, srvr]` | starts    | names words that no server knows: Ruok
+            4lw.commands.whitelist=srvr,Ruok             | `[Ruok, srvr]` | starts    | contains unknown words: Ruok
             admin.enableServer=FALSE                     | false     | starts         | -
-            admin.enableServer=yes                       | true      | starts         | It counts as true
+            admin.enableServer=yes                       | true      | starts         | Using true
             metricsProvider.className=com.example.Lost   | refused   | refused      | metrics provider class was not found
             authProvider.1=com.example.Lost              | false     | starts         | The server starts without this scheme
             authProvider.1=org.apache.zookeeper.server.auth.X509AuthenticationProvider | true | starts | -

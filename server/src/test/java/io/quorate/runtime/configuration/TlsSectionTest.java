@@ -103,7 +103,7 @@ class TlsSectionTest {
     @Test
     void whatIsMissingOrWrongIsNamed() {
         assertRefused("expected ssl.keyStore.location to name");
-        assertRefused("ssl.keyStore.type to say what it is", "ssl.keyStore.location", "keys");
+        assertRefused("ssl.keyStore.type to set the format", "ssl.keyStore.location", "keys");
         assertRefused("JKS, PKCS12, PEM or BCFKS", "ssl.keyStore.location", "keys", "ssl.keyStore.type", "zip");
         assertRefused("none, want or need", "ssl.keyStore.location", "a.pem", "ssl.clientAuth", "maybe");
     }

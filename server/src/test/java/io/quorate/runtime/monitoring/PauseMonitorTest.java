@@ -36,8 +36,8 @@ final class PauseMonitorTest {
 
         assertThat(told.list.stream().map(Object::toString))
                 .containsExactly(
-                        "[INFO] This process stood still for about 2000 ms, 1500 ms of it for garbage collections",
-                        "[WARN] This process stood still for about 12000 ms, 0 ms of it for garbage collections");
+                        "[INFO] The JVM paused for about 2000 ms, including 1500 ms of garbage collection",
+                        "[WARN] The JVM paused for about 12000 ms, including 0 ms of garbage collection");
         assertThat(measurements.distributionOf(Metric.JVM_PAUSE_TIME_MS).sum())
                 .isEqualTo(TimeUnit.MILLISECONDS.toMicros(15_000));
     }

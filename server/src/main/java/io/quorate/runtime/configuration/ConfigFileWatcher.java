@@ -1,7 +1,5 @@
-package io.quorate.runtime.lifecycle;
+package io.quorate.runtime.configuration;
 
-import io.quorate.runtime.configuration.InvalidConfigException;
-import io.quorate.runtime.configuration.Revision;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

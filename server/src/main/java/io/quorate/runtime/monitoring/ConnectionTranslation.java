@@ -1,4 +1,4 @@
-package io.quorate.runtime.clients;
+package io.quorate.runtime.monitoring;
 
 import io.quorate.admin.Connections;
 import io.quorate.admin.ServerStats.Sizes;

@@ -1,4 +1,4 @@
-package io.quorate.admin.metrics;
+package io.quorate.admin;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;

@@ -1,4 +1,4 @@
-package io.quorate.runtime.clients;
+package io.quorate.runtime.monitoring;
 
 import io.quorate.metrics.Total;
 import io.quorate.transport.clients.statistics.CloseReason;

@@ -1,4 +1,4 @@
-package io.quorate.runtime.loop;
+package io.quorate.runtime.disk;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;

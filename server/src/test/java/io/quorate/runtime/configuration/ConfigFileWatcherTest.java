@@ -1,8 +1,7 @@
-package io.quorate.runtime.lifecycle;
+package io.quorate.runtime.configuration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.runtime.configuration.Revision;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

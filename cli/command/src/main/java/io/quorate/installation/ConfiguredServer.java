@@ -3,6 +3,7 @@ package io.quorate.installation;
 import io.quorate.probe.ServerEntry;
 import io.quorate.protocol.JuteReader;
 import io.quorate.runtime.configuration.ConfigText;
+import io.quorate.runtime.configuration.ConfigWarningKind;
 import io.quorate.runtime.configuration.InvalidConfigException;
 import io.quorate.runtime.configuration.ServerConfig;
 import java.io.IOException;
@@ -29,6 +30,7 @@ public record ConfiguredServer(
         Map<String, String> entries,
         List<ServerEntry> servers,
         @Nullable ServerConfig config,
+        Map<String, ConfigWarningKind> warnings,
         Optional<String> complaint,
         boolean jaasAssumed,
         @Nullable Path data,
@@ -51,6 +53,7 @@ public record ConfiguredServer(
                 Map.of(),
                 List.of(),
                 null,
+                Map.of(),
                 Optional.empty(),
                 false,
                 data,
@@ -77,6 +80,7 @@ public record ConfiguredServer(
                 entries,
                 ServerEntry.in(withDynamic(entries)),
                 read == null ? null : read.config(),
+                read == null ? Map.of() : read.checked().warnings(),
                 complaint,
                 read != null && read.jaasAssumed(),
                 ownData,

@@ -1,11 +1,10 @@
 package io.quorate.installation;
 
-import io.quorate.runtime.configuration.ConfigReader;
+import io.quorate.runtime.configuration.CheckedConfig;
 import io.quorate.runtime.configuration.InvalidConfigException;
 import io.quorate.runtime.configuration.ServerConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import javax.security.auth.login.AppConfigurationEntry;
@@ -17,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// configuration, and Java has one for a whole process, so that of this process is replaced while the file is read.
 ///
 /// @param jaasAssumed whether it is valid only with a JAAS configuration that could not be found
-public record ForeignConfig(ServerConfig config, boolean jaasAssumed) {
+public record ForeignConfig(CheckedConfig checked, boolean jaasAssumed) {
     /// A finding for `jaasAssumed`, and its remedy.
     public static final String JAAS_UNCHECKED = "It needs a JAAS configuration, which was not checked.";
 
@@ -26,6 +25,10 @@ public record ForeignConfig(ServerConfig config, boolean jaasAssumed) {
 
     private static final String JAAS = "java.security.auth.login.config";
 
+    public ServerConfig config() {
+        return checked.config();
+    }
+
     /// @param flags the system properties of the server
     public static synchronized ForeignConfig read(Path file, Properties flags) throws InvalidConfigException {
         String jaas = flags.getProperty(JAAS, "");
@@ -33,7 +36,7 @@ public record ForeignConfig(ServerConfig config, boolean jaasAssumed) {
             return new ForeignConfig(read(file, flags, jaas, null), false);
         }
         try {
-            return new ForeignConfig(ConfigReader.read(List.of(file.toString()), flags), false);
+            return new ForeignConfig(CheckedConfig.read(file, flags), false);
         } catch (InvalidConfigException ignored) {
             // If it has another fault, that is thrown again.
             return new ForeignConfig(read(file, flags, jaas, new EverySection()), true);
@@ -41,12 +44,12 @@ public record ForeignConfig(ServerConfig config, boolean jaasAssumed) {
     }
 
     /// @param sections null for those of the file `jaas`
-    private static ServerConfig read(Path file, Properties flags, String jaas, @Nullable Configuration sections)
+    private static CheckedConfig read(Path file, Properties flags, String jaas, @Nullable Configuration sections)
             throws InvalidConfigException {
         String own = System.setProperty(JAAS, jaas);
         Configuration.setConfiguration(sections);
         try {
-            return ConfigReader.read(List.of(file.toString()), flags);
+            return CheckedConfig.read(file, flags);
         } finally {
             if (own == null) {
                 System.clearProperty(JAAS);

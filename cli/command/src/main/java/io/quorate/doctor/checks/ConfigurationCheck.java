@@ -55,15 +55,15 @@ public final class ConfigurationCheck {
         if (configured.jaasAssumed()) {
             findings.note(configured.name(), ForeignConfig.JAAS_UNCHECKED, ForeignConfig.JAAS_REMEDY);
         }
-        if (configured.config() != null) {
-            for (String warning : configured.config().warnings()) {
-                if (warning.endsWith("has no effect.") || warning.contains("relative path")) {
-                    findings.note(configured.name(), warning, "");
-                } else if (!warning.startsWith("The ensemble has ")) {
-                    findings.warning(configured.name(), warning, "");
+        configured.warnings().forEach((warning, kind) -> {
+            switch (kind) {
+                case GENERAL -> findings.warning(configured.name(), warning, "");
+                case HARMLESS -> findings.note(configured.name(), warning, "");
+                case EVEN_VOTERS -> {
+                    // The check of the server list reports this, with a remedy.
                 }
             }
-        }
+        });
     }
 
     private void safety() {
@@ -71,7 +71,7 @@ public final class ConfigurationCheck {
                 && configured.setting("forceSync", "yes").equals("no")) {
             findings.warning(
                     configured.name(),
-                    "forceSync=no: what clients were told may be lost when the power fails.",
+                    "forceSync=no: acknowledged writes may be lost in a power failure.",
                     "Remove it; a disk of its own for dataLogDir makes flushes fast.");
         }
         if (configured.setting("snapshot.trust.empty", "false").equalsIgnoreCase("true")) {

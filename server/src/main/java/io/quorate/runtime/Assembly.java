@@ -11,6 +11,7 @@ import io.quorate.runtime.audit.AuditLog;
 import io.quorate.runtime.audit.LoginLog;
 import io.quorate.runtime.clients.ClientPorts;
 import io.quorate.runtime.clients.SaslExchanges;
+import io.quorate.runtime.configuration.ConfigFileWatcher;
 import io.quorate.runtime.configuration.Revision;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.disk.LogSurveyor;
@@ -23,7 +24,6 @@ import io.quorate.runtime.disk.TreeRecovery;
 import io.quorate.runtime.http.AdminPorts;
 import io.quorate.runtime.http.SnapshotPages;
 import io.quorate.runtime.http.SnapshotRestorer;
-import io.quorate.runtime.configuration.ConfigFileWatcher;
 import io.quorate.runtime.lifecycle.FatalErrorHandler;
 import io.quorate.runtime.lifecycle.ShutdownSequence;
 import io.quorate.runtime.loop.EffectExecutor;
@@ -80,7 +80,8 @@ final class Assembly {
         Recovered recovered = recover(directory, config.znodes().ttlForms(), measurements);
         Replica replica = replica(recovered, directory.begin(System.currentTimeMillis()));
         RecentEvents recentEvents = new RecentEvents();
-        LiveServerStats stats = new LiveServerStats(config, Version.current().line(), measurements, recentEvents, replica);
+        LiveServerStats stats =
+                new LiveServerStats(config, Version.current().line(), measurements, recentEvents, replica);
         EventInbox inbox = new EventInbox();
         SocketLoops loops = SocketLoops.forThisMachine();
         shutdown.add(loops::close);
@@ -105,7 +106,8 @@ final class Assembly {
         ClientListener clients = clientPorts.open(loops, inbox);
         Peers peers = openPeerPorts(loops, inbox, directory, recentEvents, audit);
         ReplicaMetrics replicaMetrics = new ReplicaMetrics(measurements, System::nanoTime);
-        ReplicaLog replicaLog = new ReplicaLog(System::nanoTime, measurements, audit, recentEvents, restorations::ended);
+        ReplicaLog replicaLog =
+                new ReplicaLog(System::nanoTime, measurements, audit, recentEvents, restorations::ended);
         EffectExecutor effects = new EffectExecutor(
                 clients,
                 clientPorts.binding(clients),
@@ -216,7 +218,8 @@ final class Assembly {
                 audit.serverLoggedInAs(user);
             }
             LOG.info(
-                    "Clients can authenticate with SASL, using {}", login.principal() == null ? "passwords" : "the Kerberos principal " + login.principal());
+                    "Clients can authenticate with SASL, using {}",
+                    login.principal() == null ? "passwords" : "the Kerberos principal " + login.principal());
             return new SaslExchanges(login, sasl, inbox::postAtOnce);
         } catch (LoginFailure e) {
             throw new StartFailedException(ExitCode.INVALID_INVOCATION, e);

@@ -1,9 +1,9 @@
 package io.quorate.admin.http;
 
 import io.quorate.admin.Fields;
-import io.quorate.protocol.peer.ServerState;
 import io.quorate.admin.ServerStats;
 import io.quorate.model.ServerId;
+import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Status;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -71,9 +71,7 @@ final class EnsembleFields {
         }
         long self = stats.configured().serverId();
         ServerStats.@Nullable Peer own = peer(self);
-        Fields fields = new Fields()
-                .with("myid", self)
-                .with("is_leader", status.state() == ServerState.LEADING);
+        Fields fields = new Fields().with("myid", self).with("is_leader", status.state() == ServerState.LEADING);
         if (own != null) {
             fields.with("quorum_address", addresses(own.quorumAddresses()))
                     .with("election_address", addresses(own.electionAddresses()))

@@ -86,7 +86,8 @@ final class Bean implements DynamicMBean {
 
     @Override
     public void setAttribute(Attribute attribute) throws AttributeNotFoundException {
-        throw new AttributeNotFoundException(attribute.getName() + " is read-only; change it in the configuration file.");
+        throw new AttributeNotFoundException(
+                attribute.getName() + " is read-only; change it in the configuration file.");
     }
 
     @Override

@@ -1,8 +1,8 @@
 package io.quorate.admin.jmx;
 
 import io.quorate.admin.Connections;
-import io.quorate.admin.ServerStats;
 import io.quorate.admin.Numbers;
+import io.quorate.admin.ServerStats;
 import io.quorate.admin.words.ConnectionLine;
 import io.quorate.model.SessionId;
 import java.net.Inet6Address;

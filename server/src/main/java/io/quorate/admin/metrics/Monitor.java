@@ -1,9 +1,9 @@
 package io.quorate.admin.metrics;
 
-import io.quorate.admin.Numbers;
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.quorate.admin.Connections;
 import io.quorate.admin.Mode;
+import io.quorate.admin.Numbers;
 import io.quorate.admin.ServerStats;
 import io.quorate.metrics.Distribution;
 import io.quorate.metrics.LearnerTimes;

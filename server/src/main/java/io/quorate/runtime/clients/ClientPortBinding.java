@@ -38,7 +38,8 @@ public final class ClientPortBinding {
         } else if (address != null && !address.equals(refused)) {
             refused = address;
             LOG.error(
-                    "Cannot listen on the new TLS client address {}: this server has no certificate. Set" + " ssl.keyStore.location in its zoo.cfg and restart it.",
+                    "Cannot listen on the new TLS client address {}: this server has no certificate. Set"
+                            + " ssl.keyStore.location in its zoo.cfg and restart it.",
                     address);
         }
     }

@@ -1,6 +1,5 @@
 package io.quorate.runtime.clients;
 
-import io.quorate.runtime.monitoring.ConnectionTranslation;
 import io.quorate.admin.words.FourLetterAnswers;
 import io.quorate.runtime.ExitCode;
 import io.quorate.runtime.StartFailedException;
@@ -8,8 +7,9 @@ import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.configuration.TlsKeys;
 import io.quorate.runtime.configuration.UnreadAnswers;
 import io.quorate.runtime.lifecycle.ShutdownSequence;
-import io.quorate.transport.Inbox;
+import io.quorate.runtime.monitoring.ConnectionTranslation;
 import io.quorate.runtime.monitoring.LiveServerStats;
+import io.quorate.transport.Inbox;
 import io.quorate.transport.PortUnavailableException;
 import io.quorate.transport.SocketLoops;
 import io.quorate.transport.clients.ClientListener;

@@ -82,7 +82,8 @@ final class MovingPort {
         } catch (PortUnavailableException e) {
             if (attempt == 1) {
                 LOG.warn(
-                        "Cannot move the port for {} to {}. {} Retrying; until then, this server accepts no new" + " connections of this kind.",
+                        "Cannot move the port for {} to {}. {} Retrying; until then, this server accepts no new"
+                                + " connections of this kind.",
                         clients,
                         wanted,
                         e.getMessage());

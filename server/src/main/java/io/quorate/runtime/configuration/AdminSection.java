@@ -93,7 +93,8 @@ final class AdminSection {
             if (!provider.equals(DEFAULT_PROVIDER) && !provider.equals(NULL_PROVIDER)) {
                 checkClass(key, provider);
                 values.warn(
-                        key + "=" + provider + " is a class for Apache ZooKeeper and has no effect: mntr and /metrics" + " show all metrics.");
+                        key + "=" + provider + " is a class for Apache ZooKeeper and has no effect: mntr and /metrics"
+                                + " show all metrics.");
             }
             return List.of();
         }

@@ -144,7 +144,8 @@ final class AuthSection {
             return strongest();
         }
         if (words.isEmpty()) {
-            throw new InvalidConfigException(ENFORCED + "=true requires clients to authenticate: set " + SCHEMES + " to a scheme, such as digest");
+            throw new InvalidConfigException(ENFORCED + "=true requires clients to authenticate: set " + SCHEMES
+                    + " to a scheme, such as digest");
         }
         for (String word : words) {
             @Nullable Scheme scheme = known.named(word);

@@ -91,7 +91,7 @@ public final class ConfigReader {
         }
         text.remarks().forEach(reader.values::warn);
         ServerConfig config = reader.config(file, null);
-return new CheckedConfig(config, reader.values.warningKinds());
+        return new CheckedConfig(config, reader.values.warningKinds());
     }
 
     /// @param self null to read the server id from the myid file

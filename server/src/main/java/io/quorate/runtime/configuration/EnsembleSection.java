@@ -70,7 +70,10 @@ final class EnsembleSection {
         int voters = ensemble.voters();
         boolean hasOracle = voters == 2 && values.text("oraclePath") != null;
         if (isEnsemble() && voters % 2 == 0 && ensemble.groups() == null && !hasOracle) {
-            values.warn(ConfigWarningKind.EVEN_VOTERS, "The ensemble has " + voters + " voters and tolerates no more failures than with " + (voters - 1) + "; use an odd number.");
+            values.warn(
+                    ConfigWarningKind.EVEN_VOTERS,
+                    "The ensemble has " + voters + " voters and tolerates no more failures than with " + (voters - 1)
+                            + "; use an odd number.");
         }
     }
 

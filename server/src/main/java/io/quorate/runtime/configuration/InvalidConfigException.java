@@ -17,7 +17,8 @@ public final class InvalidConfigException extends Exception {
 
     /// For an unsupported key that must not be ignored, because it affects security or the quorum.
     static InvalidConfigException unsupported(String key, String value, String what) {
-        return new InvalidConfigException(key + "=" + value + " requires " + what + ", which is not supported yet;" + " remove the key to start the server");
+        return new InvalidConfigException(key + "=" + value + " requires " + what + ", which is not supported yet;"
+                + " remove the key to start the server");
     }
 
     /// @param expected completes the sentence "expected ..."

@@ -39,8 +39,9 @@ record NamedFolder(String key, String meant, String verbatim) {
             other = only(others, usual, "myid");
         }
         if (other != null) {
-            remarks.add(
-                    key + "=" + meant + " has no data, but " + other + " has: using that directory, as earlier starts did." + " To change its name, stop the server, rename it to " + usual + " and correct the line.");
+            remarks.add(key + "=" + meant + " has no data, but " + other
+                    + " has: using that directory, as earlier starts did."
+                    + " To change its name, stop the server, rename it to " + usual + " and correct the line.");
             return other.toString();
         }
         if (!List.of(meant, SavedText.garbled(meant)).contains(verbatim)) {
@@ -56,9 +57,12 @@ record NamedFolder(String key, String meant, String verbatim) {
         String spelled = questionMarks(SavedText.garbled(meant));
         Path folder = path(spelled);
         if (folder == null || !isIn(folder, FORMAT)) {
-            throw new InvalidConfigException(key + "=" + meant + " has characters that the locale of this process cannot" + " encode: start the server with LC_ALL=C.UTF-8, or use ASCII in the name");
+            throw new InvalidConfigException(
+                    key + "=" + meant + " has characters that the locale of this process cannot"
+                            + " encode: start the server with LC_ALL=C.UTF-8, or use ASCII in the name");
         }
-        remarks.add(key + "=" + meant + " has characters that the locale of this process cannot encode, and " + spelled + " has data: using that directory, as earlier starts did.");
+        remarks.add(key + "=" + meant + " has characters that the locale of this process cannot encode, and " + spelled
+                + " has data: using that directory, as earlier starts did.");
         return spelled;
     }
 
@@ -79,7 +83,8 @@ record NamedFolder(String key, String meant, String verbatim) {
                     .map(folder -> "'" + folder + "'")
                     .collect(Collectors.joining(" and "));
             throw new InvalidConfigException(
-                    key + "=" + meant + " can mean " + all + ", and each contains data: move away the data" + " that does not belong to this server, and write the name without comment or quotes");
+                    key + "=" + meant + " can mean " + all + ", and each contains data: move away the data"
+                            + " that does not belong to this server, and write the name without comment or quotes");
         }
         return having.getFirst();
     }

@@ -88,10 +88,15 @@ final class Remarks {
         } else if (KnownKeys.isWithoutEffect(key)) {
             without.add(name);
         } else if (key.startsWith(SHOWN_BY_CLIENTS)) {
-            values.warn(ConfigWarningKind.HARMLESS, name + " is for clients; in a server's configuration it has no effect.");
+            values.warn(
+                    ConfigWarningKind.HARMLESS,
+                    name + " is for clients; in a server's configuration it has no effect.");
         } else if (!KnownKeys.isSupported(key)) {
             String nearest = KnownKeys.nearest(key);
-            values.warn(nearest == null ? ConfigWarningKind.HARMLESS : ConfigWarningKind.GENERAL, name + " is not a known key and has no effect" + (nearest == null ? "." : "; did you mean " + name.replace(key, nearest) + "?"));
+            values.warn(
+                    nearest == null ? ConfigWarningKind.HARMLESS : ConfigWarningKind.GENERAL,
+                    name + " is not a known key and has no effect"
+                            + (nearest == null ? "." : "; did you mean " + name.replace(key, nearest) + "?"));
         }
     }
 

@@ -64,7 +64,8 @@ public record Revision(
     public static Revision of(Path file, String start, String now, Properties system) throws InvalidConfigException {
         SortedMap<String, String> former = ConfigText.parse(start).located().entries();
         SortedMap<String, String> present = ConfigText.parse(now).located().entries();
-        List<String> warnings = new ArrayList<>(ConfigReader.read(present, file, system).warnings());
+        List<String> warnings =
+                new ArrayList<>(ConfigReader.read(present, file, system).warnings());
         SortedMap<String, String> inForce = new TreeMap<>(former);
         Set<String> prefixed =
                 new HashSet<>(PrefixedKeys.inForce(former, system).keySet());
@@ -94,7 +95,8 @@ public record Revision(
         }
         warnings.removeAll(ConfigReader.read(former, file, system).warnings());
         // A reconfiguration also rewrites the file, but that causes no warnings.
-        return new Revision(ConfigReader.read(inForce, file, system), changed, later, hasChanges ? warnings : List.of());
+        return new Revision(
+                ConfigReader.read(inForce, file, system), changed, later, hasChanges ? warnings : List.of());
     }
 
     private static boolean isOfMembership(String key, @Nullable String value) {

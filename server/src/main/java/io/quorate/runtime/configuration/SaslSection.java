@@ -46,8 +46,8 @@ final class SaslSection {
         try {
             Mechanism mechanism = Login.mechanismOf(section);
             if (mechanism == Mechanism.DIGEST_MD5 && values.propertyFlag("fips-mode", false)) {
-                throw new InvalidConfigException(
-                        "fips-mode=true forbids DIGEST-MD5, but the section " + section + " of the JAAS configuration uses it: expected Krb5LoginModule in that section");
+                throw new InvalidConfigException("fips-mode=true forbids DIGEST-MD5, but the section " + section
+                        + " of the JAAS configuration uses it: expected Krb5LoginModule in that section");
             }
             return mechanism != null;
         } catch (LoginFailure e) {

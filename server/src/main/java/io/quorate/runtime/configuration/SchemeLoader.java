@@ -26,8 +26,7 @@ final class SchemeLoader {
             }
             String word = scheme.word();
             if (word.isBlank() || Schemes.RESERVED.contains(word)) {
-                throw InvalidConfigException.badValue(
-                        key, name, "a unique scheme name instead of \"" + word + "\"");
+                throw InvalidConfigException.badValue(key, name, "a unique scheme name instead of \"" + word + "\"");
             }
             return scheme;
         } catch (ClassNotFoundException e) {
@@ -58,7 +57,8 @@ final class SchemeLoader {
     }
 
     private static InvalidConfigException forApache(String key, String name) {
-        return new InvalidConfigException(key + "=" + name + " implements Apache ZooKeeper's AuthenticationProvider," + " which needs ZooKeeper's server classes: expected " + EXPECTED);
+        return new InvalidConfigException(key + "=" + name + " implements Apache ZooKeeper's AuthenticationProvider,"
+                + " which needs ZooKeeper's server classes: expected " + EXPECTED);
     }
 
     private static InvalidConfigException notOurs(String key, String name, String why) {

@@ -307,7 +307,7 @@ public record ServerConfig(
     /// @param preallocationBytes the step by which a log file grows
     /// @param logSizeLimitBytes the size at which the log rolls to a new file; 0 for no limit
     /// @param sync whether a flush of the log calls fsync
-    /// @param mayStartEmpty whether the server may start with an empty directory, even without the file `initialize`
+    /// @param mayStartEmpty whether an empty directory is accepted even without the file `initialize`
     /// @param trustEmptySnapshot whether a log without a snapshot is accepted as complete
     /// @param recentTxns how many txns are kept in memory for learners that lag behind
     /// @param maxRecordBytes the largest txn that the server reads

@@ -71,7 +71,8 @@ final class ServiceSection {
 
     private NewSessions alone(NewSessions asked) {
         if (asked != NewSessions.GLOBAL) {
-            values.warn("localSessionsEnabled has no effect on a standalone server: its sessions are not replicated" + " anyway.");
+            values.warn("localSessionsEnabled has no effect on a standalone server: its sessions are not replicated"
+                    + " anyway.");
         }
         return NewSessions.GLOBAL;
     }

@@ -79,7 +79,8 @@ final class StorageSection {
         String key = "preAllocSize";
         int kib = values.propertySpan(key, 65_536, "KiB");
         if (kib > MOST_SENSIBLE_PREALLOCATION_KIB) {
-            values.warn(key + "=" + kib + " means " + (kib >> 20) + " GiB per log file: the unit is KiB, and the default is 65536.");
+            values.warn(key + "=" + kib + " means " + (kib >> 20)
+                    + " GiB per log file: the unit is KiB, and the default is 65536.");
         }
         return kib * 1024L;
     }
@@ -92,7 +93,8 @@ final class StorageSection {
             case "gz" -> SnapshotForm.Compression.GZIP;
             case "snappy" -> SnapshotForm.Compression.SNAPPY;
             default -> {
-                values.warn(Values.unused(key, method, "gz, snappy or an empty value") + ". Snapshots are not compressed.");
+                values.warn(
+                        Values.unused(key, method, "gz, snappy or an empty value") + ". Snapshots are not compressed.");
                 yield SnapshotForm.Compression.NONE;
             }
         };
@@ -103,7 +105,9 @@ final class StorageSection {
     /// Servers with different values of this key cannot read each other's closeSession txns.
     private void checkCloseSessionTxn() throws InvalidConfigException {
         if (!values.propertyFlag("closeSessionTxn.enabled", true)) {
-            throw new InvalidConfigException("closeSessionTxn.enabled=false cannot be used: this server always lists" + " the ephemeral znodes in a closeSession txn, and all servers of an ensemble must use the same" + " format; remove the key on all servers first");
+            throw new InvalidConfigException("closeSessionTxn.enabled=false cannot be used: this server always lists"
+                    + " the ephemeral znodes in a closeSession txn, and all servers of an ensemble must use the same"
+                    + " format; remove the key on all servers first");
         }
     }
 

@@ -76,7 +76,8 @@ final class ThrottlingSection {
     private void remark() {
         remark("request_throttle_stall_time", "throttled requests continue as soon as there is capacity.");
         if (!values.propertyFlag("request_throttle_drop_stale", true)) {
-            values.warn("request_throttle_drop_stale=false has no effect: throttled requests are always dropped when" + " their connection closes.");
+            values.warn("request_throttle_drop_stale=false has no effect: throttled requests are always dropped when"
+                    + " their connection closes.");
         }
         if (!values.propertyFlag("request_stale_connection_check", true)) {
             values.warn("request_stale_connection_check=false has no effect: a closed connection cannot get a reply.");

@@ -211,7 +211,9 @@ final class TlsSection {
     private void warnOfRest(String store) {
         for (String rest : List.of("password", "passwordPath", "type")) {
             if (values.property(prefix + store + "." + rest) != null) {
-                values.warn(ConfigWarningKind.HARMLESS, prefix + store + "." + rest + " without " + prefix + store + ".location has no effect.");
+                values.warn(
+                        ConfigWarningKind.HARMLESS,
+                        prefix + store + "." + rest + " without " + prefix + store + ".location has no effect.");
             }
         }
     }

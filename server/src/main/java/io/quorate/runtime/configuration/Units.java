@@ -20,7 +20,8 @@ final class Units {
     void remark(Timing timing) {
         int tick = timing.tickMillis();
         if (tick < LEAST_SENSIBLE_TICK_MILLIS) {
-            values.warn("tickTime=" + tick + " is in milliseconds, too short for any client: if you meant seconds," + " write " + tick * 1000 + ".");
+            values.warn("tickTime=" + tick + " is in milliseconds, too short for any client: if you meant seconds,"
+                    + " write " + tick * 1000 + ".");
         }
         session(
                 "minSessionTimeout",
@@ -44,15 +45,15 @@ final class Units {
     private void limit(String key, int ticks, int tick) {
         Duration limit = Duration.ofMillis((long) ticks * tick);
         if (limit.compareTo(LONGEST_SENSIBLE_LIMIT) > 0) {
-            values.warn(key + "=" + ticks + " is in ticks, so a hung server goes unnoticed for " + limit.toHours() + " h: if you meant milliseconds, write "
-                    + Math.max(1, ticks / tick) + ".");
+            values.warn(key + "=" + ticks + " is in ticks, so a hung server goes unnoticed for " + limit.toHours()
+                    + " h: if you meant milliseconds, write " + Math.max(1, ticks / tick) + ".");
         }
     }
 
     void remark(String purgeKey, Duration purgeInterval) {
         if (purgeInterval.compareTo(LONGEST_SENSIBLE_PURGE_INTERVAL) > 0) {
-            values.warn(purgeKey + "=" + values.text(purgeKey) + " is in hours, which is " + purgeInterval.toDays() / 365
-                    + " years: for seconds or milliseconds, append s or ms.");
+            values.warn(purgeKey + "=" + values.text(purgeKey) + " is in hours, which is "
+                    + purgeInterval.toDays() / 365 + " years: for seconds or milliseconds, append s or ms.");
         }
     }
 }

@@ -31,19 +31,19 @@ final class Values {
     }
 
     void warn(String sentence) {
-warn(ConfigWarningKind.GENERAL, sentence);
-}
+        warn(ConfigWarningKind.GENERAL, sentence);
+    }
 
-void warn(ConfigWarningKind kind, String sentence) {
-warnings.put(sentence, kind);
+    void warn(ConfigWarningKind kind, String sentence) {
+        warnings.put(sentence, kind);
     }
 
     List<String> warnings() {
         return List.copyOf(warnings.keySet());
-}
+    }
 
-Map<String, ConfigWarningKind> warningKinds() {
-return Collections.unmodifiableMap(warnings);
+    Map<String, ConfigWarningKind> warningKinds() {
+        return Collections.unmodifiableMap(warnings);
     }
 
     /// Returns the prefixed keys of the file that take effect, without their prefix.
@@ -88,7 +88,9 @@ return Collections.unmodifiableMap(warnings);
         try {
             Path path = Path.of(value);
             if (!path.isAbsolute() && !value.startsWith("./")) {
-                warn(ConfigWarningKind.HARMLESS, key + "=" + value + " is a relative path; write ./" + value + " if this is intended.");
+                warn(
+                        ConfigWarningKind.HARMLESS,
+                        key + "=" + value + " is a relative path; write ./" + value + " if this is intended.");
             }
             return path;
         } catch (InvalidPathException e) {

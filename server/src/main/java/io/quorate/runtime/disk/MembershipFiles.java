@@ -94,9 +94,7 @@ public final class MembershipFiles {
             }
         } catch (IOException cause) {
             throw new StorageFailure(
-                    Kind.DIRECTORY,
-                    "reconfigEnabled=true needs write access to the directory of " + file,
-                    cause);
+                    Kind.DIRECTORY, "reconfigEnabled=true needs write access to the directory of " + file, cause);
         }
     }
 

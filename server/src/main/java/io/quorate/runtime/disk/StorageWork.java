@@ -118,7 +118,8 @@ public final class StorageWork {
                 done.accept(new Event.EpochsSaved(accepted, current));
             }
             case Effect.SaveConfigurations(Configurations configurations) ->
-                Invariant.present(membership, "no membership files to save %s", configurations).save(configurations);
+                Invariant.present(membership, "no membership files to save %s", configurations)
+                        .save(configurations);
             case Effect.SaveReaders(var bytes) -> directory.readers().write(bytes);
             case Effect.TruncateLog(Zxid zxid) -> truncate(zxid);
             case Effect.InstallSnapshot(Tree tree) -> {

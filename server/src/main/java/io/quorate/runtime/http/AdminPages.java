@@ -129,7 +129,6 @@ final class AdminPages implements WebAnswers {
                 405,
                 TEXT,
                 Map.of("allow", allowed),
-                out -> out.write("Method not allowed.\n"
-                        .getBytes(java.nio.charset.StandardCharsets.US_ASCII)));
+                out -> out.write("Method not allowed.\n".getBytes(java.nio.charset.StandardCharsets.US_ASCII)));
     }
 }

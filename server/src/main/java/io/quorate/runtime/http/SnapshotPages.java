@@ -151,7 +151,8 @@ public final class SnapshotPages {
         if (!config.membership().standalone() && !forced) {
             throw new Refusal(
                     409,
-                    "This server belongs to an ensemble, and a restore replaces the data on all its servers." + " To do that, send the request to the leader with ?force=true.");
+                    "This server belongs to an ensemble, and a restore replaces the data on all its servers."
+                            + " To do that, send the request to the leader with ?force=true.");
         }
         take(restoreTurns, Metric.RESTORE_RATE_LIMITED_COUNT);
         long began = System.nanoTime();
@@ -182,7 +183,8 @@ public final class SnapshotPages {
             return builder.build(zxid);
         } catch (IOException | MalformedException e) {
             throw new Refusal(
-                    500, "The request body is not a complete snapshot, so nothing was changed: " + e.getMessage() + ".");
+                    500,
+                    "The request body is not a complete snapshot, so nothing was changed: " + e.getMessage() + ".");
         }
     }
 }

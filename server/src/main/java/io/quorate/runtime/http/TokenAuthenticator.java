@@ -47,8 +47,8 @@ final class TokenAuthenticator implements WebAnswers {
             }
             String secret = Files.readString(file).strip();
             if (secret.isEmpty()) {
-                throw new IOException(file
-                        + " is empty: write the admin token into it, or delete it to generate a new token");
+                throw new IOException(
+                        file + " is empty: write the admin token into it, or delete it to generate a new token");
             }
             return new TokenAuthenticator(file, secret, behind);
         } catch (IOException e) {

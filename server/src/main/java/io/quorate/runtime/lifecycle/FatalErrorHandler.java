@@ -57,11 +57,7 @@ public final class FatalErrorHandler {
             case StorageFailure ignored ->
                 LOG.error("Storage failure, exiting with code {}: {}", code, cause.getMessage(), cause);
             case Invariant.Broken ignored ->
-                LOG.error(
-                        "Invariant violated, exiting with code {}: {}",
-                        code,
-                        cause.getMessage(),
-                        cause);
+                LOG.error("Invariant violated, exiting with code {}: {}", code, cause.getMessage(), cause);
             default -> LOG.error("Thread {} failed, exiting with code {}", where, code, cause);
         }
     }

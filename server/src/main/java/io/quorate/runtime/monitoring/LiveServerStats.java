@@ -72,9 +72,13 @@ public final class LiveServerStats implements ServerStats {
     private volatile @Nullable ObserverLinks observers;
 
     public LiveServerStats(
-            ServerConfig config, String version, Measurements measurements, RecentEvents recentEvents, Replica initially) {
+            ServerConfig config,
+            String version,
+            Measurements measurements,
+            RecentEvents recentEvents,
+            Replica initially) {
         this.config = config;
-this.version = version;
+        this.version = version;
         this.measurements = measurements;
         this.recentEvents = recentEvents;
         this.initialConfiguration = Secrets.without(text(config.file()));

@@ -8,9 +8,9 @@ import io.quorate.model.Sentence;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Effect;
 import io.quorate.runtime.audit.AuditLog;
-import java.util.function.Consumer;
 import io.quorate.transport.LogRateLimit;
 import java.time.Duration;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -86,7 +86,9 @@ public final class ReplicaLog {
                 measurements.count(Metric.TXNS_TOO_LARGE);
                 if (warnings.allows(nanoClock.getAsLong(), count -> LOG.warn("... and {} more warnings", count))) {
                     LOG.warn(
-                            "Rejected a write of session {}: its txn would exceed {} bytes, the limit of server {}" + " (jute.maxbuffer plus jute.maxbuffer.extrasize). Start every server" + " with the same -Djute.maxbuffer",
+                            "Rejected a write of session {}: its txn would exceed {} bytes, the limit of server {}"
+                                    + " (jute.maxbuffer plus jute.maxbuffer.extrasize). Start every server"
+                                    + " with the same -Djute.maxbuffer",
                             session,
                             limitBytes,
                             reader);

@@ -11,10 +11,9 @@ import io.quorate.runtime.StartFailedException;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.disk.LogSurveyor;
 import io.quorate.runtime.disk.TreeReceiver;
-import io.quorate.transport.Inbox;
-import java.util.function.Consumer;
 import io.quorate.sasl.LoginFailure;
 import io.quorate.sasl.LoginListener;
+import io.quorate.transport.Inbox;
 import io.quorate.transport.PeerSecurity;
 import io.quorate.transport.SocketLoops;
 import io.quorate.transport.election.ElectionPort;
@@ -35,6 +34,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -67,7 +67,8 @@ public final class Peers {
     public Peers(
             ServerConfig config,
             SocketLoops loops,
-            Inbox inbox, Consumer<Event> ownVotes,
+            Inbox inbox,
+            Consumer<Event> ownVotes,
             LogSurveyor surveyor,
             RecentEvents recent,
             LoginListener logins) {

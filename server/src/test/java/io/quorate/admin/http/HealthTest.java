@@ -19,8 +19,7 @@ final class HealthTest {
         Health health = new Health(new FixedSubject(FixedSubject.LOOKING));
         assertThat(health.isAlive()).isTrue();
         assertThat(health.isReady()).isFalse();
-        assertThat(health.report())
-                .contains("\"status\" : \"not serving\"", "this server is in the election phase.");
+        assertThat(health.report()).contains("\"status\" : \"not serving\"", "this server is in the election phase.");
     }
 
     @Test

@@ -240,6 +240,7 @@ class AuthSectionTest {
         assertThat(warnings("enforce.auth.schemes", "digest"))
                 .containsExactly("enforce.auth.schemes has no effect without enforce.auth.enabled=true.");
         assertThat(warnings("enforce.auth.enabled", "true", "enforce.auth.schemes", "ip"))
-                .containsExactly("enforce.auth.schemes includes ip, which every client satisfies: no client is rejected.");
+                .containsExactly(
+                        "enforce.auth.schemes includes ip, which every client satisfies: no client is rejected.");
     }
 }

@@ -168,7 +168,8 @@ final class ConfigReaderTest {
         Path empty = Files.writeString(directory.resolve("zoo.cfg.dynamic"), "");
         ServerConfig config = read("clientPort=1\ndynamicConfigFile=" + empty + "\n");
         assertThat(config.membership().standalone()).isTrue();
-        assertThat(config.warnings()).containsExactly(empty + " lists no servers, so this server belongs to no ensemble.");
+        assertThat(config.warnings())
+                .containsExactly(empty + " lists no servers, so this server belongs to no ensemble.");
     }
 
     @Test
@@ -656,8 +657,7 @@ final class ConfigReaderTest {
     @Test
     void wrongValuesAreNamedWithWhatWasExpected() throws Exception {
         assertThat(sentence("clientPort=http\n"))
-                .isEqualTo(
-                        "clientPort=http cannot be used: expected a port from 1 to 65535, or 0 for any free port");
+                .isEqualTo("clientPort=http cannot be used: expected a port from 1 to 65535, or 0 for any free port");
         assertThat(sentence("clientPort=70000\n")).startsWith("clientPort=70000 cannot be used");
         assertThat(sentence("tickTime=2s\n"))
                 .isEqualTo("tickTime=2s cannot be used: expected milliseconds, a whole number, such as 2000");

@@ -6,6 +6,8 @@
   </appender>
   <logger name="org.apache.zookeeper" level="ERROR"/>
   <!-- What tests provoke on purpose is not worth reading when they pass. -->
+  <!-- The tests of damaged files would log thousands of warnings. -->
+  <logger name="io.quorate.storage" level="ERROR"/>
   <root level="WARN">
     <appender-ref ref="console"/>
   </root>

@@ -63,7 +63,7 @@ public record Connections(
     ///
     /// @param session `NONE` if the connection has no session
     /// @param reading whether the server is reading its requests, that is, not throttling it
-    /// @param expiryMillis when its session expires if the client stays silent, in Unix time
+    /// @param dueMillis when its session expires if the client stays silent, in Unix time
     /// @param lastOp null before the first request; the other `last...` values are then undefined
     public record Row(
             InetSocketAddress remote,

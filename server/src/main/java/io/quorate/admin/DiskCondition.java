@@ -58,7 +58,7 @@ public final class DiskCondition {
         return stalled || (began != NOT_FLUSHING && nanoClock.getAsLong() - began >= limitNanos);
     }
 
-    /// @param message for the operator; shown until the same task succeeds
+    /// @param sentence for the operator; shown until the same task succeeds
     public void failed(Housekeeping work, String sentence) {
         failures.put(work, sentence);
     }

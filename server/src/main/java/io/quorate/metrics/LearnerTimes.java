@@ -13,8 +13,8 @@ public final class LearnerTimes {
 
     private final Map<Long, Times> byServer = new ConcurrentHashMap<>();
 
-    /// @param queueSizes the packets that were queued behind a batch
-    /// @param sendTimes the time from the start of sending a batch until the socket has accepted it
+    /// @param waiting the packets that were queued behind a batch
+    /// @param waits the time from the start of sending a batch until the socket has accepted it
     /// @param acks the time from a proposal to the learner's ack
     private record Times(Tally waiting, Tally waits, Tally acks) {
         Times() {

@@ -14,7 +14,7 @@ public final class SoloTally {
 
     private volatile @Nullable Histogram histogram;
 
-    /// @param max larger values are recorded as this value
+    /// @param most larger values are recorded as this value
     public SoloTally(long most) {
         this.most = most;
     }

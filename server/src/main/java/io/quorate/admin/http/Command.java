@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 /// One command of the HTTP interface.
 ///
 /// @param names the primary name, followed by aliases
-/// @param handler maps the query parameters to the reply's fields; a field `error` reports a failure
+/// @param answering maps the query parameters to the reply's fields; a field `error` reports a failure
 /// @param isAlwaysAnswered whether the command also works while the server is not serving clients
 /// @param isChange whether the command changes something
 record Command(

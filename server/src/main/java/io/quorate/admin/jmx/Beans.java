@@ -31,7 +31,7 @@ public final class Beans implements AutoCloseable {
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("beans").factory());
 
-    /// @param beanServer called on a background thread, because the first call waits for the JVM to initialize JMX
+    /// @param room called on a background thread, because the first call waits for the JVM to initialize JMX
     public Beans(ServerStats stats, Supplier<MBeanServer> room) {
         this.stats = stats;
         this.connections = new ConnectionBeans(stats);

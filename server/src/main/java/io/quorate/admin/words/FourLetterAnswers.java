@@ -72,7 +72,7 @@ public final class FourLetterAnswers {
 
     /// Returns the text to send before the connection is closed; null for an unknown word.
     ///
-    /// @param command the word; `stmk` is followed by a space and the mask
+    /// @param said the word; `stmk` is followed by a space and the mask
     public @Nullable String answer(String said, Connections connections) {
         String word = said.startsWith(SET_TRACE_MASK + " ") ? SET_TRACE_MASK : said;
         if (!KNOWN.contains(word)) {

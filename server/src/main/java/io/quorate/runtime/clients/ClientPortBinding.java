@@ -24,7 +24,7 @@ public final class ClientPortBinding {
         this.secure = secure;
     }
 
-    /// @param stopping whether the server is shutting down
+    /// @param over whether the server is shutting down
     public void configured(EnsembleConfig config, BooleanSupplier over) {
         Member own = config.member(self);
         if (own == null || !own.hasClientAddress()) {

@@ -42,7 +42,7 @@ final class MovingPort {
 
     /// @param line the address from the `server.N` line; null if the line has only the other client port. A
     ///     port that zoo.cfg configures then stays open.
-    /// @param stopping whether the server is shutting down
+    /// @param over whether the server is shutting down
     void want(@Nullable String line, BooleanSupplier over) {
         if (line == null && !configured) {
             return;

@@ -25,7 +25,7 @@ public final class ConfigFileWatcher {
             Thread.ofPlatform().name("configuration").daemon().factory());
     private String last;
 
-    /// @param onReload receives each valid change, on the watcher's thread
+    /// @param revised receives each valid change, on the watcher's thread
     public ConfigFileWatcher(Path file, Consumer<Revision> revised) {
         this.file = file;
         this.revised = revised;

@@ -17,7 +17,7 @@ import java.util.TreeMap;
 ///
 /// @param verbatim the entries as ZooKeeper reads them: in ISO 8859-1, with comments and quotes in the values
 /// @param repeated keys that occur with different values
-/// @param warnings about values that are not used exactly as written
+/// @param remarks about values that are not used exactly as written
 public record ConfigText(
         SortedMap<String, String> entries,
         SortedMap<String, String> verbatim,

@@ -17,13 +17,13 @@ import org.jspecify.annotations.Nullable;
 /// in `/data # snapshots` or in a directory with a garbled name. Such a server must not start empty, even after
 /// the operator corrects the line.
 ///
-/// @param intended the name as a person reads it
+/// @param meant the name as a person reads it
 /// @param verbatim the name as ZooKeeper reads it
 record NamedFolder(String key, String meant, String verbatim) {
     private static final String FORMAT = "version-2";
     private static final String LOCK = "quorate.lock";
 
-    /// @param warnings receives a warning if the directory's name differs from the configured one
+    /// @param remarks receives a warning if the directory's name differs from the configured one
     /// @throws InvalidConfigException if two directories have data
     String find(List<String> remarks) throws InvalidConfigException {
         if (isPartOfName()) {

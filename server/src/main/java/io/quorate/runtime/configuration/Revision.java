@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param config the effective configuration: new values for {@link #RELOADABLE} keys, start-up values for all others
 /// @param changed the reloadable keys that differ from start-up, with their new values
-/// @param needRestart the other keys that differ from start-up
+/// @param later the other keys that differ from start-up
 /// @param warnings the warnings that the changes cause
 public record Revision(
         ServerConfig config, SortedMap<String, String> changed, SortedSet<String> later, List<String> warnings) {

@@ -115,7 +115,7 @@ final class TlsSection {
     }
 
     /// @param trustedClients the trust store for incoming connections; null to use `trustStore`
-    /// @param clientKeyStore the key store for outgoing connections; null to use `keyStore`
+    /// @param shownToServers the key store for outgoing connections; null to use `keyStore`
     private TlsSettings read(String why, @Nullable KeyFile trustedClients, @Nullable KeyFile shownToServers)
             throws InvalidConfigException {
         KeyFile keys = file("keyStore");

@@ -27,7 +27,7 @@ public final class MissedTxns implements LongMessage {
         this(log, order, PIECE_BYTES);
     }
 
-    /// @param chunkBytes a chunk ends with the txn that reaches this size
+    /// @param pieceBytes a chunk ends with the txn that reaches this size
     public MissedTxns(TxnLog log, Effect.SendLog order, int pieceBytes) {
         this.log = log;
         this.order = order;

@@ -24,7 +24,7 @@ public final class HostHeader {
 
     private HostHeader() {}
 
-    /// @param hostHeader the value of the header `Host`
+    /// @param asked the value of the header `Host`
     /// @param host the configured address of the admin server
     public static boolean isOwn(String asked, String host) {
         return isOwn(asked, host, HOSTS_FILE);

@@ -28,7 +28,7 @@ public final class FatalErrorHandler {
 
     /// Runs `work`, and stops the server if it throws.
     ///
-    /// @param defaultCode the exit code for failures that have none of their own
+    /// @param otherwise the exit code for failures that have none of their own
     @SuppressWarnings("CatchAndPrintStackTrace")
     public void guarded(String where, ExitCode otherwise, Runnable work) {
         try {

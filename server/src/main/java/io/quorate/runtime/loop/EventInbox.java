@@ -164,7 +164,7 @@ public final class EventInbox implements Inbox {
 
     /// Takes the next batch. Must always be called by the same thread.
     ///
-    /// @param maxClientEvents the maximum number of client events in the batch
+    /// @param mostOfClients the maximum number of client events in the batch
     List<Event> take(int mostOfClients) {
         lock.lock();
         try {

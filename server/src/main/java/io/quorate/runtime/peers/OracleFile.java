@@ -25,7 +25,7 @@ public final class OracleFile {
             Thread.ofPlatform().name("oracle").factory());
     private boolean readable = true;
 
-    /// @param listener receives each result; must not block
+    /// @param told receives each result; must not block
     public OracleFile(Path file, Consumer<Event> told) {
         this.file = file;
         this.told = told;

@@ -5,9 +5,9 @@
     </encoder>
   </appender>
   <logger name="org.apache.zookeeper" level="ERROR"/>
-  <!-- What tests provoke on purpose is not worth reading when they pass. -->
   <!-- The tests of damaged files would log thousands of warnings. -->
   <logger name="io.quorate.storage" level="ERROR"/>
+  <!-- Tests cause INFO lines on purpose; they are noise when the tests pass. -->
   <root level="WARN">
     <appender-ref ref="console"/>
   </root>

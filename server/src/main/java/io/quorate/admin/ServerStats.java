@@ -16,7 +16,7 @@ import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/// The view of a server that the admin interfaces use. Thread-safe. Only {@link #sessionsAndWatches},
+/// The view of a server that the admin interfaces use. Thread-safe. Only {@link #survey},
 /// {@link #ephemeralsOf} and {@link #isResponsive} may wait for the replica thread.
 public interface ServerStats {
     /// Such as `3.9.6-quorate-0.1.0, built on 2026-11-22 00:00 UTC`.

@@ -8,7 +8,7 @@ import java.util.Map;
 /// Finds the most frequent items in bounded memory, with the Space-Saving algorithm (Metwally et al., 2005). A
 /// new item replaces the least frequent one and inherits its count.
 ///
-/// Every item whose share of the total exceeds 1 / {@link #CAPACITY} is retained.
+/// Every item whose share of the total exceeds 1 / {@link #KEPT} is retained.
 final class HeavyHitters {
     static final int KEPT = 200;
 

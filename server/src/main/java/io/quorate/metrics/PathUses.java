@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// A merged view of several {@link PathStats}.
+/// A merged view of several {@link PathUse}.
 public final class PathUses {
     private final Collection<PathUse> parts;
 

@@ -7,7 +7,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /// Records when txns reach each stage, for the traces of slow requests. Txns that reach a stage together share
-/// one entry. Nothing is recorded until {@link #enable} is called.
+/// one entry. Nothing is recorded until {@link #want} is called.
 public final class TxnTimes {
     /// The stages of a txn on a server.
     public enum Stage {

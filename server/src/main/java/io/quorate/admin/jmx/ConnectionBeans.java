@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 import javax.management.ObjectName;
 
 /// One bean per connected client. The beans are created by the periodic refresh, not on connect, and show the
-/// values of the last refresh. With more than {@link #MAX_BEANS} clients, none are registered.
+/// values of the last refresh. With more than {@link #MOST} clients, none are registered.
 final class ConnectionBeans {
     static final int MOST = 1000;
 

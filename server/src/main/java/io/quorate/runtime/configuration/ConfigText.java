@@ -33,7 +33,7 @@ public record ConfigText(
         remarks = List.copyOf(remarks);
     }
 
-    /// Reads the file and resolves its data directories; see {@link DataDirLocator}.
+    /// Reads the file and resolves its data directories; see {@link NamedFolder}.
     public static ConfigText read(Path file) throws InvalidConfigException {
         if (!Files.exists(file)) {
             throw new InvalidConfigException(file + " file is missing");
@@ -52,7 +52,7 @@ public record ConfigText(
         return all;
     }
 
-    /// Decodes a part of a file with {@link TextDecoder}.
+    /// Decodes a part of a file with {@link SavedText}.
     ///
     /// @param bytes the raw bytes, one per character
     public static String decoded(String bytes) {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The result of reloading a changed configuration file.
 ///
-/// @param config the effective configuration: new values for {@link #RELOADABLE} keys, start-up values for all others
+/// @param config the effective configuration: new values for {@link #AT_ONCE} keys, start-up values for all others
 /// @param changed the reloadable keys that differ from start-up, with their new values
 /// @param later the other keys that differ from start-up
 /// @param warnings the warnings that the changes cause

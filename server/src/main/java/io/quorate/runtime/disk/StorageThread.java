@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 /// batches grow with the load and a single txn is not delayed.
 ///
 /// A hand-off to this thread and back takes about as long as a flush on a fast disk. So an otherwise idle
-/// caller may flush on its own thread; see {@link #canExecuteInline}.
+/// caller may flush on its own thread; see {@link #isWorthWaitingFor}.
 public final class StorageThread {
     private static final Logger LOG = LoggerFactory.getLogger("io.quorate.Storage");
 
@@ -116,7 +116,7 @@ public final class StorageThread {
     }
 
     /// Executes the commands on the calling thread, which must be the thread that calls {@link #add}. Allowed
-    /// only if {@link #canExecuteInline} returns true.
+    /// only if {@link #isWorthWaitingFor} returns true.
     public void carryOut(List<Effect.StorageOrder> orders) {
         long began = System.nanoTime();
         storageWork.carryOut(orders);

@@ -54,7 +54,7 @@ public final class EffectExecutor {
         return storage.hasRoom();
     }
 
-    /// The latest time at which {@link #execute} must be called again, even without new effects.
+    /// The latest time at which {@link #carryOut} must be called again, even without new effects.
     long wakeAtNanos() {
         return clients.wakeAtNanos();
     }

@@ -7,27 +7,23 @@ import io.quorate.protocol.snapshot.SnapshotSink;
 import io.quorate.protocol.snapshot.ZnodeImage;
 import io.quorate.protocol.txn.TxnDigest;
 import io.quorate.storage.log.LogFile;
+import io.quorate.storage.log.LogReader;
 import io.quorate.storage.snapshot.SnapshotFile;
 import io.quorate.storage.snapshot.SnapshotForm;
-import java.io.BufferedInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.zip.Adler32;
 import org.jspecify.annotations.Nullable;
 
-/// A sound txn or znode that is longer than `jute.maxbuffer` allows to read. The file is not damaged: whoever wrote it
-/// had a larger limit.
+/// An intact txn or znode that is longer than `jute.maxbuffer` allows. The file is not damaged: it was written
+/// with a larger limit.
 ///
-/// @param file where the longest one is
-/// @param bytes its length
-/// @param limitBytes what can be read
+/// @param file the file with the longest such record
+/// @param bytes the length of the record
+/// @param limitBytes the longest record that can be read
 public record OversizedRecord(Path file, long bytes, int limitBytes) {
-    private static final int CHUNK_BYTES = 64 * 1024;
     private static final int MOST_BYTES = 1 << 30;
 
-    /// The longest one in the files of a server; null if all of them are short enough.
+    /// The longest oversized record in a server's files; null if there is none.
     public static @Nullable OversizedRecord in(Disk disk, Path snapshots, Path logs, int limitBytes)
             throws IOException {
         OversizedRecord longest = null;
@@ -50,58 +46,31 @@ public record OversizedRecord(Path file, long bytes, int limitBytes) {
         return one == null || (other != null && other.bytes > one.bytes) ? other : one;
     }
 
-    /// The longest one in a log file, up to the first record that is not sound.
+    /// The longest oversized record in a log file, up to the first damaged record; null if there is none.
     public static @Nullable OversizedRecord inLog(Disk disk, Path log, int limitBytes) throws IOException {
         long longest = 0;
-        try (InputStream in = new BufferedInputStream(disk.read(log, 0), CHUNK_BYTES)) {
-            in.skipNBytes(Math.min(LogFile.HEADER_BYTES, disk.size(log)));
-            for (int length = record(in, limitBytes); length > 0; length = record(in, limitBytes)) {
+        try (LogReader reader = LogReader.open(disk, new LogFile(Zxid.ZERO, log), limitBytes)) {
+            for (int length = reader.skip(); length > 0; length = reader.skip()) {
                 longest = Math.max(longest, length);
             }
         }
         return longest > limitBytes ? new OversizedRecord(log, longest, limitBytes) : null;
     }
 
-    /// Passes over a record without keeping it.
-    ///
-    /// @return its length; 0 if there is none, or a long one that is not sound
-    private static int record(InputStream in, int limitBytes) throws IOException {
-        byte[] head = in.readNBytes(LogFile.RECORD_HEAD_BYTES);
-        if (head.length < LogFile.RECORD_HEAD_BYTES) {
-            return 0;
-        }
-        int length = ByteBuffer.wrap(head).getInt(Long.BYTES);
-        Adler32 adler = new Adler32();
-        byte[] chunk = new byte[Math.clamp(length, 0, CHUNK_BYTES)];
-        for (int left = length; left > 0; ) {
-            int read = in.read(chunk, 0, Math.min(left, chunk.length));
-            if (read < 0) {
-                return 0;
-            }
-            if (length > limitBytes) {
-                adler.update(chunk, 0, read);
-            }
-            left -= read;
-        }
-        boolean sound = length <= limitBytes
-                || adler.getValue() == ByteBuffer.wrap(head).getLong();
-        return length > 0 && in.read() == LogFile.END_OF_RECORD && sound ? length : 0;
-    }
-
-    /// The longest one in a snapshot, whatever the file is called.
+    /// The longest oversized record in a snapshot file with any name; null if there is none.
     public static @Nullable OversizedRecord inSnapshot(Disk disk, Path snapshot, int limitBytes) throws IOException {
         SnapshotForm.Compression compression = SnapshotForm.Compression.of(String.valueOf(snapshot.getFileName()));
         return in(disk, new SnapshotFile(Zxid.ZERO, snapshot, compression), limitBytes);
     }
 
-    /// Whether a snapshot can be read with a larger limit and only so.
+    /// Returns null unless the snapshot is unreadable with `limitBytes`, but readable with a larger limit.
     private static @Nullable OversizedRecord in(Disk disk, SnapshotFile snapshot, int limitBytes) throws IOException {
         try {
             snapshot.verify(disk, limitBytes);
             return null;
         } catch (MalformedException | IOException ignored) {
             Longest longest = new Longest();
-            // A length that is damaged must not take all memory.
+            // A corrupted length must not exhaust the heap.
             long room = Runtime.getRuntime().maxMemory() / 8;
             try {
                 snapshot.read(disk, Math.clamp(room, limitBytes, Math.max(limitBytes, MOST_BYTES)), longest);
@@ -114,18 +83,18 @@ public record OversizedRecord(Path file, long bytes, int limitBytes) {
         }
     }
 
-    /// The value of `jute.maxbuffer` with which all can be read: a power of two, as people choose it.
+    /// A value of `jute.maxbuffer` that is large enough, rounded up to a power of two.
     public long setting() {
         return Math.min(MOST_BYTES, Long.highestOneBit(bytes - 1) << 1);
     }
 
-    /// What is the matter.
+    /// Describes the problem for the operator.
     public String sentence() {
-        return file + " is not damaged, but holds " + bytes + " bytes in one piece, and jute.maxbuffer allows only "
+        return file + " is not damaged, but holds a record of " + bytes + " bytes, and jute.maxbuffer allows only "
                 + limitBytes + " here";
     }
 
-    /// What to do about it. The scripts give the flags to servers and to commands.
+    /// Describes the solution. The scripts pass `JVMFLAGS` to both servers and commands.
     public String remedy() {
         return "set JVMFLAGS=-Djute.maxbuffer=" + setting() + ", or the value that it was written with";
     }

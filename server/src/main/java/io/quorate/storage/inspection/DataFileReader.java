@@ -18,15 +18,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// What has happened, as the files of a server tell it, for those who want to know. Changes nothing. A server may be at
-/// work in the same directories; its newest txns may then be missing.
+/// Reads the txns and snapshots of a server for tools, and changes nothing. If a server is using the same
+/// directories, its newest txns may be missing.
 public final class DataFileReader {
-    private static final int USUAL_LONGEST_BYTES = 64 << 20;
-
-    /// Larger than nearly any txn that a server was ever told to take, for those who do not know what it was told; or
-    /// what this process is told.
-    public static final int LONGEST_RECORD_BYTES = Math.clamp(
-            2L * Integer.getInteger("jute.maxbuffer", 0), USUAL_LONGEST_BYTES, Integer.MAX_VALUE - (16 << 20));
+    /// The record limit for tools, which do not know the server's `jute.maxbuffer`.
+    public static final int LONGEST_RECORD_BYTES = LogReader.TOOL_MAX_RECORD_BYTES;
 
     private final Disk disk;
 
@@ -41,12 +37,12 @@ public final class DataFileReader {
 
     /// How a log file ends.
     ///
-    /// @param complaint for people; empty if it ends as it should
+    /// @param complaint a message for the user; empty if the file ends cleanly
     public record End(LogTail tail, String complaint) {
         private static final End PROPER = new End(LogTail.CLEAN, "");
     }
 
-    /// Tells `reader` every txn of a log file, in its order.
+    /// Passes each txn of a log file to `reader`, in order.
     public End read(Path log, Consumer<LoggedTxn> reader) throws IOException {
         try (LogReader records = LogReader.open(disk, new LogFile(Zxid.ZERO, log), LONGEST_RECORD_BYTES)) {
             for (Entry entry = records.next(); entry != null; entry = records.next()) {
@@ -65,10 +61,10 @@ public final class DataFileReader {
         }
     }
 
-    /// Reads one snapshot, whatever it is called; the end of its name tells how it is compressed.
+    /// Reads a snapshot file with any name. The suffix of the name determines the compression.
     ///
-    /// @return the zxid in its name; {@link Zxid#ZERO} if there is none
-    /// @throws MalformedException if it cannot be read to its end
+    /// @return the zxid in the name; {@link Zxid#ZERO} if there is none
+    /// @throws MalformedException if the snapshot is damaged
     public Zxid read(Path snapshot, SnapshotSink sink) throws IOException {
         String name = snapshot.getFileName().toString();
         SnapshotFile named = SnapshotFile.of(snapshot.resolveSibling(""), SnapshotFile.PREFIX, name);
@@ -77,9 +73,9 @@ public final class DataFileReader {
         return zxid;
     }
 
-    /// Reads the newest snapshot of `directory` that is no later than `zxid` and can be read.
+    /// Reads the newest complete snapshot of `directory` that is not after `zxid`.
     ///
-    /// @return the zxid that it stands for; empty if there is none
+    /// @return the zxid of that snapshot; empty if there is none
     public Optional<Zxid> before(Path directory, Zxid zxid, SnapshotSink sink) throws IOException {
         for (SnapshotFile file : SnapshotFile.in(disk, directory)) {
             if (file.zxid().isAtMost(zxid) && file.wasFinished(disk)) {

@@ -2,6 +2,7 @@ package io.quorate.storage.log;
 
 import io.quorate.model.OpCode;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.txn.TxnCodec;
 import io.quorate.storage.Disk;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
@@ -11,17 +12,21 @@ import java.nio.ByteBuffer;
 import java.util.zip.Adler32;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the records of one log file, up to the first place where there is none. Whether that place
-/// is the end, the trace of a crash or damage is for {@link LogTail} to say.
+/// Parses one log file, up to the first offset without a valid record. {@link LogTail} decides whether that offset is
+/// the clean end, a torn tail or damage.
 public final class LogReader implements Closeable {
-    private static final int LEAST_BUFFER_BYTES = 8 * 1024;
+    /// The record limit for tools, which do not know the server's `jute.maxbuffer`: 64 MiB, which is enough for almost
+    /// any server, or twice the `jute.maxbuffer` of this process if that is more.
+    public static final int TOOL_MAX_RECORD_BYTES =
+            Math.clamp(2L * Integer.getInteger("jute.maxbuffer", 0), 64 << 20, Integer.MAX_VALUE - (16 << 20));
+
+    private static final int MIN_BUFFER_BYTES = 8 * 1024;
     private static final int BUFFER_BYTES = 256 * 1024;
-    static final int TXN_HEADER_BYTES = 32;
-    private static final int ZXID_AT = 12;
+    private static final int TXN_HEADER_BYTES = 32;
     private static final int TYPE_AT = 28;
 
-    /// @param bytes the entry, as it was proposed; the reader has no further use for it
-    /// @param endOffset where the next record begins
+    /// @param bytes the encoded txn; the caller may keep the array
+    /// @param endOffset the offset of the next record
     public record Entry(Zxid zxid, byte[] bytes, long endOffset) {
         /// Whether this is an error txn, which changes nothing.
         boolean isFailure() {
@@ -34,7 +39,13 @@ public final class LogReader implements Closeable {
     private final InputStream in;
     private long goodUntil;
     private Zxid previous = Zxid.ZERO;
+    private int version;
     private @Nullable String complaint;
+    private boolean malformed;
+
+    // The header of the current record.
+    private long checksum;
+    private int length;
 
     private LogReader(LogFile file, int maxRecordBytes, InputStream in) {
         this.file = file;
@@ -45,8 +56,8 @@ public final class LogReader implements Closeable {
     public static LogReader open(Disk disk, LogFile file, int maxRecordBytes) throws IOException {
         InputStream raw = disk.read(file.path(), 0);
         try {
-            // For the tiny files of simulations, clearing a whole buffer is a third of a recovery.
-            int bufferBytes = Math.clamp(raw.available(), LEAST_BUFFER_BYTES, BUFFER_BYTES);
+            // For the tiny files of simulations, zeroing a full-size buffer takes a third of the recovery time.
+            int bufferBytes = Math.clamp(raw.available(), MIN_BUFFER_BYTES, BUFFER_BYTES);
             LogReader reader = new LogReader(file, maxRecordBytes, new BufferedInputStream(raw, bufferBytes));
             reader.readHeader();
             return reader;
@@ -60,53 +71,105 @@ public final class LogReader implements Closeable {
         return file;
     }
 
-    /// Where the first record that could not be read would begin; 0 if not even the header could.
+    /// The offset after the last record that {@link #next} has returned; 0 if the header is invalid.
     public long goodUntil() {
         return goodUntil;
     }
 
-    /// Where the log ended when this file was begun; {@link Zxid#ZERO} if the file does not say.
+    /// The last zxid before this file; {@link Zxid#ZERO} if the header does not have it.
     public Zxid previous() {
         return previous;
     }
 
-    /// Why there is no record at {@link #goodUntil()}, with the values.
+    /// Why there is no record at {@link #goodUntil()}, for error messages.
     public String complaint() {
         return complaint == null ? "nothing is wrong" : complaint;
     }
 
-    /// The next record, null if there is none.
-    @Nullable
-    public Entry next() throws IOException {
-        if (complaint != null) {
+    /// The next valid record; null if there is none.
+    public @Nullable Entry next() throws IOException {
+        byte[] bytes = nextUnverified();
+        if (bytes == null) {
             return null;
-        }
-        byte[] head = in.readNBytes(LogFile.RECORD_HEAD_BYTES);
-        if (head.length < LogFile.RECORD_HEAD_BYTES) {
-            return end("the file ends");
-        }
-        long checksum = ByteBuffer.wrap(head).getLong();
-        int length = ByteBuffer.wrap(head).getInt(Long.BYTES);
-        if (length == 0) {
-            return end("the length of the record is 0");
-        }
-        if (length < TXN_HEADER_BYTES || length > maxRecordBytes) {
-            return end("the length of the record is " + length + ", expected " + TXN_HEADER_BYTES + " to "
-                    + maxRecordBytes);
-        }
-        byte[] bytes = in.readNBytes(length);
-        int last = in.read();
-        if (last != LogFile.END_OF_RECORD) {
-            return end("the record of " + length + " bytes is not complete");
         }
         Adler32 adler = new Adler32();
         adler.update(bytes);
         if (adler.getValue() != checksum) {
-            return end("the checksum of the record of " + length + " bytes is 0x" + Long.toHexString(adler.getValue())
-                    + ", expected 0x" + Long.toHexString(checksum));
+            complaint = "the checksum of the record of " + length + " bytes is 0x" + Long.toHexString(adler.getValue())
+                    + ", expected 0x" + Long.toHexString(checksum);
+            return null;
         }
         goodUntil += LogFile.RECORD_HEAD_BYTES + length + 1;
-        return new Entry(new Zxid(ByteBuffer.wrap(bytes).getLong(ZXID_AT)), bytes, goodUntil);
+        return new Entry(new Zxid(ByteBuffer.wrap(bytes).getLong(TxnCodec.ZXID_AT)), bytes, goodUntil);
+    }
+
+    /// The txn of the next complete record, without verifying its {@link #checksum()}; null if there is none.
+    byte @Nullable [] nextUnverified() throws IOException {
+        if (complaint != null) {
+            return null;
+        }
+        if (!readRecordHeader()) {
+            return end("the file ends");
+        }
+        if (length == 0) {
+            return end("the length of the record is 0");
+        }
+        if (length < TXN_HEADER_BYTES || length > maxRecordBytes) {
+            malformed = true;
+            return end("the length of the record is " + length + ", expected " + TXN_HEADER_BYTES + " to "
+                    + maxRecordBytes);
+        }
+        byte[] bytes = in.readNBytes(length);
+        malformed = in.read() != LogFile.END_OF_RECORD;
+        return malformed ? end("the record of " + length + " bytes is not complete") : bytes;
+    }
+
+    /// Skips the next record, which may exceed the size limit, without loading it into memory. Verifies the checksum
+    /// only if the record exceeds the limit.
+    ///
+    /// @return the length of the record; 0 if there is none, or it is damaged
+    public int skip() throws IOException {
+        if (!readRecordHeader() || length <= 0) {
+            return 0;
+        }
+        boolean oversized = length > maxRecordBytes;
+        Adler32 adler = new Adler32();
+        byte[] chunk = new byte[Math.min(length, MIN_BUFFER_BYTES)];
+        for (int left = length; left > 0; ) {
+            int read = in.read(chunk, 0, Math.min(left, chunk.length));
+            if (read < 0) {
+                return 0;
+            }
+            if (oversized) {
+                adler.update(chunk, 0, read);
+            }
+            left -= read;
+        }
+        return in.read() == LogFile.END_OF_RECORD && (!oversized || adler.getValue() == checksum) ? length : 0;
+    }
+
+    /// The checksum field of the last record that was read.
+    long checksum() {
+        return checksum;
+    }
+
+    /// Whether reading stopped at a record with an invalid length or without its end marker.
+    boolean isMalformed() {
+        return malformed;
+    }
+
+    int version() {
+        return version;
+    }
+
+    private boolean readRecordHeader() throws IOException {
+        byte[] head = in.readNBytes(LogFile.RECORD_HEAD_BYTES);
+        if (head.length < LogFile.RECORD_HEAD_BYTES) {
+            return false;
+        }
+        checksum = ByteBuffer.wrap(head).getLong();
+        length = ByteBuffer.wrap(head).getInt(Long.BYTES);
+        return true;
     }
 
     private void readHeader() throws IOException {
@@ -119,11 +182,12 @@ public final class LogReader implements Closeable {
                     + Integer.toHexString(LogFile.MAGIC);
         } else {
             goodUntil = LogFile.HEADER_BYTES;
+            version = ByteBuffer.wrap(header).getInt(Integer.BYTES);
             previous = new Zxid(ByteBuffer.wrap(header).getLong(Long.BYTES));
         }
     }
 
-    private @Nullable Entry end(String why) {
+    private byte @Nullable [] end(String why) {
         complaint = why;
         return null;
     }

@@ -4,22 +4,16 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.txn.TxnCodec;
 import io.quorate.storage.RealDisk;
-import io.quorate.storage.inspection.DataFileReader;
-import java.io.BufferedInputStream;
 import java.io.Closeable;
-import java.io.DataInputStream;
-import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.zip.Adler32;
 import org.jspecify.annotations.Nullable;
 
-/// The records of one log file as they are, also those whose checksum is wrong: for those who look into it, or
-/// save what is in it. A start wants {@link LogWalk}.
+/// Lists the records of one log file for tools that dump or repair it, including records with a wrong checksum.
 public final class LogRecords implements Closeable {
-    /// @param checksum as it is in the file
+    /// @param checksum the checksum that is stored in the file
     public record Entry(long checksum, byte[] txn) {
         public boolean isSound() {
             return checksum == rightChecksum();
@@ -36,69 +30,45 @@ public final class LogRecords implements Closeable {
         }
     }
 
-    private final DataInputStream in;
-    private final int version;
-    private final long database;
+    private final LogReader reader;
 
-    private LogRecords(InputStream file) throws IOException {
-        in = new DataInputStream(new BufferedInputStream(file));
-        int magic = in.readInt();
-        version = in.readInt();
-        database = in.readLong();
-        if (magic != LogFile.MAGIC) {
-            throw new MalformedException("it begins with 0x" + Integer.toHexString(magic) + ", expected 0x"
-                    + Integer.toHexString(LogFile.MAGIC));
-        }
+    private LogRecords(LogReader reader) {
+        this.reader = reader;
     }
 
-    /// @throws MalformedException if it is no log file
+    /// @throws MalformedException if the file has no valid header
     public static LogRecords open(Path file) throws IOException {
-        InputStream raw = new RealDisk().read(file, 0);
-        try {
-            return new LogRecords(raw);
-        } catch (EOFException ignored) {
-            raw.close();
-            throw new MalformedException("its header is not complete");
-        } catch (IOException | MalformedException e) {
-            raw.close();
-            throw e;
+        LogReader reader =
+                LogReader.open(new RealDisk(), new LogFile(Zxid.ZERO, file), LogReader.TOOL_MAX_RECORD_BYTES);
+        if (reader.goodUntil() == 0) {
+            reader.close();
+            throw new MalformedException(reader.complaint());
         }
+        return new LogRecords(reader);
     }
 
     public int version() {
-        return version;
+        return reader.version();
     }
 
-    /// What stands behind the version; see {@link LogFile}.
+    /// The header field that ZooKeeper calls `dbid`; see {@link LogFile}.
     public long database() {
-        return database;
+        return reader.previous().value();
     }
 
-    /// The next record; null behind the last one.
+    /// The next record; null after the last one.
     ///
-    /// @throws MalformedException if it is cut off
+    /// @throws MalformedException if the record is incomplete, or its length is invalid
     public @Nullable Entry next() throws IOException {
-        byte[] head = in.readNBytes(LogFile.RECORD_HEAD_BYTES);
-        if (head.length < LogFile.RECORD_HEAD_BYTES) {
-            return null;
+        byte[] txn = reader.nextUnverified();
+        if (reader.isMalformed()) {
+            throw new MalformedException(reader.complaint());
         }
-        long checksum = ByteBuffer.wrap(head).getLong();
-        int length = ByteBuffer.wrap(head).getInt(Long.BYTES);
-        if (length == 0) {
-            return null;
-        }
-        if (length < LogReader.TXN_HEADER_BYTES || length > DataFileReader.LONGEST_RECORD_BYTES) {
-            throw new MalformedException("a record has the length " + length);
-        }
-        byte[] txn = in.readNBytes(length);
-        if (in.read() != LogFile.END_OF_RECORD) {
-            throw new MalformedException("a record of " + length + " bytes is cut off");
-        }
-        return new Entry(checksum, txn);
+        return txn == null ? null : new Entry(reader.checksum(), txn);
     }
 
     @Override
     public void close() throws IOException {
-        in.close();
+        reader.close();
     }
 }

@@ -5,18 +5,35 @@ import io.quorate.protocol.txn.TxnHeader;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// One thing that happened to one znode.
+/// One change to one znode.
 ///
-/// @param what `created`, `changed`, `deleted` or `got another ACL`
-/// @param before the data until then; null if there was none, or if nobody knows
-/// @param after the data from then on; null if there is none
-/// @param acl the ACL from then on; null if this does not change it
-/// @param detail more in words; may be empty
+/// @param kind the type of the change
+/// @param before the previous data; null if there was none, or it is unknown
+/// @param after the new data; null if there is none
+/// @param acl the new ACL; null if it does not change
+/// @param detail additional text for the user; may be empty
 public record ZnodeChange(
         TxnHeader header,
         String path,
-        String what,
+        Kind kind,
         byte @Nullable [] before,
         byte @Nullable [] after,
         @Nullable List<Acl> acl,
-        String detail) {}
+        String detail) {
+    public enum Kind {
+        CREATED,
+        DATA_CHANGED,
+        ACL_CHANGED,
+        DELETED
+    }
+
+    /// The type of the change as users and scripts see it.
+    public String what() {
+        return switch (kind) {
+            case CREATED -> "created";
+            case DATA_CHANGED -> "changed";
+            case ACL_CHANGED -> "got another ACL";
+            case DELETED -> "deleted";
+        };
+    }
+}

@@ -16,14 +16,14 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Turns txns into what happened to some znodes, with the data before and after. For that it keeps the present data of
-/// each of them; it begins with those of a snapshot.
+/// Turns txns into changes of selected znodes, with the data before and after. It keeps the current data of
+/// each selected znode, starting from a snapshot.
 public final class ZnodeChangeReader implements SnapshotSink {
     private final Predicate<String> concerns;
     private final Consumer<ZnodeChange> reader;
     private final Map<String, byte[]> data = new HashMap<>();
 
-    /// @param concerns whether a path is of interest
+    /// @param concerns selects the paths
     public ZnodeChangeReader(Predicate<String> concerns, Consumer<ZnodeChange> reader) {
         this.concerns = concerns;
         this.reader = reader;
@@ -53,12 +53,12 @@ public final class ZnodeChangeReader implements SnapshotSink {
             case Txn.Delete(var ignored, String path) -> deleted(header, path, "");
             case Txn.SetData(var ignored, String path, byte[] after, int version) -> {
                 if (concerns.test(path)) {
-                    tell(header, path, "changed", after, null, "version " + version);
+                    tell(header, path, ZnodeChange.Kind.DATA_CHANGED, after, null, "version " + version);
                 }
             }
             case Txn.SetAcl(String path, var acl, int ignored) -> {
                 if (concerns.test(path)) {
-                    tell(header, path, "got another ACL", data.get(path), acl, acl.toString());
+                    tell(header, path, ZnodeChange.Kind.ACL_CHANGED, data.get(path), acl, acl.toString());
                 }
             }
             case Txn.Multi(List<Txn> members) -> {
@@ -71,7 +71,7 @@ public final class ZnodeChangeReader implements SnapshotSink {
                     ephemerals.forEach(path -> deleted(header, path, "its session ended"));
                 }
             }
-            // Nothing happens to any znode.
+            // These txns change no znode.
             case Txn.Check ignored -> {}
             case Txn.CreateSession ignored -> {}
             case Txn.Failed ignored -> {}
@@ -83,13 +83,13 @@ public final class ZnodeChangeReader implements SnapshotSink {
             String kind = create.ephemeral()
                     ? "ephemeral"
                     : create.ttlMillis() > 0 ? "for " + create.ttlMillis() + " ms without a change" : "";
-            tell(header, create.path(), "created", create.data(), create.acl(), kind);
+            tell(header, create.path(), ZnodeChange.Kind.CREATED, create.data(), create.acl(), kind);
         }
     }
 
     private void deleted(TxnHeader header, String path, String why) {
         if (concerns.test(path)) {
-            tell(header, path, "deleted", null, null, why);
+            tell(header, path, ZnodeChange.Kind.DELETED, null, null, why);
             data.remove(path);
         }
     }
@@ -97,11 +97,11 @@ public final class ZnodeChangeReader implements SnapshotSink {
     private void tell(
             TxnHeader header,
             String path,
-            String what,
+            ZnodeChange.Kind kind,
             byte @Nullable [] after,
             @Nullable List<Acl> acl,
             String detail) {
-        reader.accept(new ZnodeChange(header, path, what, data.get(path), after, acl, detail));
+        reader.accept(new ZnodeChange(header, path, kind, data.get(path), after, acl, detail));
         keep(path, after);
     }
 

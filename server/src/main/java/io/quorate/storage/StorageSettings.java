@@ -1,24 +1,20 @@
 package io.quorate.storage;
 
 import io.quorate.protocol.JuteReader;
+import io.quorate.storage.log.LogSettings;
 import io.quorate.storage.snapshot.SnapshotForm;
 
-/// What the configuration says about storage.
+/// The configuration of storage.
 ///
-/// @param preallocBytes by how much a log file grows at a time (`zookeeper.preAllocSize`); 0 for as
-/// needed
-/// @param logSizeLimitBytes at what size a new log file is begun (`zookeeper.txnLogSizeLimitInKb`);
-/// 0 or less for never
-/// @param forceSync false to trust the operating system to write before the power fails
-/// (`zookeeper.forceSync=no`)
-/// @param recentTxns how many of the last txns a load returns (`zookeeper.commitLogCount`)
+/// @param preallocBytes how much a log file is extended at a time (`zookeeper.preAllocSize`); 0: no preallocation
+/// @param logSizeLimitBytes the size at which the log rolls (`zookeeper.txnLogSizeLimitInKb`); 0 or less: no limit
+/// @param forceSync whether a flush calls fsync (`zookeeper.forceSync`)
+/// @param recentTxns how many of the last txns recovery returns (`zookeeper.commitLogCount`)
 /// @param maxRecordBytes the largest txn that can be read (`jute.maxbuffer` and its extra size)
-/// @param autocreateDirectories whether missing directories are made
-/// (`zookeeper.datadir.autocreate`)
+/// @param autocreateDirectories whether missing directories are created (`zookeeper.datadir.autocreate`)
 /// @param autocreateDatabase whether a server without any data may vote (`zookeeper.db.autocreate`)
-/// @param trustEmptySnapshot whether a log without any snapshot is taken as complete
-/// (`zookeeper.snapshot.trust.empty`)
-/// @param snapshots how they are written
+/// @param trustEmptySnapshot whether a log without a snapshot is accepted (`zookeeper.snapshot.trust.empty`)
+/// @param snapshots the format in which snapshots are written
 public record StorageSettings(
         long preallocBytes,
         long logSizeLimitBytes,
@@ -28,11 +24,12 @@ public record StorageSettings(
         boolean autocreateDirectories,
         boolean autocreateDatabase,
         boolean trustEmptySnapshot,
-        SnapshotForm snapshots) {
+        SnapshotForm snapshots)
+        implements LogSettings {
     private static final long DEFAULT_PREALLOC_BYTES = 64L << 20;
     private static final int DEFAULT_RECENT_TXNS = 500;
 
-    /// With snapshots as ZooKeeper writes them by default.
+    /// With ZooKeeper's default snapshot format.
     public StorageSettings(
             long preallocBytes,
             long logSizeLimitBytes,
@@ -54,7 +51,6 @@ public record StorageSettings(
                 SnapshotForm.PLAIN);
     }
 
-    /// As without any configuration.
     public static StorageSettings defaults() {
         return new StorageSettings(
                 DEFAULT_PREALLOC_BYTES, 0, true, DEFAULT_RECENT_TXNS, JuteReader.MAX_BUFFER_BYTES, true, true, false);

@@ -1,11 +1,13 @@
 package io.quorate.transport;
 
+import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
-/// Groups of event loops: clients and peers have their own, so that a crowd at one door does not block the other.
+/// Creates and stops event loop groups. Ports have separate groups, so that load on one does not block another.
 public final class EventLoops {
     private EventLoops() {}
 
@@ -13,7 +15,16 @@ public final class EventLoops {
         return new MultiThreadIoEventLoopGroup(threads, new DefaultThreadFactory(name, true), Sockets.handlers());
     }
 
-    /// Runs what has been handed over and ends the threads; returns when they have ended.
+    /// Runs `work` on `loop` after its next poll of the sockets. Does nothing if the loop has shut down.
+    public static void nextRound(EventLoop loop, Runnable work) {
+        try {
+            var unused = loop.schedule(work, 0, TimeUnit.NANOSECONDS);
+        } catch (RejectedExecutionException ignored) {
+            // The loop has shut down, and its connections are closed.
+        }
+    }
+
+    /// Runs the queued tasks, stops the threads, and waits until they have ended.
     public static void end(EventLoopGroup group) {
         group.shutdownGracefully(0, 2, TimeUnit.SECONDS).awaitUninterruptibly();
     }

@@ -1,12 +1,11 @@
 package io.quorate.transport;
 
 import io.netty.channel.EventLoop;
-import io.quorate.transport.clients.ResponseDelivery;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
-/// The event loop that the replica lives on, as others may use it. In each of its rounds it looks at its sockets first,
-/// and then does what it was given; after its end nothing is done any more.
+/// The event loop that the replica runs on. Each iteration first polls the sockets and then runs the queued
+/// tasks. Tasks that are submitted after shutdown are dropped.
 public final class HomeLoop {
     private final EventLoop loop;
 
@@ -14,26 +13,26 @@ public final class HomeLoop {
         this.loop = loop;
     }
 
-    /// Has `work` done in this round, or wakes the loop for it. From any thread.
+    /// Runs `work` in the current iteration, or wakes the loop for it. Thread-safe.
     public void execute(Runnable work) {
         try {
             loop.execute(work);
         } catch (RejectedExecutionException ignored) {
-            // The loop has ended.
+            // The loop has shut down.
         }
     }
 
-    /// Has `work` done after the sockets have had their turn.
+    /// Runs `work` after the next poll of the sockets.
     public void executeNextRound(Runnable work) {
-        ResponseDelivery.nextRound(loop, work);
+        EventLoops.nextRound(loop, work);
     }
 
-    /// Has `work` done in so many nanoseconds.
+    /// Runs `work` after a delay.
     public void executeIn(long nanos, Runnable work) {
         try {
             var unused = loop.schedule(work, nanos, TimeUnit.NANOSECONDS);
         } catch (RejectedExecutionException ignored) {
-            // The loop has ended.
+            // The loop has shut down.
         }
     }
 }

@@ -1,7 +1,6 @@
 package io.quorate.storage.log;
 
 import io.quorate.storage.Disk;
-import io.quorate.storage.StorageSettings;
 import io.quorate.storage.log.LogReader.Entry;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,16 +9,16 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Brings the end of the log into order after a crash: what an unfinished flush left behind goes,
-/// what can be read is made durable. Only the newest file is touched.
+/// Repairs the end of the log after a crash: truncates a torn tail, and makes the readable records durable.
+/// Changes only the newest file that has records, and deletes newer files without any.
 public final class LogRepair {
     private static final Logger LOG = LoggerFactory.getLogger(LogRepair.class);
 
     private final Disk disk;
     private final Path directory;
-    private final StorageSettings settings;
+    private final LogSettings settings;
 
-    public LogRepair(Disk disk, Path directory, StorageSettings settings) {
+    public LogRepair(Disk disk, Path directory, LogSettings settings) {
         this.disk = disk;
         this.directory = directory;
         this.settings = settings;
@@ -57,16 +56,17 @@ public final class LogRepair {
         }
         if (tail != LogTail.CLEAN) {
             LOG.warn(
-                    "The log file {} was being written when the server stopped; it is cut at byte {}", file, goodUntil);
+                    "The log file {} was being written when the server stopped; truncating it at byte {}",
+                    file,
+                    goodUntil);
         }
         settle(file, goodUntil, tail != LogTail.CLEAN);
         return true;
     }
 
-    /// Makes durable what has been read, as it will be reported as such. What a failed or missing
-    /// sync left in the memory of the operating system may look like a clean copy of the disk; only
-    /// writing it again is sure to reach the disk. These are the same bytes, so a crash in between
-    /// does no harm.
+    /// Makes the records that were read durable, since recovery reports them as such. After a failed sync, the
+    /// page cache may treat unwritten pages as clean, so only a rewrite is sure to reach the disk. The bytes
+    /// are the same, so a crash during the rewrite is harmless.
     private void settle(LogFile file, long goodUntil, boolean cut) throws IOException {
         long from = Math.max(0, goodUntil - LogFile.maxTornBytes(settings.maxRecordBytes()));
         byte[] end;

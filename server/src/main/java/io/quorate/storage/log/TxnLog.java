@@ -7,26 +7,24 @@ import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.storage.Disk;
 import io.quorate.storage.StorageFailure;
 import io.quorate.storage.StorageFailure.Kind;
-import io.quorate.storage.StorageSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.zip.Adler32;
 import org.jspecify.annotations.Nullable;
 
-/// The txn log, at its end. For the storage thread only.
+/// Appends txns to the log. For the storage thread only.
 ///
-/// A file is begun at the first flush after a start, a roll, a truncation; no file is ever appended
-/// to that an earlier process wrote. The first failure of the disk ends the log for good: each
-/// later call fails as well.
+/// The first flush after a start, a roll or a truncation creates a new file, so a file of an earlier process is
+/// never appended to. The first disk failure is permanent: all later calls fail too.
 public final class TxnLog {
-    /// Apache extends a file when less than this is left of it.
+    /// ZooKeeper extends a file when fewer bytes than this remain.
     private static final int ROOM_BYTES = 4096;
 
-    private static final int INITIAL_BUFFER_BYTES = 64 * 1024;
+    private static final int INITIAL_BUFFER_BYTES = 4 * 1024;
 
     private final Disk disk;
     private final Path directory;
-    private final StorageSettings settings;
+    private final LogSettings settings;
     private final JuteWriter unwritten = new JuteWriter(INITIAL_BUFFER_BYTES);
     private final Adler32 adler = new Adler32();
 
@@ -41,31 +39,30 @@ public final class TxnLog {
     private long fileSizeBytes;
     private @Nullable StorageFailure failure;
 
-    /// The file that this process has begun when there was no history; for any thread.
+    /// The first file of the history, if this process created it. Read by any thread.
     private volatile @Nullable Path beginning;
 
-    /// What must be durable before there is a log.
+    /// Work that must be durable before the next log file is created.
     public interface Precondition {
         void establish() throws IOException;
     }
 
-    public TxnLog(Disk disk, Path directory, StorageSettings settings) {
+    public TxnLog(Disk disk, Path directory, LogSettings settings) {
         this.disk = disk;
         this.directory = directory;
         this.settings = settings;
     }
 
-    /// Puts `txn` behind all others; it is durable after the next {@link #flush}. Writes on its own
-    /// once very much has come together.
+    /// Appends `txn`, which is durable after the next {@link #flush}. Flushes by itself when the batch is full.
     ///
-    /// @throws Invariant.Broken if `txn` is not the successor of the one before
+    /// @throws Invariant.Broken if `txn` does not follow the previous txn
     public void append(LoggedTxn txn) {
         if (add(txn)) {
             flush();
         }
     }
 
-    /// Like {@link #append}, but never writes.
+    /// Like {@link #append}, but never flushes.
     ///
     /// @return whether the caller must {@link #flush} before it adds more
     public boolean add(LoggedTxn txn) {
@@ -96,10 +93,10 @@ public final class TxnLog {
         return unwritten.size() >= LogFile.BATCH_BYTES;
     }
 
-    /// Returns once everything that was appended is durable.
+    /// Returns once all appended txns are durable.
     ///
-    /// @return the zxid up to which everything is durable
-    /// @throws StorageFailure if the disk fails; nothing is tried a second time
+    /// @return the last durable zxid
+    /// @throws StorageFailure if the disk fails; there is no retry
     public Zxid flush() {
         checkUsable();
         Zxid first = firstUnwritten;
@@ -112,7 +109,7 @@ public final class TxnLog {
                 output = begin(first);
                 write(output);
                 sync(output);
-                // The records are there only if the name is.
+                // The records of a new file are durable only once its directory entry is.
                 syncDirectory();
             } else {
                 write(output);
@@ -130,49 +127,49 @@ public final class TxnLog {
         return durable;
     }
 
-    /// Makes everything durable; the next txn begins a new file.
+    /// Flushes and closes the current file. The next txn starts a new one.
     public void roll() {
         flush();
         closeFile();
     }
 
-    /// Up to where everything is durable.
+    /// The last durable zxid.
     public Zxid durable() {
         return durable;
     }
 
-    /// The txns after `from`, which need not be one, up to `upTo`, which must be a durable one after it. From any
-    /// thread.
+    /// Opens the txns after `from`, up to `upTo`. `from` need not be in the log; `upTo` must be a later,
+    /// durable txn. Any thread may call this.
     public HistoryReader history(Zxid from, Zxid upTo) throws IOException {
         return HistoryReader.open(disk, directory, settings.maxRecordBytes(), beginning, from, upTo);
     }
 
-    /// How much of the current file is records; 0 if the next txn begins one.
+    /// The bytes written to the current file; 0 if the next txn starts a new file.
     public long fileUsedBytes() {
         return file == null ? 0 : fileUsedBytes;
     }
 
-    /// Makes everything durable; nothing can be appended before {@link #continueAfter}.
+    /// Flushes, and rejects appends until {@link #continueAfter}.
     public void stop() {
         roll();
         last = null;
     }
 
-    /// The next txn will be the successor of `zxid`, which is durable, in a new file.
+    /// Continues the log in a new file after `zxid`, which must be durable.
     public void continueAfter(Zxid zxid) {
         Invariant.check(
-                file == null && firstUnwritten == null, "the log goes on after %s in the middle of a file", zxid);
+                file == null && firstUnwritten == null, "the log continues after %s in the middle of a file", zxid);
         last = zxid;
         durable = zxid;
         precondition = null;
     }
 
-    /// Takes the last {@link #stop} back: nothing has changed.
+    /// Undoes {@link #stop}, if the files have not changed since.
     public void goOn() {
         last = durable;
     }
 
-    /// Has `precondition` established before the next file is begun.
+    /// Runs `newPrecondition` before the next file is created.
     public void require(Precondition newPrecondition) {
         precondition = newPrecondition;
     }
@@ -202,7 +199,7 @@ public final class TxnLog {
         }
         fileUsedBytes = 0;
         fileSizeBytes = LogFile.HEADER_BYTES;
-        // All that is written before the sync must be zeros first, see LogTail.
+        // Extend the file first, so that sectors lost in a crash read as zeros; see LogTail.
         preallocate(output, LogFile.HEADER_BYTES + unwritten.size());
         output.write(header.buffer(), 0, header.size());
         fileUsedBytes = header.size();
@@ -245,7 +242,7 @@ public final class TxnLog {
             return;
         }
         try {
-            // For tidiness: whether the zeros at the end survive a crash does not matter.
+            // Frees the preallocated space. This need not be durable.
             output.truncateTo(fileUsedBytes);
             output.close();
         } catch (IOException cause) {

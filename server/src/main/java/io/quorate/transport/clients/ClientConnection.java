@@ -19,6 +19,7 @@ import io.quorate.protocol.client.ServerMessage;
 import io.quorate.replica.ConnectionId;
 import io.quorate.replica.Event;
 import io.quorate.replica.HangUpReason;
+import io.quorate.transport.EventLoops;
 import io.quorate.transport.clients.statistics.CloseReason;
 import io.quorate.transport.clients.statistics.ConnectionTable;
 import io.quorate.transport.clients.statistics.ConnectionTraffic;
@@ -30,25 +31,25 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// One client. All of it runs on the channel's event loop, except where it says otherwise.
+/// One client connection. All methods run on the channel's event loop, unless noted otherwise.
 ///
-/// Bytes that were read but may not be passed on yet (the session is not decided, too much is outstanding, the client
-/// does not read its answers) stay here, at most as many as one read brings: the socket is not read from meanwhile.
+/// Requests may have to wait: for the handshake's reply, for outstanding requests, or for the client to read
+/// its replies. The socket is not read meanwhile, so at most the bytes of one read are buffered here.
 final class ClientConnection extends ChannelInboundHandlerAdapter {
-    /// How far a client has come.
+    /// The state of the connection.
     private enum Phase {
-        /// Nothing has been understood yet: a four-letter word or a handshake may come.
+        /// Waiting for a four-letter word or a handshake.
         GREETING,
         /// A four-letter word is being answered.
         WORD,
-        /// The handshake has been passed on; its answer is awaited.
+        /// The handshake was passed to the replica, and its reply is pending.
         ADMISSION,
         OPEN,
-        /// The last has been said or the end decided; what still comes in is thrown away.
+        /// The connection is being closed; further input is discarded.
         CLOSING
     }
 
-    /// After so many requests, it is the others' turn.
+    /// After this many requests, the connection yields to the others on its event loop.
     private static final int TURN_REQUESTS = 64;
 
     private final ClientListener listener;
@@ -65,17 +66,17 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     private Phase phase = Phase.GREETING;
     private boolean handshakePassedOn;
 
-    /// Whether this connection has had its turn of passing on and waits for the next.
+    /// Whether this connection has yielded, and its next turn is scheduled.
     private boolean turnComes;
 
-    /// Whether the outbox holds the last this client hears.
+    /// Whether the connection closes once the outbox is empty.
     private boolean leaving;
-    /// For the first frame; cancelled as soon as it is there.
+    /// The timeout for the first frame; canceled when that frame arrives.
     private @Nullable Future<?> deadline;
     private volatile SessionId session = SessionId.NONE;
     private volatile int timeoutMillis;
 
-    /// What has been said here and has not left; belongs to the thread that carries out effects.
+    /// The messages that have not been handed to the event loop yet. Owned by the replica thread.
     private @Nullable ResponseBatch batch;
 
     ClientConnection(
@@ -94,9 +95,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         limits = new ConnectionLimits(listener.requestThrottle());
     }
 
-    // ---- the side of the thread that carries out effects
+    // ---- on the replica thread
 
-    /// For what is said next.
+    /// The batch for the next message; created if necessary.
     ResponseBatch openBatch() {
         ResponseBatch open = batch;
         if (open == null) {
@@ -107,7 +108,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         return open;
     }
 
-    /// Whether answers will come that are not in `batch`, and nothing in it is wanted at once.
+    /// Whether more replies are pending than `batch` holds, and nothing in it is urgent.
     boolean isOwedMoreThan(ResponseBatch batch) {
         return batch.holdsOnlyAnswers()
                 && traffic.outstanding() > batch.messages().size();
@@ -160,7 +161,8 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         close(CloseReason.FAILURE, cause.toString());
     }
 
-    /// The client says no more. Whoever asked a four-letter word may still listen; a session needs both directions.
+    /// The client has shut down its output. The reply to a four-letter word is still sent; a session needs both
+    /// directions.
     private void inputEnded() {
         boolean lastWordsUnderWay =
                 phase == Phase.WORD || leaving || (phase == Phase.CLOSING && !channel.isOutputShutdown());
@@ -169,14 +171,14 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /// Writes what waits, as far as the client reads, passes on what may be passed on, and reads from the
-    /// socket exactly while that may go on. All of it up to one turn's worth: the rest comes after the other
-    /// connections' turns.
+    /// Writes queued replies, dispatches buffered requests, and reads the socket only while more requests are
+    /// allowed. Does at most one turn of work; the rest follows after the other connections have had their
+    /// turns.
     void proceed() {
         try {
             advance();
         } catch (RuntimeException | OutOfMemoryError e) {
-            // What it was told is incomplete now; the others of the loop are to hear theirs.
+            // This connection's output may be incomplete now. The other connections of the loop must still be served.
             close(CloseReason.FAILURE, e.toString());
         }
     }
@@ -194,14 +196,14 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     private void takeAnotherTurn() {
         if (!turnComes) {
             turnComes = true;
-            ResponseDelivery.nextRound(channel.eventLoop(), () -> {
+            EventLoops.nextRound(channel.eventLoop(), () -> {
                 turnComes = false;
                 proceed();
             });
         }
     }
 
-    /// Whether there may be more.
+    /// Returns whether more can be written.
     private boolean write() {
         boolean more = outbox.write(delivery.writer());
         if (leaving && outbox.isEmpty()) {
@@ -211,7 +213,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         return more;
     }
 
-    /// Whether there may be more.
+    /// Returns whether more requests may be buffered.
     private boolean passOn() {
         if (!incoming.tellsLength()) {
             return false;
@@ -235,7 +237,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
                 && limits.allowsMore(traffic.outstanding());
     }
 
-    /// Whether there was a whole frame.
+    /// Returns whether a complete frame was consumed.
     private boolean passOnOne() {
         return incoming.tellsLength()
                 && (phase == Phase.GREETING
@@ -243,28 +245,28 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
                         : listener.requests().read(this, incoming));
     }
 
-    /// A handshake has come: its answer decides how this goes on.
+    /// A handshake has arrived. Nothing more is read until the replica replies to it.
     void awaitAdmission() {
         phase = Phase.ADMISSION;
         handshakePassedOn = true;
         cancelDeadline();
     }
 
-    /// The request is under way from now on.
+    /// Counts a request as in flight.
     void heard(Request request, int xid, int bytes) {
         traffic.heard(request, xid, bytes, delivery.heard().atNanos());
         listener.underWay().incrementAndGet();
         delivery.traffic().heard(bytes);
     }
 
-    /// There may be room; from any thread.
+    /// Resumes a throttled connection. Thread-safe.
     void wake() {
         onLoop(() -> {
             limits.leaveLine();
             if (phase == Phase.OPEN) {
                 proceed();
             } else {
-                // Somebody else may have the place.
+                // Let the next waiting connection use the capacity.
                 listener.requestThrottle().wake();
             }
         });
@@ -274,21 +276,21 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         try {
             channel.eventLoop().execute(work);
         } catch (RejectedExecutionException ignored) {
-            // The listener was closed meanwhile, and the connection with it.
+            // The listener has been closed, and with it this connection.
         }
     }
 
     // ---- four-letter words
 
-    /// A four-letter word has come, and {@link #sayWord} will be called.
+    /// A four-letter word has arrived; {@link #sendWordReply} will be called.
     void awaitWord() {
         phase = Phase.WORD;
         cancelDeadline();
     }
 
-    /// From any thread.
+    /// Thread-safe.
     ///
-    /// @param answer null if it is no word
+    /// @param answer null if the word is unknown
     void sayWord(int letters, @Nullable String answer) {
         onLoop(() -> writeWord(letters, answer));
     }
@@ -298,7 +300,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             return;
         }
         if (answer == null) {
-            close(CloseReason.FRAME_LENGTH, "length " + letters + ", which is no four-letter word either");
+            close(CloseReason.FRAME_LENGTH, "length " + letters + ", which is not a four-letter word either");
             return;
         }
         var unused = channel.write(Unpooled.copiedBuffer(answer, StandardCharsets.UTF_8));
@@ -307,9 +309,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     // ---- writing
 
-    /// Takes over what a batch says here; it is written when this connection proceeds.
+    /// Moves the messages of a batch to the outbox. The next {@link #proceed} writes them.
     ///
-    /// @param nowNanos since when it counts as answered
+    /// @param nowNanos the time at which the requests count as answered
     void accept(ResponseBatch delivered, long nowNanos) {
         if (phase == Phase.CLOSING || !channel.isActive()) {
             return;
@@ -354,7 +356,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /// Before the request counts as answered. A multi that fails says so in its parts.
+    /// Must run before the request counts as answered. A failed multi reports its errors in its results instead.
     private void countFailure(ErrorCode error) {
         Request request = traffic.oldest();
         if (error != ErrorCode.OK && request != null && request.op().kind() == OpCode.Kind.WRITE) {
@@ -383,7 +385,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         proceed();
     }
 
-    /// What still comes in is thrown away; what has been said is still written.
+    /// Discards further input, but still writes the queued messages.
     private void leave() {
         phase = Phase.CLOSING;
         leaving = true;
@@ -392,17 +394,17 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         GracefulClose.prepare(channel);
     }
 
-    /// A failure to close needs no handling: there is nothing left to do, and the channel tells of its end by itself.
+    /// A failure to close needs no handling: the channel's close future reports the end in any case.
     private void shut() {
         var unused = channel.close();
     }
 
-    /// From any thread: an operator wants this connection to end. Its session may go on over another one.
+    /// Closes the connection at an operator's request. The session may continue on another connection. Thread-safe.
     void disconnect(String detail) {
         onLoop(() -> close(CloseReason.OPERATOR, detail));
     }
 
-    /// From any thread: forgets what it has done so far.
+    /// Resets this connection's statistics. Thread-safe.
     void resetCounters() {
         onLoop(traffic::reset);
     }
@@ -415,14 +417,14 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         shut();
     }
 
-    /// @param reason null if there is nothing to remember
+    /// @param reason null if the close is not to be counted or logged
     private void remember(@Nullable CloseReason reason, String detail) {
         if (reason != null) {
             listener.closeLog().count(reason, remote, detail);
         }
     }
 
-    /// The one door out; called once, when the channel is closed, for whatever reason.
+    /// The only cleanup path. Called once, when the channel has closed for any reason.
     void closed() {
         phase = Phase.CLOSING;
         cancelDeadline();
@@ -431,16 +433,16 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         outbox.forget();
         int[] abandoned = traffic.outstandingBytes();
         if (handshakePassedOn) {
-            // Behind what it asked in this very turn.
+            // Post the requests of the current turn before the disconnect.
             delivery.heard().passOn(listener.inbox());
-            // Its requests take memory until then: clients that send and leave would otherwise fill the heap.
+            // Queued requests still use memory. Otherwise clients that send and disconnect could fill the heap.
             listener.inbox().postLast(new Event.ClientGone(id), () -> giveRoomBack(abandoned));
         } else {
             giveRoomBack(abandoned);
         }
     }
 
-    /// From any thread, once the connection is closed.
+    /// Releases the capacity of unanswered requests after the close. Thread-safe.
     private void giveRoomBack(int[] abandoned) {
         limits.giveUp(abandoned);
         listener.underWay().addAndGet(-abandoned.length);
@@ -454,7 +456,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    // ---- being looked at, from any thread
+    // ---- accessors, for any thread
 
     ConnectionId id() {
         return id;
@@ -476,7 +478,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         return delivery;
     }
 
-    /// Belongs to the connection's event loop.
+    /// Only for the connection's event loop.
     ConnectionTraffic traffic() {
         return traffic;
     }
@@ -497,7 +499,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
                 Encryption.isOn(channel));
     }
 
-    /// Without the zone of a link-local address: identities are compared by it.
+    /// The IP address without the zone of a link-local address, as `ip` ACLs compare it.
     String address() {
         String address = remote.getAddress().getHostAddress();
         int zone = address.indexOf('%');

@@ -1,6 +1,7 @@
 package io.quorate.transport.clients;
 
 import io.netty.channel.EventLoop;
+import io.quorate.transport.EventLoops;
 import io.quorate.transport.clients.statistics.LoopTraffic;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -8,50 +9,46 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/// Brings one event loop what the replica says to its connections.
+/// Delivers the replica's messages to the connections of one event loop.
 ///
-/// At most once in each of the loop's rounds: tasks that are executed on a loop go before its sockets, and as long as
-/// each leaves the next behind, requests would not even be read. What comes in the meantime is delivered together.
-public final class ResponseDelivery {
+/// It runs at most once per loop iteration. Tasks take priority over sockets, so a chain of deliveries would
+/// keep requests from being read. Batches that arrive in between are delivered together.
+final class ResponseDelivery {
     private final EventLoop loop;
     private final FrameWriter writer = new FrameWriter();
     private final LoopTraffic traffic = new LoopTraffic();
     private final RequestBatch heard = new RequestBatch();
     private final Queue<List<ResponseBatch>> batches = new ConcurrentLinkedQueue<>();
 
-    /// Whether the loop has been told and has not been here since.
+    /// Whether a delivery is scheduled on the loop.
     private final AtomicBoolean announced = new AtomicBoolean();
 
     ResponseDelivery(EventLoop loop) {
         this.loop = loop;
     }
 
-    /// Of this loop.
     FrameWriter writer() {
         return writer;
     }
 
-    /// Of this loop.
     LoopTraffic traffic() {
         return traffic;
     }
 
-    /// Of this loop.
     RequestBatch heard() {
         return heard;
     }
 
-    /// What one batch says; from the thread that carries out effects.
+    /// Hands over the messages of one flush. Called by the replica thread.
     void add(List<ResponseBatch> batch) {
         batches.add(batch);
         if (announced.compareAndSet(false, true)) {
             try {
                 loop.execute(this::deliver);
             } catch (RejectedExecutionException ignored) {
-                // The listener is closed, and all of its connections are.
+                // The listener and all its connections are closed.
             }
         }
     }
@@ -60,10 +57,10 @@ public final class ResponseDelivery {
         try {
             bring();
         } finally {
-            // Whatever one connection has come to, the others of the loop are to hear of the next batch.
+            // Even if one connection has failed, the others on this loop must get the next batch.
             announced.set(false);
             if (!batches.isEmpty() && announced.compareAndSet(false, true)) {
-                nextRound(loop, this::deliver);
+                EventLoops.nextRound(loop, this::deliver);
             }
         }
     }
@@ -71,7 +68,7 @@ public final class ResponseDelivery {
     private void bring() {
         Set<ClientConnection> addressees = new LinkedHashSet<>();
         for (List<ResponseBatch> batch = batches.poll(); batch != null; batch = batches.poll()) {
-            // For each batch: one may have come since the last, with answers to later requests.
+            // Read the clock for each batch: a newer batch may answer requests that arrived after the last reading.
             long now = System.nanoTime();
             for (ResponseBatch delivered : batch) {
                 delivered.connection().accept(delivered, now);
@@ -80,14 +77,5 @@ public final class ResponseDelivery {
         }
         addressees.forEach(ClientConnection::proceed);
         writer.endBatch();
-    }
-
-    /// Has `loop` do `work` after it has looked at its sockets again.
-    public static void nextRound(EventLoop loop, Runnable work) {
-        try {
-            var unused = loop.schedule(work, 0, TimeUnit.NANOSECONDS);
-        } catch (RejectedExecutionException ignored) {
-            // The listener was closed meanwhile, and its connections with it.
-        }
     }
 }

@@ -16,12 +16,12 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// All that a server keeps, in its two directories, which may be one: `<dataDir>/version-2` with
-/// snapshots and epochs, `<dataLogDir>/version-2` with the log.
+/// A server's persistent state: snapshots and epochs in `<dataDir>/version-2`, the txn log in
+/// `<dataLogDir>/version-2`. The two directories may be the same.
 ///
-/// {@link #writeSnapshot} and {@link #purge} are for the snapshot thread, everything else is for
-/// the storage thread. They meet where names appear and vanish: that takes `names`, briefly, and a
-/// snapshot of a history that has been cut or replaced meanwhile is thrown away.
+/// {@link #writeSnapshot} and {@link #purge} run on the snapshot thread, all other methods on the storage
+/// thread. Both threads hold `renameLock` while they rename or delete files. A snapshot is discarded if the
+/// history was truncated or replaced while the snapshot was being written.
 public final class DataDirectory implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
 
@@ -29,14 +29,14 @@ public final class DataDirectory implements Closeable {
     public static final String LOCK = "quorate.lock";
     private static final String INITIALIZE = "initialize";
 
-    /// In front of the name of a file that is being written. Apache takes no notice of such names.
+    /// Prefix of a file that is still being written. ZooKeeper ignores such files.
     public static final String UNFINISHED = "unfinished-";
 
     private final Disk disk;
     private final Path snapshotDirectory;
     private final Path logDirectory;
 
-    /// Its operator may have put the file beside the snapshots or beside the log.
+    /// The operator may put the `initialize` file into either directory.
     private final List<Path> initializeMarkers;
 
     private final StorageSettings settings;
@@ -44,10 +44,10 @@ public final class DataDirectory implements Closeable {
     private final EpochFiles epochs;
     private final List<Closeable> locks = new ArrayList<>();
 
-    /// Held while files get or lose their final names, apart from the log's growth.
+    /// Held while files are renamed or deleted. Appending to the log does not need it.
     private final Object names = new Object();
 
-    /// How often the history has been cut or replaced. Guarded by `names`.
+    /// How often the history has been truncated or replaced. Guarded by `renameLock`.
     private int rewritings;
 
     private DataDirectory(Disk disk, Path dataDir, Path logDir, StorageSettings settings) {
@@ -60,7 +60,7 @@ public final class DataDirectory implements Closeable {
         this.epochs = new EpochFiles(disk, snapshotDirectory);
     }
 
-    /// Takes both directories for this process and finishes what a crash has interrupted.
+    /// Locks both directories for this process and completes any operation that a crash interrupted.
     ///
     /// @throws StorageFailure if a directory cannot be used, or another process uses it
     public static DataDirectory open(Disk disk, Path dataDir, Path logDir, StorageSettings settings) {
@@ -94,7 +94,7 @@ public final class DataDirectory implements Closeable {
         Closeable lock = disk.lock(directory.resolve(LOCK));
         if (lock == null) {
             throw new StorageFailure(
-                    Kind.DIRECTORY, directory + " is in use by another server, which holds " + LOCK + " in it");
+                    Kind.DIRECTORY, directory + " is in use by another server, which holds the lock " + LOCK);
         }
         locks.add(lock);
     }
@@ -124,11 +124,9 @@ public final class DataDirectory implements Closeable {
         }
     }
 
-    /// Loads what there is, at the start and after {@link #truncate}; from then on the log can be
-    /// appended to.
+    /// Loads the state from disk, at startup and after {@link #truncate}. Afterwards the log accepts appends.
     ///
-    /// @throws StorageFailure if that is not a state this server may have: damaged, incomplete, or
-    /// with a hole
+    /// @throws StorageFailure if the data is damaged or incomplete, or the log has a gap
     public <T extends SnapshotSource> RecoveredState<T> load(TreeLoader<T> loader) {
         log.stop();
         synchronized (names) {
@@ -147,7 +145,7 @@ public final class DataDirectory implements Closeable {
                 }
                 log.continueAfter(Zxid.max(loaded.lastLogged(), Zxid.ZERO));
                 if (!loaded.mayVote()) {
-                    // A log without a snapshot would be taken for the remains of a damaged directory.
+                    // At the next start, a log without a snapshot would look like a damaged directory.
                     log.require(() -> recovery.writeFirstSnapshot(loaded.state()));
                 }
                 return loaded;
@@ -159,7 +157,7 @@ public final class DataDirectory implements Closeable {
         }
     }
 
-    /// What is too long for this server's settings looks like damage, and must not be taken for it.
+    /// A record above this server's size limit looks like damage. If there is one, reports it instead.
     private StorageFailure explained(StorageFailure failure) {
         try {
             OversizedRecord oversize = failure.kind() == Kind.UNUSABLE_DATA
@@ -181,24 +179,23 @@ public final class DataDirectory implements Closeable {
         return epochs;
     }
 
-    /// What the servers of the ensemble can read.
+    /// The largest txn that each server of the ensemble can read.
     public ReadersFile readers() {
         return new ReadersFile(disk, snapshotDirectory);
     }
 
-    /// The time of this start, later than that of every start before it; durable when this returns.
+    /// Records this start on disk, durably, and returns its time, which is later than that of all earlier starts.
     ///
-    /// @param wallMillis what the clock says
-    /// @return milliseconds since 1970, or more
+    /// @param wallMillis the current wall-clock time
+    /// @return milliseconds since 1970; may be ahead of the clock
     public long begin(long wallMillis) {
         return new StartTimes(disk, snapshotDirectory).begin(wallMillis);
     }
 
-    /// Writes a snapshot of a state all of which is committed; durable when this returns. For the
-    /// snapshot thread.
+    /// Writes a snapshot of a fully committed state, durably. Runs on the snapshot thread.
     ///
-    /// @return false if the history was rewritten meanwhile and the snapshot thrown away
-    /// @throws StorageFailure if it cannot be written; the log is not affected
+    /// @return false if the snapshot was discarded, because the history was truncated or replaced meanwhile
+    /// @throws StorageFailure if the snapshot cannot be written; the log is not affected
     public boolean writeSnapshot(SnapshotSource source) {
         Zxid zxid = source.zxid();
         SnapshotForm form = settings.snapshots();
@@ -225,7 +222,7 @@ public final class DataDirectory implements Closeable {
         }
     }
 
-    /// The log may need the room. What cannot be deleted now is deleted at the next start.
+    /// Frees the space for the log. If the deletion fails, the next start deletes the file.
     private void discard(Path unfinished, IOException cause) {
         try {
             if (disk.exists(unfinished)) {
@@ -236,10 +233,10 @@ public final class DataDirectory implements Closeable {
         }
     }
 
-    /// Writes a snapshot like {@link #writeSnapshot}, for somebody who wants to read it. For the snapshot thread.
+    /// Writes a snapshot like {@link #writeSnapshot} and opens it for reading. Runs on the snapshot thread.
     ///
-    /// @throws IOException if it is gone already, since the history was rewritten meanwhile
-    /// @throws StorageFailure if it cannot be written; nothing depends on it
+    /// @throws IOException if the history was truncated or replaced meanwhile
+    /// @throws StorageFailure if the snapshot cannot be written; the log is not affected
     public SnapshotExport export(SnapshotSource source) throws IOException {
         Path path = SnapshotFile.named(
                         snapshotDirectory, source.zxid(), settings.snapshots().compression())
@@ -250,12 +247,13 @@ public final class DataDirectory implements Closeable {
         return new SnapshotExport(String.valueOf(path.getFileName()), disk.size(path), disk.read(path, 0));
     }
 
-    /// Makes `source` the whole of what is on disk; durable when this returns.
+    /// Replaces all snapshots and logs with a snapshot of `source`, durably.
     public void installSnapshot(SnapshotSource source) {
         install(source, false);
     }
 
-    /// The same, but what was there is kept under other names; see {@link Installation}.
+    /// Like {@link #installSnapshot}, but renames the old files instead of deleting them; see
+    /// {@link SnapshotInstallation}.
     public void replaceState(SnapshotSource source) {
         install(source, true);
     }
@@ -274,9 +272,10 @@ public final class DataDirectory implements Closeable {
         log.continueAfter(source.zxid());
     }
 
-    /// Forgets every txn after `zxid`, durably. {@link #load} must follow.
+    /// Removes all txns after `zxid`, durably. The caller must call {@link #load} next.
     ///
-    /// @throws MissingZxid if `zxid` is not in the history; then nothing has changed, and the log goes on
+    /// @throws MissingZxidException if `zxid` is not in the history; nothing has changed, and the log remains
+    ///     usable
     public void truncate(Zxid zxid) throws MissingZxid {
         log.stop();
         synchronized (names) {
@@ -297,10 +296,10 @@ public final class DataDirectory implements Closeable {
         log.continueAfter(zxid);
     }
 
-    /// Deletes what the newest `retainCount` readable snapshots make superfluous, apart from some of the log for
-    /// learners that were away. For the snapshot thread.
+    /// Deletes the files that the newest `retainCount` readable snapshots make obsolete, but keeps some older
+    /// logs for lagging learners. Runs on the snapshot thread.
     ///
-    /// @throws StorageFailure if it cannot be finished; the log is not affected
+    /// @throws StorageFailure if the purge fails; the log is not affected
     public void purge(int retainCount) {
         try {
             Purge purge = new Purge(disk, snapshotDirectory, logDirectory, settings.maxRecordBytes(), retainCount)
@@ -314,7 +313,7 @@ public final class DataDirectory implements Closeable {
                 if (rewritings == rewritingsBefore) {
                     List<Path> purged = purge.carryOut();
                     if (!purged.isEmpty()) {
-                        LOG.info("Purged {} files that newer snapshots make superfluous", purged.size());
+                        LOG.info("Purged {} files that newer snapshots make obsolete", purged.size());
                     }
                 }
             }
@@ -323,7 +322,7 @@ public final class DataDirectory implements Closeable {
         }
     }
 
-    /// Makes durable what was appended and gives the directories up.
+    /// Flushes the log and unlocks the directories.
     @Override
     public void close() {
         try {
@@ -340,7 +339,7 @@ public final class DataDirectory implements Closeable {
             try {
                 lock.close();
             } catch (IOException failure) {
-                LOG.warn("Cannot give up a lock", failure);
+                LOG.warn("Cannot release the lock on a data directory", failure);
             }
         }
         locks.clear();

@@ -7,18 +7,17 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The file system, as little of it as storage needs. Nothing that is done is durable before a sync
-/// says so: the content of a file before {@link Output#sync}, the names in a directory before
-/// {@link #syncDirectory}.
+/// The file system operations that storage needs. No change is durable before a sync: {@link Output#sync} for
+/// the content of a file, {@link #syncDirectory} for the entries of a directory.
 ///
-/// Calls may come from two threads at a time, an {@link Output} belongs to one.
+/// Two threads may use a disk at the same time, but only one may use an {@link Output}.
 public interface Disk {
     boolean exists(Path path) throws IOException;
 
     /// The names in `directory`, sorted.
     List<String> list(Path directory) throws IOException;
 
-    /// Creates `directory` and what is missing above it, durably.
+    /// Creates `directory` and its missing parents, durably.
     void createDirectories(Path directory) throws IOException;
 
     long size(Path file) throws IOException;
@@ -26,38 +25,38 @@ public interface Disk {
     /// Reads from `offset` to the end.
     InputStream read(Path file, long offset) throws IOException;
 
-    /// A new, empty file; one of that name is emptied.
+    /// Creates an empty file, or truncates an existing one.
     Output create(Path file) throws IOException;
 
-    /// An existing file, to be written from `offset` on.
+    /// Opens an existing file for writing at `offset`.
     Output open(Path file, long offset) throws IOException;
 
-    /// Atomic; replaces `to`. Both are in one directory.
+    /// Renames atomically and replaces `to`. Both paths are in the same directory.
     void rename(Path from, Path to) throws IOException;
 
     void delete(Path file) throws IOException;
 
-    /// Makes all that happened to the names in `directory` durable.
+    /// Makes all creations, renames and deletions in `directory` durable.
     void syncDirectory(Path directory) throws IOException;
 
-    /// Takes `file`, created if need be, for this process until it is closed.
+    /// Locks `file`, creating it if necessary, until the result is closed.
     ///
-    /// @return null if somebody else has it
+    /// @return null if the file is already locked
     @Nullable
     Closeable lock(Path file) throws IOException;
 
     /// A file that is being written.
     interface Output extends Closeable {
-        /// Writes at the current position and moves behind it.
+        /// Writes at the current position and advances it.
         void write(byte[] bytes, int offset, int length) throws IOException;
 
-        /// Makes the file longer, with zeros; the position stays.
+        /// Extends the file with zeros. The position does not change.
         void extendTo(long sizeBytes) throws IOException;
 
         void truncateTo(long sizeBytes) throws IOException;
 
-        /// Returns once the content and the size are durable. After a failure nobody knows what is:
-        /// do not try again.
+        /// Returns once the content and the size are durable. Do not retry after a failure: the state on disk
+        /// is then unknown.
         void sync() throws IOException;
     }
 }

@@ -9,14 +9,13 @@ import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The two epochs that a server must not forget, each a decimal number in a file of its own: the
-/// highest it has promised to follow, and the one whose history it has adopted. For the storage thread
-/// only.
+/// The files `acceptedEpoch` (the highest epoch this server has promised to follow) and `currentEpoch` (the
+/// epoch whose history it has adopted). For the storage thread only.
 ///
-/// A digit that has changed must be noticed, as it is by a {@link NumberFile}: the server would break
-/// its promise, or win an election with a history that it does not have.
+/// {@link NumberFile} detects a corrupted digit. Without that check, the server could break its promise, or win
+/// an election with a history that it does not have.
 ///
-/// On disk, current is never above accepted: where both change, accepted is durable first.
+/// Invariant on disk: current <= accepted. If both change, accepted is made durable first.
 public final class EpochFiles {
     private static final Logger LOG = LoggerFactory.getLogger(EpochFiles.class);
 
@@ -38,12 +37,12 @@ public final class EpochFiles {
         return accepted;
     }
 
-    /// The epoch of the leader whose history this server has adopted last.
+    /// The epoch of the last leader whose history this server has adopted.
     public long current() {
         return current;
     }
 
-    /// Returns once both are durable. Neither may go down.
+    /// Returns once both epochs are durable. Neither may decrease.
     public void save(long newAccepted, long newCurrent) {
         Invariant.check(
                 newAccepted >= accepted && newCurrent >= current && newCurrent <= newAccepted,
@@ -62,34 +61,34 @@ public final class EpochFiles {
         }
     }
 
-    /// Reads both, given where the history ends.
+    /// Reads both epochs and checks them against the last logged zxid.
     ///
-    /// A history that reaches into an epoch above the current one was being adopted when the server
-    /// went away. The first txn of an epoch, and a snapshot, come after all of the history that the
-    /// epoch began with; so that epoch is the current one, if it was promised.
+    /// If that zxid is from an epoch above the current one, the server stopped while adopting that epoch. The
+    /// first txn of an epoch, or a snapshot in it, comes after the epoch's whole initial history. So that epoch
+    /// becomes the current one, provided that it was accepted.
     void load(Zxid lastLogged) throws IOException {
         long reached = Math.max(0, lastLogged.epoch());
         OptionalLong storedAccepted = acceptedFile.read();
         OptionalLong storedCurrent = currentFile.read();
         if (storedAccepted.isEmpty() && storedCurrent.isPresent()) {
-            // Written first when there is none, so it has been there.
+            // `acceptedEpoch` is always created first, so it has been lost.
             throw new StorageFailure(
                     Kind.UNUSABLE_DATA,
-                    acceptedFile + " is missing although " + currentFile + " says " + storedCurrent.getAsLong()
-                            + ": what this server has promised is not known any more");
+                    acceptedFile + " is missing although " + currentFile + " contains " + storedCurrent.getAsLong()
+                            + ": the epoch that this server has accepted is unknown");
         }
         long foundAccepted = storedAccepted.orElse(reached);
         long foundCurrent = storedCurrent.orElse(reached);
         if (foundCurrent > foundAccepted) {
             throw new StorageFailure(
                     Kind.UNUSABLE_DATA,
-                    acceptedFile + " says " + foundAccepted + ", expected at least " + foundCurrent + ", as in "
+                    acceptedFile + " contains " + foundAccepted + ", expected at least " + foundCurrent + ", as in "
                             + currentFile);
         }
         if (reached > foundAccepted) {
             throw new StorageFailure(
                     Kind.UNUSABLE_DATA,
-                    acceptedFile + " says " + foundAccepted + ", expected at least " + reached
+                    acceptedFile + " contains " + foundAccepted + ", expected at least " + reached
                             + ", the epoch of the last txn " + lastLogged);
         }
         if (reached > foundCurrent) {
@@ -108,7 +107,7 @@ public final class EpochFiles {
         current = foundCurrent;
     }
 
-    /// The highest epoch that a file in `directory` tells of, 0 if there is none.
+    /// The highest epoch in the epoch files of `directory`; 0 if there are none.
     static long highest(Disk disk, Path directory) throws IOException {
         EpochFiles files = new EpochFiles(disk, directory);
         return Math.max(

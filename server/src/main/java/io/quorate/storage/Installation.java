@@ -13,20 +13,19 @@ import java.nio.file.Path;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A snapshot from a leader, or from an operator, takes the place of all that is there.
+/// Replaces all snapshots and logs with a snapshot from a leader or an operator.
 ///
-/// Nothing of the old history may stay: its last txns may never have been committed, and a log in
-/// which they are followed by newer ones looks whole. The step that decides is a
-/// name: once `installing-snapshot.Z` is durable the installation will be finished, by this process
-/// or by the next start; all that follows may be repeated.
+/// No old file may remain: the last txns of the old history may be uncommitted, and a log that continues after
+/// them would look complete. The commit point is a rename. Once `installing-snapshot.Z` is durable, this
+/// process or the next start completes the installation. All later steps are idempotent.
 ///
 /// 1. write `unfinished-installation`, sync it, rename it to `installing-snapshot.Z`, sync the
 /// directory;
 /// 2. delete all log files and snapshots, sync both directories;
 /// 3. rename it to `snapshot.Z`, sync the directory.
 ///
-/// What an operator replaces was committed and may be wanted again. So it is not deleted: the name in step 1 is
-/// `replacing-snapshot.Z` then, and in step 2 all files get `replaced-Z-` in front of their names.
+/// A state that an operator replaces was committed and may be needed again, so it is kept: step 1 uses the name
+/// `replacing-snapshot.Z`, and step 2 gives the old files the prefix `replaced-Z-` instead of deleting them.
 public final class Installation {
     private static final Logger LOG = LoggerFactory.getLogger(Installation.class);
 
@@ -36,19 +35,19 @@ public final class Installation {
 
     private Installation() {}
 
-    /// Whether `name` is that of a snapshot that is about to replace everything.
+    /// Whether `name` is a snapshot whose installation is not complete.
     public static boolean isUnderWay(String name) {
         return name.startsWith(FROM_LEADER) || name.startsWith(FROM_OPERATOR);
     }
 
-    /// Whether `name` is that of a file that an operator has replaced.
+    /// Whether `name` is an old file that was kept when an operator replaced the state.
     public static boolean isReplaced(String name) {
         return name.startsWith(REPLACED);
     }
 
     /// Step 1.
     ///
-    /// @param keepsOld whether what is there is to be set aside and not deleted
+    /// @param keepsOld whether to rename the old files instead of deleting them
     static void prepare(DataDirectory data, SnapshotSource source, boolean keepsOld) throws IOException {
         Disk disk = data.disk();
         Path directory = data.snapshotDirectory();
@@ -62,7 +61,7 @@ public final class Installation {
         disk.syncDirectory(directory);
     }
 
-    /// Steps 2 and 3, if step 1 has been taken.
+    /// Steps 2 and 3, if step 1 is complete.
     static void finish(DataDirectory data) throws IOException {
         for (String name : data.disk().list(data.snapshotDirectory())) {
             SnapshotFile fromLeader = SnapshotFile.of(data.snapshotDirectory(), FROM_LEADER, name);
@@ -81,7 +80,7 @@ public final class Installation {
         }
     }
 
-    /// Does away with a file of the old history.
+    /// Deletes or renames a file of the old history.
     private interface Removal {
         void remove(Path old) throws IOException;
     }
@@ -90,7 +89,7 @@ public final class Installation {
         Disk disk = data.disk();
         Zxid zxid = installing.zxid();
         checkReadable(data, installing);
-        // A process that was killed in step 1 may have left a name that the power can still take away.
+        // A process that was killed in step 1 may have renamed the file without syncing the directory.
         disk.syncDirectory(data.snapshotDirectory());
         for (LogFile file : LogFile.in(disk, data.logDirectory())) {
             removeUnlessPurged(removal, file.path());
@@ -112,7 +111,7 @@ public final class Installation {
         try {
             removal.remove(old);
         } catch (NoSuchFileException ignored) {
-            // A purge from outside was faster.
+            // An external purge has already deleted the file.
         }
     }
 

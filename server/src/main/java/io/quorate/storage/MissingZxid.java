@@ -2,8 +2,8 @@ package io.quorate.storage;
 
 import io.quorate.model.Zxid;
 
-/// The log cannot be cut behind a txn that is not in it. Nothing has been changed; a snapshot from
-/// the leader helps.
+/// The log cannot be truncated, because it does not contain the zxid. Nothing has changed. The server can
+/// recover with a snapshot from the leader.
 public final class MissingZxid extends Exception {
     private static final long serialVersionUID = 1L;
 

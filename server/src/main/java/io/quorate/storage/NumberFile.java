@@ -9,12 +9,12 @@ import java.util.HexFormat;
 import java.util.OptionalLong;
 import java.util.zip.CRC32;
 
-/// A file that holds one number, 0 or more, in decimal digits.
+/// A file that holds one non-negative decimal number.
 ///
-/// A second line, of which Apache takes no notice, holds a checksum of the name and the number. A file
-/// that has no second line, as Apache writes it, is believed.
+/// A second line, which ZooKeeper ignores, holds a checksum of the file name and the number. ZooKeeper writes
+/// no second line, so a file without one is accepted.
 public final class NumberFile {
-    /// Apache's name for a file that is being written.
+    /// ZooKeeper's suffix for a file that is being written.
     private static final String UNFINISHED_SUFFIX = ".tmp";
 
     private static final int MOST_BYTES = 64;
@@ -31,9 +31,9 @@ public final class NumberFile {
         path = directory.resolve(name);
     }
 
-    /// Empty if there is no such file.
+    /// Returns empty if the file does not exist.
     ///
-    /// @throws StorageFailure if it says something else than it was given
+    /// @throws StorageFailure if the content is not a number, or the checksum is wrong
     public OptionalLong read() throws IOException {
         if (!disk.exists(path)) {
             return OptionalLong.empty();
@@ -50,15 +50,15 @@ public final class NumberFile {
                 return OptionalLong.of(number);
             }
         } catch (NumberFormatException ignored) {
-            // Said below.
+            // Reported below.
         }
         throw new StorageFailure(
                 Kind.UNUSABLE_DATA,
-                path + " says '" + text.strip().replace("\n", "', '")
+                path + " contains '" + text.strip().replace("\n", "', '")
                         + "', expected a number, 0 or more, and its checksum if there is a second line");
     }
 
-    /// Durable when this returns.
+    /// Replaces the number atomically and durably.
     public void write(long number) throws IOException {
         Path unfinished = unfinished();
         byte[] text = textOf(number).getBytes(StandardCharsets.UTF_8);
@@ -70,8 +70,8 @@ public final class NumberFile {
         disk.syncDirectory(directory);
     }
 
-    /// What a crash has left of a {@link #write}. Apache would believe an epoch in it, finished or not,
-    /// if the history reaches beyond the current epoch.
+    /// Deletes the temporary file of an interrupted {@link #write}. ZooKeeper would use an epoch in that file,
+    /// complete or not, if the history extends beyond the current epoch.
     void deleteUnfinished() throws IOException {
         if (disk.exists(unfinished())) {
             disk.delete(unfinished());

@@ -15,11 +15,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Makes room. What is retained are snapshots that can be read from beginning to end, and all of
-/// the log behind the oldest of them: a snapshot counts only if a start could use it.
+/// Deletes old snapshots and logs. It retains the newest snapshots that are fully readable, and the log since
+/// the oldest of them. A snapshot that recovery could not use does not count.
 ///
-/// It may come from outside, while a server is at work in the same directories. Snapshots hold only what is committed,
-/// so no server ever goes back behind one: whatever it cuts off or replaces meanwhile, it does not need what is older.
+/// Another process may purge while a server uses the same directories. Snapshots contain only committed txns,
+/// so the server never needs files older than a snapshot, even if it truncates or replaces its history
+/// meanwhile.
 public final class Purge {
     private static final Logger LOG = LoggerFactory.getLogger(Purge.class);
 
@@ -31,7 +32,7 @@ public final class Purge {
     private @Nullable Zxid oldestRetained;
     private boolean keepsHistory;
 
-    /// @param retainCount of snapshots, at least 1
+    /// @param retainCount how many snapshots to retain, at least 1
     public Purge(Disk disk, Path snapshotDirectory, Path logDirectory, int maxBufferBytes, int retainCount) {
         Invariant.check(retainCount > 0, "%s snapshots are to be retained, expected 1 or more", retainCount);
         this.disk = disk;
@@ -41,13 +42,13 @@ public final class Purge {
         this.retainCount = retainCount;
     }
 
-    /// Has it keep older log files as well, for learners that were away: as much as is shorter than a snapshot.
+    /// Also keeps older log files for lagging learners, up to the size of a snapshot.
     Purge keepingHistory() {
         keepsHistory = true;
         return this;
     }
 
-    /// Finds the newest snapshots that are good. Takes time, changes nothing.
+    /// Finds the newest readable snapshots. Slow, but deletes nothing.
     public void verify() throws IOException {
         int good = 0;
         for (SnapshotFile snapshot : SnapshotFile.in(disk, snapshotDirectory)) {
@@ -66,12 +67,12 @@ public final class Purge {
             return false;
         } catch (MalformedException | IOException failure) {
             LOG.warn(
-                    "The snapshot {} cannot be read and does not count: {}",
+                    "The snapshot {} cannot be read and does not count towards the retained snapshots: {}",
                     snapshot,
                     String.valueOf(failure.getMessage()));
             return false;
         }
-        // Apache does not make a snapshot durable, and the log behind it may be about to go.
+        // ZooKeeper does not fsync its snapshots, and the log that this one covers is about to be deleted.
         try (Disk.Output output = disk.open(snapshot.path(), 0)) {
             output.sync();
         } catch (NoSuchFileException ignored) {
@@ -80,14 +81,14 @@ public final class Purge {
         return true;
     }
 
-    /// Deletes what those make superfluous, and returns it.
+    /// Deletes the files that the retained snapshots make obsolete, and returns their paths.
     public List<Path> carryOut() throws IOException {
         List<Path> superfluous = superfluous();
         for (Path file : superfluous) {
             try {
                 disk.delete(file);
             } catch (NoSuchFileException ignored) {
-                // Another purge, or the installation of a snapshot, was faster.
+                // Another purge, or the installation of a snapshot, has already deleted the file.
             }
         }
         return superfluous;
@@ -111,9 +112,9 @@ public final class Purge {
         long roomBytes = disk.size(snapshots.getFirst().path());
         List<LogFile> files = LogFile.in(disk, logDirectory);
         for (LogFile file : files.reversed()) {
-            // The newest may be nothing but room for what is to come.
+            // The newest file may consist mostly of preallocated space.
             roomBytes -= file.equals(files.getLast()) ? 0 : disk.size(file.path());
-            // What does not lead on to the newer files is of no use to anybody.
+            // An old file is useful only if its link to the rest of the log can be verified.
             wanted &= roomBytes > 0 && saysWhatCameBefore(file);
             if (!needed && !wanted) {
                 superfluous.add(file.path());

@@ -13,8 +13,9 @@ import java.util.zip.CRC32;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What each server of the ensemble has said of the longest txn that it can read, in a file of which Apache takes no
-/// notice: a line `server=bytes` for each, and one with the checksum of these. For the storage thread only.
+/// The largest txn that each server of the ensemble has announced it can read. The file has one line
+/// `server=bytes` per server, and a line with their checksum. ZooKeeper ignores it. For the storage thread
+/// only.
 public final class ReadersFile {
     private static final Logger LOG = LoggerFactory.getLogger(ReadersFile.class);
 
@@ -31,8 +32,8 @@ public final class ReadersFile {
         path = directory.resolve(NAME);
     }
 
-    /// Nothing if there is no such file. One that is damaged is as good as none: of whom nothing is known it is
-    /// thought that he reads little, until he is heard.
+    /// Returns an empty map if the file is missing or damaged. That is safe: an unknown peer is assumed to have
+    /// the default limit until it announces its own.
     public Map<ServerId, Integer> read() {
         try {
             if (!disk.exists(path)) {
@@ -67,7 +68,7 @@ public final class ReadersFile {
         return text + HexFormat.of().toHexDigits((int) checksum.getValue()) + "\n";
     }
 
-    /// Durable when this returns.
+    /// Replaces the file atomically and durably.
     public void write(Map<ServerId, Integer> readers) {
         byte[] content = textOf(readers).getBytes(StandardCharsets.ISO_8859_1);
         Path unfinished = directory.resolve(DataDirectory.UNFINISHED + NAME);

@@ -19,10 +19,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The disk of this machine.
+/// The local file system.
 public final class RealDisk implements Disk {
-    /// The library copies each write through a buffer of native memory that the thread keeps: this
-    /// bounds it.
+    /// The JDK copies each write through a per-thread native buffer. This limits the size of that buffer.
     private static final int WRITE_BYTES = 512 * 1024;
 
     private static final Logger LOG = LoggerFactory.getLogger(RealDisk.class);
@@ -108,7 +107,7 @@ public final class RealDisk implements Disk {
             }
             if (!WARNED.getAndSet(true)) {
                 LOG.warn(
-                        "The file system of {} cannot sync directories; shared folders of virtual machines cannot."
+                        "The file system of {} cannot sync directories, as is typical of a VM's shared folders."
                                 + " Files may be missing there after a power failure: keep dataDir and dataLogDir on a"
                                 + " local disk",
                         directory);
@@ -116,8 +115,8 @@ public final class RealDisk implements Disk {
         }
     }
 
-    /// Whether it is EINVAL. Java passes on only the system's words for an error, which depend on the language; so they
-    /// are compared with what a device says that can never be synced.
+    /// Whether the failure is EINVAL. Java exposes only the system's error text, which depends on the locale.
+    /// So the text is compared with the error from syncing `/dev/null`, which is always EINVAL.
     private static boolean saysUnsyncable(IOException failure) {
         try (FileChannel channel = FileChannel.open(UNSYNCABLE, StandardOpenOption.READ)) {
             channel.force(true);
@@ -136,7 +135,7 @@ public final class RealDisk implements Disk {
             channel.close();
             return null;
         }
-        // Closing the channel gives the lock up.
+        // Closing the channel releases the lock.
         return channel;
     }
 
@@ -144,7 +143,7 @@ public final class RealDisk implements Disk {
         try {
             return channel.tryLock();
         } catch (OverlappingFileLockException ignored) {
-            // Somebody else in this process.
+            // This process already holds the lock.
             return null;
         } catch (IOException failure) {
             channel.close();

@@ -7,13 +7,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.zip.CRC32C;
 
-/// The last records of a log that is being read, without a hole. Bounded in number and in bytes; the
-/// very last one is always kept.
+/// The most recent consecutive records of a log that is being read. Limited in count and in bytes, but the last
+/// record is always kept.
 final class RecentEntries {
-    /// Learners that have missed more get it from the log files, or get a snapshot.
+    /// A learner that has missed more is served from the log files, or gets a snapshot.
     private static final long MAX_BYTES = 8L << 20;
 
-    /// What remains of a record that is too large to keep: enough to recognise a repetition.
+    /// Replaces a record that exceeds the byte limit. It is enough to recognize a duplicate.
     private record Fingerprint(Zxid zxid, int length, long checksum) {
         static Fingerprint of(Entry entry) {
             CRC32C checksum = new CRC32C();
@@ -31,7 +31,7 @@ final class RecentEntries {
         this.maxCount = maxCount;
     }
 
-    /// Begins anew if `entry` does not follow the last one.
+    /// Drops all earlier entries if `entry` does not follow the last one.
     void add(Entry entry) {
         if (!entries.isEmpty() && !entry.zxid().follows(entries.getLast().zxid())) {
             clear();

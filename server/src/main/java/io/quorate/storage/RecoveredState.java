@@ -5,15 +5,13 @@ import io.quorate.protocol.snapshot.SnapshotSource;
 import io.quorate.protocol.txn.LoggedTxn;
 import java.util.List;
 
-/// What was on disk.
+/// The result of recovery.
 ///
-/// @param state the newest usable snapshot with the log behind it replayed
-/// @param recent the last txns of the log, oldest first, without a hole, ending at `lastLogged`;
-/// possibly none
-/// @param lastLogged the end of the history; {@link Zxid#UNKNOWN} if the directory is empty and was
-/// not declared new
-/// @param mayVote false for an empty directory that was not declared to be a new one
-/// @param replayedTxns how many there were behind the snapshot
-/// @param replayedBytes those of these txns
+/// @param state the newest usable snapshot, with the later txns replayed
+/// @param recent the last consecutive txns of the log, oldest first, ending at `lastLogged`; may be empty
+/// @param lastLogged the end of the history; {@link Zxid#UNKNOWN} if the directory is empty and was not declared new
+/// @param mayVote false for an empty directory that was not declared new
+/// @param replayedTxns how many txns were replayed after the snapshot
+/// @param replayedBytes the total size of those txns
 public record RecoveredState<T extends SnapshotSource>(
         T state, List<LoggedTxn> recent, Zxid lastLogged, boolean mayVote, long replayedTxns, long replayedBytes) {}

@@ -21,15 +21,14 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Makes the state again: the newest snapshot that can be read, and the log behind it.
+/// Rebuilds the state from the newest readable snapshot and the log after it.
 ///
-/// An older snapshot takes the place of a damaged one only if the log proves that it leads past the
-/// damaged one. A snapshot that came from a leader has nothing but itself: what the log holds from
-/// before may be another history.
+/// Recovery falls back from a damaged snapshot to an older one only if the log contains the zxid of the damaged
+/// one. A snapshot from a leader has no such fallback: the log before it may belong to a different history.
 final class Recovery<T extends SnapshotSource> {
     private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
 
-    /// How many snapshots are tried, as by Apache.
+    /// How many snapshots are tried, as in ZooKeeper.
     private static final int MOST_SNAPSHOTS = 100;
 
     private final Disk disk;
@@ -46,12 +45,11 @@ final class Recovery<T extends SnapshotSource> {
         this.loader = loader;
     }
 
-    /// @param declaredNew whether the operator has said that a directory without data is to begin a
-    /// new ensemble
+    /// @param declaredNew whether the operator has declared that an empty directory starts a new ensemble
     RecoveredState<T> load(boolean declaredNew) throws IOException {
         new LogRepair(disk, logDirectory, settings).repair();
         List<LogFile> logs = LogFile.in(disk, logDirectory);
-        // A name that an earlier process created but did not sync must not vanish any more.
+        // An earlier process may have created files without syncing the directory.
         disk.syncDirectory(logDirectory);
         disk.syncDirectory(snapshotDirectory);
 
@@ -94,13 +92,13 @@ final class Recovery<T extends SnapshotSource> {
                 if (finished.isEmpty()) {
                     throw gone;
                 }
-                // A purge from outside has just deleted an older one.
+                // An external purge has just deleted an older snapshot.
                 continue;
             }
             if (isFinished) {
                 finished.add(snapshot);
             } else {
-                LOG.warn("The snapshot {} was never finished and is ignored", snapshot);
+                LOG.warn("The snapshot {} is incomplete and is ignored", snapshot);
                 if (newestUnfinished == null) {
                     newestUnfinished = snapshot;
                 }
@@ -117,7 +115,7 @@ final class Recovery<T extends SnapshotSource> {
         return finished;
     }
 
-    /// There is nothing at all.
+    /// Handles a directory with neither a snapshot nor a log.
     private RecoveredState<T> begin(boolean declaredNew) throws IOException {
         T state = loader.empty();
         if (declaredNew || settings.autocreateDatabase()) {
@@ -125,7 +123,7 @@ final class Recovery<T extends SnapshotSource> {
         }
         if (!declaredNew && !settings.autocreateDatabase()) {
             LOG.warn(
-                    "{} is empty and was not declared new: this server votes only after a leader has synchronised it",
+                    "{} is empty and was not declared new: this server votes only after a leader has synchronized it",
                     snapshotDirectory);
             return new RecoveredState<>(state, List.of(), Zxid.UNKNOWN, false, 0, 0);
         }
@@ -133,16 +131,16 @@ final class Recovery<T extends SnapshotSource> {
         return new RecoveredState<>(state, List.of(), Zxid.ZERO, true, 0, 0);
     }
 
-    /// A server writes its first snapshot before its first promise. One that has made promises and has no history would
-    /// win elections with nothing.
+    /// A server writes its first snapshot before it accepts an epoch. So an accepted epoch without a history
+    /// means data loss, and such a server could win an election with an empty state.
     private void refuseLoss() throws IOException {
         long promised = EpochFiles.highest(disk, snapshotDirectory);
         if (promised > 0) {
             throw new StorageFailure(
                     Kind.UNUSABLE_DATA,
                     "there is neither a snapshot in " + snapshotDirectory + " nor a log in " + logDirectory
-                            + ", although this server has promised epoch " + promised + ": its data is lost; to let it"
-                            + " begin anew, delete " + EpochFiles.ACCEPTED + " and " + EpochFiles.CURRENT + " as well");
+                            + ", although this server has accepted epoch " + promised + ": its data is lost; to start"
+                            + " it empty, delete " + EpochFiles.ACCEPTED + " and " + EpochFiles.CURRENT + " as well");
         }
     }
 
@@ -151,17 +149,17 @@ final class Recovery<T extends SnapshotSource> {
             throw new StorageFailure(
                     Kind.UNUSABLE_DATA,
                     "there is no snapshot in " + snapshotDirectory + " although " + logs.getFirst()
-                            + " exists; if a release before 3.5.3 left it so, start once with"
+                            + " exists; if the data is from ZooKeeper before 3.5.3, start once with"
                             + " zookeeper.snapshot.trust.empty=true");
         }
         T state = loader.empty();
         RecoveredState<T> loaded = replay(state, Zxid.ZERO, logs, List.of());
-        // From now on there is a snapshot: what it lacks is in the log.
+        // The next start then finds a snapshot. It is empty, and the log has all txns.
         writeFirstSnapshot(state);
         return loaded;
     }
 
-    /// Gives the log something to begin with.
+    /// Writes the snapshot at zxid 0, from which the log starts.
     void writeFirstSnapshot(T state) throws IOException {
         SnapshotForm form = settings.snapshots();
         Path first = SnapshotFile.named(snapshotDirectory, Zxid.ZERO, form.compression())
@@ -179,15 +177,15 @@ final class Recovery<T extends SnapshotSource> {
             throw new StorageFailure(
                     Kind.UNUSABLE_DATA,
                     "snapshot." + Long.toHexString(replay.unproven.getFirst().value()) + " in " + snapshotDirectory
-                            + " is damaged, and the log does not lead from the snapshot at " + base + " past it");
+                            + " is damaged, and the log after the older snapshot at " + base + " does not reach it");
         }
         List<LoggedTxn> recent = replay.recent(last);
         compareDigests(replay.state, recent);
         return new RecoveredState<>(replay.state, recent, last, true, replay.txns, replay.bytes);
     }
 
-    /// The leader wrote down what the whole tree adds up to. Apache's servers can have come to
-    /// differ long ago, so this does not refuse the start.
+    /// Compares the tree with the digest that the leader stored in the last txn. A mismatch is only a warning,
+    /// because ZooKeeper servers may have diverged long ago.
     private void compareDigests(T state, List<LoggedTxn> recent) {
         if (recent.isEmpty()) {
             return;
@@ -197,8 +195,8 @@ final class Recovery<T extends SnapshotSource> {
         TxnDigest found = state.digest();
         if (expected != null && expected.version() == found.version() && !expected.equals(found)) {
             LOG.warn(
-                    "The tree after {} has the digest {}, expected {} as on the leader: this server's state is not that"
-                            + " of its peers",
+                    "The tree after {} has the digest {}, expected {} as on the leader: this server's state differs"
+                            + " from that of its peers",
                     last.zxid(),
                     Long.toHexString(found.treeDigest()),
                     Long.toHexString(expected.treeDigest()));
@@ -219,8 +217,8 @@ final class Recovery<T extends SnapshotSource> {
             this.unproven = new ArrayList<>(damaged);
         }
 
-        /// Covered txns are of use to peers if they lead up to the snapshot. Only within its epoch
-        /// does that prove anything: the last txns of an earlier epoch may have been given up.
+        /// Txns that the snapshot covers are useful to learners if they lead up to the snapshot. That is
+        /// certain only within the snapshot's epoch: the last txns of an earlier epoch may be uncommitted.
         @Override
         public void covered(Entry entry) {
             if (entry.zxid().epoch() == base.epoch()) {
@@ -245,16 +243,16 @@ final class Recovery<T extends SnapshotSource> {
             return recent.contains(entry);
         }
 
-        /// Decoded only now: the snapshot of a large tree covers millions of txns.
+        /// Decodes only the txns that remain at the end: the snapshot of a large tree covers millions.
         List<LoggedTxn> recent(Zxid last) {
             List<LoggedTxn> decoded = new ArrayList<>();
             for (Entry entry : recent.list()) {
                 try {
                     decoded.add(TxnCodec.decode(entry.bytes()));
                 } catch (MalformedException malformed) {
-                    // It was not replayed, so only peers miss it.
+                    // The txn was not replayed, so the only loss is that learners cannot get it from this server.
                     LOG.warn(
-                            "The txn {} in the log cannot be read; the snapshot at {} holds what it did: {}",
+                            "The txn {} in the log cannot be read; the snapshot at {} already includes it: {}",
                             entry.zxid(),
                             base,
                             String.valueOf(malformed.getMessage()));

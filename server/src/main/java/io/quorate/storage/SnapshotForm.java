@@ -8,7 +8,7 @@ public record SnapshotForm(Compression compression, Sections sections) {
     /// ZooKeeper's default.
     public static final SnapshotForm PLAIN = new SnapshotForm(Compression.NONE, Sections.ALL);
 
-    /// Has the same constants as its successor.
+    /// Has the same constants as the `Compression` of the newer type.
     public enum Compression {
         NONE,
         GZIP,

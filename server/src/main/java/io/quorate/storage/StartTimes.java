@@ -8,18 +8,17 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Gives each start of a server a time of its own, later than those of all starts before it, whatever
-/// people do to the clock: ids of sessions are made from it, and an id must never be given to two
-/// clients.
+/// Gives each start of a server a time later than all earlier starts, even if the clock is set back. Session
+/// ids are derived from that time, and must never repeat.
 ///
-/// What the history tells of sessions is not enough for that, as most of them are over and forgotten.
-/// The time is kept in a file of its own, of which Apache takes no notice.
+/// The history cannot guarantee this, because it no longer contains most closed sessions. So the time is stored
+/// in its own file, which ZooKeeper ignores.
 public final class StartTimes {
     private static final Logger LOG = LoggerFactory.getLogger(StartTimes.class);
 
     public static final String NAME = "startTime";
 
-    /// How far apart two starts are at least: one process may give 65,536 ids for each millisecond of it.
+    /// The minimum interval between two start times. Each millisecond of it allows 65,536 session ids.
     private static final long APART_MILLIS = TimeUnit.SECONDS.toMillis(10);
 
     private final NumberFile file;
@@ -28,9 +27,9 @@ public final class StartTimes {
         file = new NumberFile(disk, directory, NAME);
     }
 
-    /// The time of this start; durable when this returns.
+    /// Records this start on disk, durably, and returns its time.
     ///
-    /// @param wallMillis what the clock says
+    /// @param wallMillis the current wall-clock time
     long begin(long wallMillis) {
         try {
             OptionalLong before = before();
@@ -42,13 +41,13 @@ public final class StartTimes {
         }
     }
 
-    /// That of the last start. If it is damaged the clock has to do: nearly always it is right.
+    /// The previous start time. If the file is damaged, the clock is used instead, which is almost always right.
     private OptionalLong before() throws IOException {
         file.deleteUnfinished();
         try {
             return file.read();
         } catch (StorageFailure damaged) {
-            LOG.warn("{}; the clock is believed instead", damaged.getMessage());
+            LOG.warn("{}; using the system clock instead", damaged.getMessage());
             return OptionalLong.empty();
         }
     }

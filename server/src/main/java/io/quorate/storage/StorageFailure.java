@@ -1,13 +1,14 @@
 package io.quorate.storage;
 
-/// The disk failed, or what is on it cannot be used. The message is one sentence for the operator.
-/// Whoever runs storage must end the process with {@link #exitCode()}: what is durable after a
-/// failed write or sync is unknown, and only a start finds out. A background snapshot and a purge are
-/// exceptions, as no acknowledged write depends on them.
+/// The disk failed, or its data is unusable. The message is one sentence for the operator.
+///
+/// The caller must end the process with {@link #exitCode()}: after a failed write or sync, only recovery can
+/// determine what is durable. A failed background snapshot or purge is not fatal, as no acknowledged write
+/// depends on it.
 public final class StorageFailure extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /// Why, in ZooKeeper's exit codes.
+    /// The cause, with ZooKeeper's exit code for it.
     public enum Kind {
         LOG(1),
         UNUSABLE_DATA(1),

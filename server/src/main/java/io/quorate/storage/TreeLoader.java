@@ -5,14 +5,14 @@ import io.quorate.protocol.snapshot.SnapshotSink;
 import io.quorate.protocol.snapshot.SnapshotSource;
 import io.quorate.protocol.txn.LoggedTxn;
 
-/// Makes a state out of a snapshot and txns; storage does not know what a tree is.
+/// Builds a state from a snapshot and txns, so that storage does not depend on the tree.
 ///
-/// @param <T> the state, a value
+/// @param <T> the state, which is immutable
 public interface TreeLoader<T extends SnapshotSource> {
-    /// Begins a snapshot anew; what an earlier one left behind is forgotten.
+    /// Starts to read a snapshot, and discards any snapshot that was read partly.
     SnapshotSink begin();
 
-    /// The state of the snapshot that {@link #begin} began, named by `zxid`.
+    /// The state of the snapshot that was read since {@link #begin}. `zxid` is from its file name.
     T built(Zxid zxid);
 
     /// The state of a new server, at {@link Zxid#ZERO}.

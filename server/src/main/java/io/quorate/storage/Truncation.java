@@ -13,12 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Cuts the history behind one txn. A snapshot that is newer than it goes as well: it contains what
-/// is being given up.
+/// Truncates the history after one txn. Newer snapshots are deleted too, as they contain truncated txns.
 ///
-/// Each step leaves a history that the old one begins with, whatever a crash makes of it: snapshots
-/// first, newest first, then log files, newest first, each durable before the next, at last the end
-/// of the file that holds the txn.
+/// A crash at any step leaves a prefix of the old history. The order is: snapshots, newest first; log files,
+/// newest first; the end of the file that holds the txn. Each step is durable before the next.
 final class Truncation {
     private final Disk disk;
     private final Path snapshotDirectory;
@@ -34,7 +32,7 @@ final class Truncation {
         this.zxid = zxid;
     }
 
-    /// Makes sure that a snapshot and the log lead to exactly this txn.
+    /// Checks that a snapshot and the log lead to exactly this txn.
     void check() throws IOException, MissingZxid {
         Zxid base = null;
         for (SnapshotFile snapshot : SnapshotFile.in(disk, snapshotDirectory)) {
@@ -49,7 +47,7 @@ final class Truncation {
         Search search = new Search(base.equals(zxid));
         new LogWalk(disk, LogFile.in(disk, logDirectory), settings.maxRecordBytes(), base, search).walk();
         if (!search.found) {
-            throw new MissingZxid(zxid, "it is not in the log behind the snapshot at " + base);
+            throw new MissingZxid(zxid, "it is not in the log after the snapshot at " + base);
         }
     }
 

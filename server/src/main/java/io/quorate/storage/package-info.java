@@ -1,20 +1,17 @@
-/// What survives a crash: the txn log, snapshots, the two epoch files, in the formats of Apache
-/// ZooKeeper.
+/// The durable state: the txn log, snapshots and the two epoch files, in ZooKeeper's formats.
 ///
-/// Relies on {@link io.quorate.model}, the codecs of `protocol`, and a {@link
-/// io.quorate.storage.Disk}, through which everything goes, so that a test can take the power away
-/// between any two of its operations. Promises that what {@link io.quorate.storage.log.TxnLog#flush}
-/// has returned is there after any crash, that nothing is claimed after a start that might still
-/// vanish, and that damage is told from a torn tail: a start after a crash needs no help, a start
-/// on damaged files is refused with the file and the offset.
+/// Depends on {@link io.quorate.model} and the codecs of `protocol`. All I/O goes through a `Disk`, so a test
+/// can cut the power between any two operations. Guarantees:
 ///
-/// Threads: one storage thread appends, flushes, rolls, truncates, installs, saves epochs and
-/// loads; one snapshot thread writes snapshots and purges. Both may work at the same time, and
-/// nothing else may.
+/// - Txns survive any crash once {@link io.quorate.storage.log.TxnLog#flush} has returned.
+/// - Recovery reports only state that is durable.
+/// - Recovery repairs a torn tail on its own, but rejects a damaged file and names the file and the offset.
 ///
-/// What a newcomer gets wrong: a file that has been written and synced is not there before its
-/// *directory* has been synced, and a rename not either; and what is read back after a restart may
-/// never have reached the disk.
+/// Threads: the storage thread appends, flushes, rolls, truncates, installs, saves epochs and loads. The
+/// snapshot thread writes snapshots and purges. Only these two run concurrently.
+///
+/// Pitfalls: a new or renamed file is not durable until its *directory* has been synced. Data that is read
+/// after a process restart may come from the page cache, and not be on disk.
 @NullMarked
 package io.quorate.storage;
 

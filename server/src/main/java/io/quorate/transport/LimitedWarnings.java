@@ -3,7 +3,7 @@ package io.quorate.transport;
 import java.time.Duration;
 import org.slf4j.Logger;
 
-/// Warnings that somebody outside can cause as often as he likes.
+/// Logs warnings that a remote peer can trigger at will, with a rate limit.
 public final class LimitedWarnings {
     private static final int LINES = 10;
     private static final Duration INTERVAL = Duration.ofSeconds(10);
@@ -15,7 +15,7 @@ public final class LimitedWarnings {
         this.log = log;
     }
 
-    /// @param arguments for each `{}` in the sentence
+    /// @param arguments one for each `{}` in the format
     public void warn(String sentence, Object... arguments) {
         if (limit.allows(
                 System.nanoTime(), withheld -> log.warn("{} more warnings like these were not logged", withheld))) {

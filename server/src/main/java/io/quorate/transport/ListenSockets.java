@@ -11,16 +11,17 @@ import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/// What all listening sockets have in common.
+/// Sets up listening sockets.
 public final class ListenSockets {
     private static final int REST_MILLIS = 10;
 
     private ListenSockets() {}
 
-    /// A door whose connections send at once what they have, and whose port can be had again right after it was closed.
+    /// A bootstrap with `TCP_NODELAY`, and with `SO_REUSEADDR` so that the port can be bound again right after
+    /// a close.
     ///
     /// @param acceptor accepts connections
-    /// @param loops what is accepted belongs to; `admit` is called there
+    /// @param loops serve the accepted connections, and call `admit`
     public static ServerBootstrap bootstrap(
             EventLoopGroup acceptor, EventLoopGroup loops, Consumer<SocketChannel> admit) {
         return new ServerBootstrap()
@@ -36,14 +37,14 @@ public final class ListenSockets {
                 });
     }
 
-    /// Lets nobody in for a moment: those who are refused may come again at once, and leave no time for the others.
+    /// Stops accepting for a moment. Rejected clients may reconnect at once, and would starve the other connections.
     public static void rest(Channel door) {
         door.config().setAutoRead(false);
         var unused =
                 door.eventLoop().schedule(() -> door.config().setAutoRead(true), REST_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /// Binds and returns when that is decided. A name is resolved first.
+    /// Resolves the address, binds, and waits for the result.
     public static ChannelFuture bind(ServerBootstrap door, InetSocketAddress address) {
         return door.bind(resolved(address)).awaitUninterruptibly();
     }
@@ -52,6 +53,8 @@ public final class ListenSockets {
         return address.isUnresolved() ? new InetSocketAddress(address.getHostString(), address.getPort()) : address;
     }
 
+    /// The message for a failed bind.
+    ///
     /// @param purpose what the port is for: `clients`, `learners`, `elections`
     public static String complaint(String purpose, InetSocketAddress address, Throwable cause) {
         return resolved(address).isUnresolved()

@@ -3,8 +3,8 @@ package io.quorate.transport;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/// Keeps what clients can cause from flooding the log: so many lines in an interval, then one that counts the
-/// rest. For any thread.
+/// Keeps clients from flooding the log: allows a number of lines per interval, and counts the suppressed ones.
+/// Thread-safe.
 public final class LogRateLimit {
     private final int lines;
     private final long intervalNanos;
@@ -18,9 +18,9 @@ public final class LogRateLimit {
         this.intervalNanos = interval.toNanos();
     }
 
-    /// Whether one more line may be written now.
+    /// Whether one more line may be logged now.
     ///
-    /// @param tellSuppressed is told how many lines were left out, before the first one that is written again
+    /// @param tellSuppressed receives the number of suppressed lines, before the first line of a new interval
     public synchronized boolean allows(long nowNanos, Consumer<Long> tellSuppressed) {
         if (!begun || nowNanos - intervalBeganNanos >= intervalNanos) {
             begun = true;

@@ -15,13 +15,12 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// One wish for a connection to a peer: tries all its addresses at the same time and each some
-/// times; the first that answers wins. Names are resolved anew before each try, on a thread of
-/// their own, since that may block. All else runs on one event loop, which the connection will
-/// belong to.
+/// Connects to one peer. It tries all addresses in parallel, each several times, and the first connection wins.
+/// Host names are resolved again for each attempt, on a separate thread, since that may block. Everything else
+/// runs on the event loop that will own the connection.
 public final class PeerDialer {
-    /// How often each address is tried, and how long after a failure. The first pauses are shorter,
-    /// since a leader may open its port a moment later than its followers want to come in.
+    /// How often each address is tried, and the pause after a failure. The first pauses are shorter, since a
+    /// new leader may open its port just after its followers first try to connect.
     public record Tries(int count, int pauseMillis) {
         public static final Tries ONE = new Tries(1, 0);
 
@@ -32,20 +31,20 @@ public final class PeerDialer {
         }
     }
 
-    /// What comes between a connection and its use, such as a proof that this is the right server.
+    /// A step between the TCP connect and the use of a connection, such as a TLS or SASL handshake.
     public interface Preliminary {
-        /// @param host as it was dialled
-        /// @return done when that is over; null if there is nothing to wait for
+        /// @param host the address that was dialed, before name resolution
+        /// @return completes when the step is done; null if there is nothing to wait for
         @Nullable
         Future<?> begin(Channel channel, InetSocketAddress host);
     }
 
-    /// How it ended; exactly one of the two is called, once, on the event loop, unless the dial is cancelled.
+    /// Receives the result. Exactly one method is called, once, on the event loop, unless the dial is canceled.
     public interface Outcome {
-        /// The connection stands; it is not read from until the receiver says so.
+        /// The connection is established. It is not read until the receiver enables reading.
         void connected(Channel channel);
 
-        /// @param why of the last failure, for the log
+        /// @param why the last failure, for the log
         void failed(String why);
     }
 
@@ -68,7 +67,7 @@ public final class PeerDialer {
         this.outcome = outcome;
     }
 
-    /// Begins; only on the event loop.
+    /// Starts connecting. Must run on the event loop.
     public void start(List<InetSocketAddress> addresses) {
         addressesLeft = addresses.size();
         if (addresses.isEmpty()) {
@@ -77,10 +76,10 @@ public final class PeerDialer {
             return;
         }
         addresses.forEach(address -> resolve(address, 1));
-        limit = loop.schedule(() -> end("no answer in time"), remainingMillis(), TimeUnit.MILLISECONDS);
+        limit = loop.schedule(() -> end("timed out"), remainingMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /// Gives up without telling; only on the event loop.
+    /// Stops connecting without calling the {@link Callback}. Must run on the event loop.
     public void cancel() {
         over(null);
     }
@@ -91,7 +90,7 @@ public final class PeerDialer {
             try {
                 loop.execute(() -> connect(address, resolved, attempt));
             } catch (RejectedExecutionException ignored) {
-                // The port was closed meanwhile.
+                // The port has been closed.
             }
         });
     }
@@ -117,8 +116,10 @@ public final class PeerDialer {
                 (ChannelFutureListener) done -> proceed(done, done.channel(), address, attempt, 0));
     }
 
-    /// @param last what has come to an end
-    /// @param next the number of the preliminary that follows
+    /// Runs the next setup step, or finishes the attempt.
+    ///
+    /// @param last the result of the previous step
+    /// @param next the index of the next step
     private void proceed(Future<?> last, Channel channel, InetSocketAddress address, int attempt, int next) {
         if (!last.isSuccess() || next == preliminaries.size()) {
             answered(last, channel, address, attempt);
@@ -132,7 +133,7 @@ public final class PeerDialer {
         }
     }
 
-    /// @param end whether the other side can be talked to
+    /// @param end succeeded if the connection is ready for use
     private void answered(Future<?> end, Channel channel, InetSocketAddress address, int attempt) {
         underWay.remove(channel);
         if (!end.isSuccess()) {

@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One address at which other servers are let in while that is wanted. As long as it cannot be had, because the port is
-/// taken, the name is not known or the interface is not there, it is tried again.
+/// Listens for other servers on one address. If the bind fails (the port is in use, the name does not resolve,
+/// the interface is missing), it retries until it is closed.
 ///
-/// `open` and `close` belong to whoever has made it.
+/// Only the owner may call `open` and `close`.
 public final class PeerListener {
     private static final Logger LOG = LoggerFactory.getLogger(PeerListener.class);
     private static final int FIRST_PAUSE_MILLIS = 20;
@@ -32,7 +32,7 @@ public final class PeerListener {
     private @Nullable Opening opening;
 
     /// @param purpose `learners` or `elections`
-    /// @param loops what is let in belongs to; `admit` is called there
+    /// @param loops serve the accepted connections, and call `admit`
     public PeerListener(
             String purpose, InetSocketAddress address, EventLoopGroup loops, Consumer<SocketChannel> admit) {
         this.purpose = purpose;
@@ -41,7 +41,7 @@ public final class PeerListener {
         this.admit = admit;
     }
 
-    /// Doors at `addresses`: those of `present` that are there already, and new ones.
+    /// One listener for each of `addresses`, reusing those in `present`.
     public static List<PeerListener> at(
             List<InetSocketAddress> addresses,
             List<PeerListener> present,
@@ -54,19 +54,19 @@ public final class PeerListener {
                 .toList();
     }
 
-    /// Where it is open at this moment; null if it is not.
+    /// The bound address; null if it is not listening.
     @Nullable
     public InetSocketAddress openAt() {
         Channel opened = channel();
         return opened == null ? null : (InetSocketAddress) opened.localAddress();
     }
 
-    /// The parent of what is let in; null while nobody is.
+    /// The listening channel, which is the parent of the accepted ones; null if it is not listening.
     public synchronized @Nullable Channel channel() {
         return opening == null ? null : opening.channel;
     }
 
-    /// Why the last attempt failed; empty if it did not, or has not been made.
+    /// Why the last bind failed; empty if it succeeded or has not been tried.
     public synchronized Optional<Failure> failure() {
         return Optional.ofNullable(opening).map(begun -> begun.failure);
     }
@@ -77,7 +77,7 @@ public final class PeerListener {
         }
     }
 
-    /// Waits for nothing but the system; if a name has to be looked up, the door is opened later.
+    /// Binds synchronously if the address is resolved. Otherwise resolves and binds in the background.
     public void open() {
         Opening begun = new Opening();
         synchronized (this) {
@@ -100,7 +100,7 @@ public final class PeerListener {
             opening = null;
         }
         if (channel != null) {
-            // An event loop that ends may leave its channels open for ever.
+            // An event loop that shuts down may leave its channels open forever.
             channel.close().awaitUninterruptibly();
         }
         if (ended != null) {
@@ -112,11 +112,11 @@ public final class PeerListener {
         return asked.equals(opening);
     }
 
-    /// From `open` to `close`.
+    /// The state from one `open` to the next `close`.
     private final class Opening {
-        /// Its own, because opening and closing wait for it: it must never wait for whoever opens and
-        /// closes. It lives as long as the door is wanted: the system gives up a port when the event
-        /// loop has let go of it, and that may be long after the channel has said that it is closed.
+        /// A separate event loop, because `open` and `close` wait for it, so it must never wait for their
+        /// caller. It is shut down at `close`: the OS frees the port only when the loop has deregistered the
+        /// channel, which may be long after the channel reports that it is closed.
         private final EventLoopGroup keeper = EventLoops.named("door-for-" + purpose, 1);
 
         private @Nullable Channel channel;
@@ -124,7 +124,7 @@ public final class PeerListener {
         private int pauseMillis = FIRST_PAUSE_MILLIS;
         private long warnedAtNanos;
 
-        /// Names are looked up at each attempt, on a thread of its own, since that may take long.
+        /// Resolves the name again for each attempt, on a separate thread, since that may be slow.
         void tryWithName() {
             Thread.ofVirtual().name("look up " + address.getHostString()).start(() -> {
                 InetSocketAddress resolved = ListenSockets.resolved(address);
@@ -163,7 +163,7 @@ public final class PeerListener {
                 }
                 channel = opened;
                 if (failure != null) {
-                    LOG.info("Listening for {} on {} after all", purpose, opened.localAddress());
+                    LOG.info("Listening for {} on {} after a retry", purpose, opened.localAddress());
                 }
                 failure = null;
                 return true;

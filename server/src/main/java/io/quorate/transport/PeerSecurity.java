@@ -3,7 +3,7 @@ package io.quorate.transport;
 import io.quorate.transport.sasl.PeerProof;
 import io.quorate.transport.tls.Encryption;
 
-/// What stands between the servers of an ensemble and whoever reaches their ports.
+/// The TLS and SASL settings for connections between the servers of an ensemble.
 public record PeerSecurity(Encryption encryption, PeerProof proof) {
     public static final PeerSecurity NONE = new PeerSecurity(Encryption.NONE, PeerProof.NONE);
 

@@ -1,6 +1,6 @@
 package io.quorate.transport;
 
-/// A port that must be listened on cannot be had. The message is one sentence for the operator.
+/// A required port cannot be bound. The message is one sentence for the operator.
 public final class PortUnavailableException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -3,8 +3,9 @@ package io.quorate.transport;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 
-/// The threads that serve the sockets of clients and learners. One of them is home to the replica, and learners are
-/// served there alone: what is heard there is dealt with and answered in the same round, without another thread.
+/// The event loops for the sockets of clients and learners. The replica runs on the first loop, as do all
+/// learner connections. So a message that arrives there is handled and answered in one iteration, without a
+/// thread switch.
 public final class SocketLoops implements AutoCloseable {
     private final EventLoopGroup all;
     private final EventLoop first;
@@ -16,7 +17,7 @@ public final class SocketLoops implements AutoCloseable {
         home = new HomeLoop(first);
     }
 
-    /// As many as are worth having on this machine, where others want to work as well.
+    /// Uses half of the processors, from 1 to 8, and leaves the rest to other threads.
     public static SocketLoops forThisMachine() {
         return new SocketLoops(Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, 8));
     }
@@ -33,7 +34,7 @@ public final class SocketLoops implements AutoCloseable {
         return first;
     }
 
-    /// Runs what has been handed over and ends the threads; returns when they have ended.
+    /// Runs the queued tasks, stops the threads, and waits until they have ended.
     @Override
     public void close() {
         EventLoops.end(all);

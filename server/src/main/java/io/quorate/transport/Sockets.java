@@ -11,8 +11,7 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 
-/// The way to this machine's sockets: straight to Linux, which takes less of the processor for each
-/// look, read and write, or through the library of Java wherever that cannot be had.
+/// Selects Netty's transport: native epoll where it is available, as it takes less CPU time, otherwise Java NIO.
 final class Sockets {
     private static final boolean STRAIGHT = Epoll.isAvailable();
 

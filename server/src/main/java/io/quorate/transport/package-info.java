@@ -1,11 +1,14 @@
-/// What comes in and goes out over sockets: the clients' port, the election port and the quorum port.
+/// The network: the client port, the election port and the quorum port.
 ///
-/// Relies on {@link io.quorate.protocol} for the bytes and on Netty for the sockets. Promises that everything heard
-/// becomes an {@link io.quorate.replica.Event} in the order of its connection, that everything said leaves in the order
-/// in which it was said, that each connection's end is told exactly once, and that nobody outside can make a queue, a
-/// frame or a table grow beyond its limit. What a newcomer gets wrong: the methods are called by the thread that
-/// carries out effects and only put messages into a batch; encoding and writing happen on the event loop of the
-/// connection, after `flush()`. So nothing is sent before the batch it belongs to is complete.
+/// Depends on {@link io.quorate.protocol} for the codecs and on Netty for the sockets. Guarantees:
+///
+/// - Each received message becomes an {@link io.quorate.replica.Event}, in the order of its connection.
+/// - Messages are sent in the order in which they were given.
+/// - The end of each connection is reported exactly once.
+/// - No peer can make a queue, a frame or a table grow beyond its limit.
+///
+/// Pitfall: the replica thread's calls only add messages to a batch. The connection's event loop writes them
+/// after `flush()`, so nothing is sent before its batch is complete.
 @NullMarked
 package io.quorate.transport;
 

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.xerial.snappy.SnappyOutputStream;
 
-/// The same directory, read and written by the classes of Apache ZooKeeper 3.9.6 and by ours.
+/// Apache ZooKeeper's classes and Quorate's read each other's data directories.
 class ApacheFilesTest {
     @TempDir
     Path root;
@@ -126,7 +126,7 @@ class ApacheFilesTest {
         }
     }
 
-    /// Apache's servers read the sections that their own settings name, and take what else is there for damage.
+    /// ZooKeeper expects the sections that its own settings enable, and treats any other section as damage.
     @Test
     void apacheWithoutDigestsReadsOurSnapshotsWithoutDigests() throws Exception {
         ZooKeeperServer.setDigestEnabled(false);
@@ -205,7 +205,7 @@ class ApacheFilesTest {
         Random random = new Random(5);
         byte[] content = new byte[300_000];
         for (int i = 0; i < content.length; i++) {
-            // Some of it repeats from near and far, some does not at all.
+            // A mix of near repeats, far repeats and random bytes.
             content[i] = (byte) (i % 5000 < 900 ? random.nextInt() : i < 40_000 ? i / 7 : content[i - 30_011]);
         }
         ByteArrayOutputStream compressed = new ByteArrayOutputStream();

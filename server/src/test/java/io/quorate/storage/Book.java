@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
-/// What a storage was asked for, what it has answered, and therefore what a start may find.
+/// Tracks the commands sent to storage and its replies, and derives from them which states recovery may find.
 final class Book {
-    /// A moment of a history: a txn, and the tree after it. The first moment has no txn.
+    /// A point in a history: a txn, and the tree after it. The first point has no txn.
     record Moment(@Nullable LoggedTxn txn, Tree tree) {
         Zxid zxid() {
             return tree.zxid();
@@ -27,7 +27,7 @@ final class Book {
         }
     }
 
-    /// A beginning of `moments` that reaches at least `atLeast`.
+    /// Any prefix of `points` that reaches `atLeast`.
     private record Possible(List<Moment> moments, Zxid atLeast) {
         boolean includes(Zxid end) {
             return !atLeast.isAfter(end) && indexOf(moments, end) >= 0;
@@ -39,7 +39,7 @@ final class Book {
     private long accepted;
     private long current;
 
-    /// What is durable, as far as anybody was told.
+    /// The history that storage has reported as durable.
     List<Moment> durable() {
         return durable;
     }
@@ -69,9 +69,9 @@ final class Book {
         asked.addAll(orders);
     }
 
-    /// An answer has arrived; it must be one to the oldest order.
+    /// Records a reply, which must belong to the oldest pending command.
     void answer(Event answer) {
-        // These are answered by somebody else.
+        // The snapshot thread replies to those commands.
         skipSnapshots();
         switch (answer) {
             case Event.LogFlushed(Zxid zxid) -> flushed(zxid);
@@ -93,12 +93,12 @@ final class Book {
                 Possible installed = switch (asked.remove()) {
                     case Effect.InstallSnapshot(Tree tree) -> only(tree);
                     case Effect.ReplaceState(Tree tree) -> only(tree);
-                    default -> throw new AssertionError("nothing was to be installed: " + answer);
+                    default -> throw new AssertionError("no installation was pending: " + answer);
                 };
                 assertThat(installed.atLeast()).isEqualTo(zxid);
                 durable = installed.moments();
             }
-            default -> throw new AssertionError("an answer to nothing: " + answer);
+            default -> throw new AssertionError("unexpected reply: " + answer);
         }
     }
 
@@ -124,7 +124,7 @@ final class Book {
         assertThat(asked).isEmpty();
     }
 
-    /// Compares what a start has found with what it may find; changes nothing here.
+    /// Checks that the recovered state is one of the allowed states. Does not change the model.
     void checkFound(String situation, Recovered found) {
         skipSnapshots();
         Zxid end = found.tree().zxid();
@@ -141,7 +141,7 @@ final class Book {
         checkEpochs(situation, found, end);
     }
 
-    /// What the order that was being carried out, if any, may have left behind.
+    /// The histories that the interrupted command, if any, may have left on disk.
     private List<Possible> possible() {
         Possible asTold = new Possible(durable, end());
         return switch (asked.peek()) {
@@ -198,7 +198,7 @@ final class Book {
         assertThat(found.currentEpoch()).as(situation).isLessThanOrEqualTo(found.acceptedEpoch());
     }
 
-    /// A start has found this, and it was possible: from now on it is a promise.
+    /// Takes a recovered state as the new baseline, which must survive from now on.
     void adopt(Recovered found) {
         Zxid end = found.tree().zxid();
         for (Possible possible : possible()) {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A purge meets other work in the same directory. Each test lets the one run between two disk
+/// A purge runs concurrently with other work in the same directory. Each test runs one of them between two disk
 /// operations of the other.
 final class ConcurrentPurgeTest {
     private static final LoggedTxn FROM_LEADER = Txns.at(5, 1);
@@ -111,7 +111,7 @@ final class ConcurrentPurgeTest {
         });
     }
 
-    /// As `zkCleanup.sh` does.
+    /// Purges as `zkCleanup.sh` does.
     private void cleanUp() {
         try {
             Purge purge = new Purge(directory.disk, MemoryDirectory.FILES, MemoryDirectory.FILES, 1 << 20, 1);

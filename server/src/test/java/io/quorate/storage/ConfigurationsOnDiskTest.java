@@ -23,7 +23,7 @@ final class ConfigurationsOnDiskTest {
 
     private final FaultyDisk disk = new FaultyDisk();
 
-    /// The disk fails when the new file has its name and the directory has not been synced.
+    /// The disk fails after the new file is renamed, but before the directory is synced.
     @Test
     void whatAStartHasReadIsThereAfterAPowerFailure() throws IOException, MalformedConfigException {
         disk.createDirectories(DIRECTORY);
@@ -31,7 +31,8 @@ final class ConfigurationsOnDiskTest {
         files().save(configured("100000001"));
         String before = text();
 
-        // The directory is synced after the file with the members, and again after zoo.cfg: five operations each.
+        // The directory is synced after the dynamic config file and after zoo.cfg; each takes five
+        // operations.
         disk.failFromOperation(6, Set.of(DiskOperation.SYNC_DIRECTORY));
         assertThatThrownBy(() -> files().save(configured("100000002"))).isInstanceOf(StorageFailure.class);
         disk.restartProcess();

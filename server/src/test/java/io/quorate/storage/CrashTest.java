@@ -6,9 +6,8 @@ import io.quorate.storage.memory.FaultyDisk.Unsynced;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/// One long life of a server's storage, ended at each of its disk operations in turn. Whatever the
-/// disk makes of what was not synced, the next start needs no help and finds all that was promised,
-/// and nothing that was given up.
+/// Runs a fixed workload and crashes it at each disk operation in turn. Whatever happens to unsynced data,
+/// recovery must succeed, find all acknowledged txns, and find no truncated ones.
 class CrashTest {
     private final long operations = operationsOfALife();
 
@@ -45,7 +44,7 @@ class CrashTest {
                 try {
                     life.start();
                 } catch (PowerLost _) {
-                    // As arranged.
+                    // The injected fault.
                 }
                 life.disk().crash(random, Unsynced.EITHER);
             }
@@ -53,7 +52,7 @@ class CrashTest {
         }
     }
 
-    /// What a killed process has written and not synced is still there for the next one, and still not synced.
+    /// The next process can read the unsynced writes of a killed process, but they are still not durable.
     @Test
     void theStartAfterAKilledProcessMayFailInThePowerAsWell() {
         Random random = new Random(8);
@@ -65,7 +64,7 @@ class CrashTest {
                 try {
                     life.start();
                 } catch (PowerLost _) {
-                    // As arranged.
+                    // The injected fault.
                 }
                 life.disk().crash(random, Unsynced.EITHER);
                 life.checkStart(
@@ -82,7 +81,7 @@ class CrashTest {
         } catch (ProcessKilled _) {
             return life;
         }
-        throw new AssertionError("the life has only " + life.disk().operations() + " operations, not " + end);
+        throw new AssertionError("the workload has only " + life.disk().operations() + " operations, not " + end);
     }
 
     @Test
@@ -93,10 +92,10 @@ class CrashTest {
             try {
                 life.run();
             } catch (StorageFailure _) {
-                // As arranged.
+                // The injected fault.
             }
             life.disk().restartProcess();
-            // Among other things: a start reports what it has read, and then the power goes.
+            // This also checks that the recovered state survives a power loss right after recovery.
             life.checkStart("disk failed at operation " + end);
         }
     }
@@ -109,7 +108,7 @@ class CrashTest {
         } catch (PowerLost _) {
             return life;
         }
-        throw new AssertionError("the life has only " + life.disk().operations() + " operations, not " + end);
+        throw new AssertionError("the workload has only " + life.disk().operations() + " operations, not " + end);
     }
 
     private static long operationsOfALife() {

@@ -23,9 +23,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/// What a start makes of damage. Each test takes a good directory, spoils it in one place, for every bit of a file or
-/// in every way that the table names, and starts on it. There are three outcomes that may be; a start that finds
-/// anything else fails the test.
+/// Recovery from damaged files. Each test corrupts a valid directory in one place, for example each bit of a
+/// file in turn, and starts from it. Any result other than an {@link Outcome} fails the test.
 ///
 /// The directory holds 16 txns of all kinds in epoch 1, split over two log files, and 3 more of epoch 2 in a third.
 class DamageTest {
@@ -43,21 +42,21 @@ class DamageTest {
 
     private static final StorageSettings SETTINGS = new StorageSettings(0, 0, true, 500, 1 << 20, true, true, false);
 
-    /// What may come of it.
+    /// The allowed results of recovery.
     private enum Outcome {
-        /// One sentence, which names the file, and no start.
+        /// The start fails with a message that names the file.
         REFUSED,
-        /// Everything that there was.
+        /// The complete state is recovered.
         WHOLE,
-        /// Everything but the promises: the epochs are those of the history, as by Apache.
+        /// All txns are recovered, but the epochs are derived from the history, as in ZooKeeper.
         WITHOUT_PROMISES,
-        /// The beginning of it, up to some txn.
+        /// A prefix of the history is recovered.
         PREFIX,
     }
 
     private final List<LoggedTxn> history = history();
 
-    /// The tree after so many txns.
+    /// The tree after as many txns as the index.
     private final List<Tree> trees = IntStream.rangeClosed(0, history.size())
             .mapToObj(count -> TreeState.after(history.subList(0, count)))
             .toList();
@@ -85,7 +84,7 @@ class DamageTest {
         return disk;
     }
 
-    /// The same with another snapshot, of all of epoch 1.
+    /// Like {@link #logs}, with a second snapshot that covers all of epoch 1.
     private FaultyDisk logsAndSnapshot() {
         FaultyDisk disk = logs();
         try (DataDirectory data = open(disk)) {
@@ -119,9 +118,9 @@ class DamageTest {
 
     // ---- the outcome
 
-    /// Starts on what is left of the directory.
+    /// Recovers from the damaged directory.
     ///
-    /// @param file named in the sentence if the start is refused
+    /// @param file the file that the message must name if recovery fails
     private Outcome start(String what, FaultyDisk disk, String file) {
         try (DataDirectory data = open(disk)) {
             RecoveredState<Tree> loaded = data.load(new TreeState());
@@ -152,7 +151,7 @@ class DamageTest {
         }
     }
 
-    /// Flips every bit of `file`, and collects what comes of it for each kind of place in it.
+    /// Flips each bit of `file` in turn, and collects the outcomes by region of the file.
     private Map<String, EnumSet<Outcome>> flipAll(FaultyDisk good, String file, IntFunction<String> placeOf) {
         byte[] content = good.contentOf(FILES.resolve(file));
         Map<String, EnumSet<Outcome>> outcomes = new TreeMap<>();
@@ -167,7 +166,7 @@ class DamageTest {
         return outcomes;
     }
 
-    /// Cuts `file` at every byte.
+    /// Truncates `file` at each byte in turn.
     private Map<String, EnumSet<Outcome>> cutAll(FaultyDisk good, String file, IntFunction<String> placeOf) {
         byte[] content = good.contentOf(FILES.resolve(file));
         Map<String, EnumSet<Outcome>> outcomes = new TreeMap<>();
@@ -186,12 +185,12 @@ class DamageTest {
 
     // ---- bits of log files
 
-    /// Each record is sealed, so nothing that was complete once is taken for the end of the log.
+    /// Each record has a checksum, so a corrupted record is never taken for the end of the log.
     private static final Map<String, EnumSet<Outcome>> BITS_OF_A_LOG = Map.of(
             "header: magic", EnumSet.of(Outcome.REFUSED),
-            // Of no importance to anybody.
+            // The version is ignored.
             "header: version", EnumSet.of(Outcome.WHOLE),
-            // As if txns were missing in front of it; one that makes it a zxid of long ago says nothing.
+            // A higher zxid looks like missing txns. A zxid that the snapshot covers is not checked.
             "header: previous", EnumSet.of(Outcome.REFUSED, Outcome.WHOLE),
             "record: checksum", EnumSet.of(Outcome.REFUSED),
             "record: length", EnumSet.of(Outcome.REFUSED),
@@ -213,7 +212,7 @@ class DamageTest {
         byte[] content = disk.contentOf(FILES.resolve(NEWEST));
         disk.put(FILES.resolve(NEWEST), Arrays.copyOf(content, content.length + 700));
         Map<String, EnumSet<Outcome>> expected = new TreeMap<>(BITS_OF_A_LOG);
-        // Close to the last record it may be the trace of one that a crash has cut off.
+        // Near the last record, a flipped bit may look like a torn record.
         expected.put("padding", EnumSet.of(Outcome.REFUSED, Outcome.WHOLE));
         assertThat(flipAll(disk, NEWEST, logPlaces(disk, NEWEST))).isEqualTo(expected);
     }
@@ -234,7 +233,7 @@ class DamageTest {
         }
     }
 
-    /// Sessions, ACLs, znodes, seals, digest, last zxid: all of it is sealed.
+    /// Checksums cover all of it: sessions, ACLs, znodes, the digest and the last zxid.
     @Test
     void aBitOfTheOnlySnapshot() {
         assertThat(flipAll(installed(), SNAPSHOT, _ -> "any")).isEqualTo(Map.of("any", EnumSet.of(Outcome.REFUSED)));
@@ -246,7 +245,7 @@ class DamageTest {
         byte[] content = installed().contentOf(FILES.resolve(SNAPSHOT));
         String installing = "installing-" + SNAPSHOT;
         disk.put(FILES.resolve(installing), content);
-        // It takes the place of all that is there.
+        // The snapshot replaces all existing files.
         assertThat(start("undamaged", disk.copy(), installing)).isEqualTo(Outcome.PREFIX);
         assertThat(flipAll(disk, installing, _ -> "any")).isEqualTo(Map.of("any", EnumSet.of(Outcome.REFUSED)));
     }
@@ -277,7 +276,7 @@ class DamageTest {
         int size = disk.contentOf(FILES.resolve(SNAPSHOT)).length;
         int lastZxidBytes = Long.BYTES + SEAL_BYTES;
         int digestBytes = 2 * Long.BYTES + Integer.BYTES + SEAL_BYTES;
-        // Older releases stop behind one of the first two seals.
+        // Snapshots of older releases end after the first or the second seal.
         List<Integer> seals = List.of(size - lastZxidBytes, size - lastZxidBytes - digestBytes);
         assertThat(cutAll(disk, SNAPSHOT, cut -> seals.contains(cut) ? "behind a seal" : "elsewhere"))
                 .isEqualTo(
@@ -291,7 +290,7 @@ class DamageTest {
                     .as(file)
                     .isEqualTo(Map.of(
                             "all", EnumSet.of(Outcome.REFUSED),
-                            // As Apache writes it.
+                            // ZooKeeper's format.
                             "second line", EnumSet.of(Outcome.WHOLE),
                             "checksum", EnumSet.of(Outcome.REFUSED)));
         }
@@ -308,7 +307,7 @@ class DamageTest {
                 missing(logs(), Outcome.REFUSED, FIRST, MIDDLE),
                 missing(logs(), Outcome.REFUSED, "snapshot.0"),
                 missing(logs(), Outcome.REFUSED, "acceptedEpoch"),
-                // The last txn is of it.
+                // The last txn belongs to that epoch.
                 missing(logs(), Outcome.WHOLE, "currentEpoch"),
                 missing(logs(), Outcome.WITHOUT_PROMISES, "acceptedEpoch", "currentEpoch"),
                 missing(logs(), Outcome.REFUSED, FIRST, MIDDLE, NEWEST, "snapshot.0"),
@@ -339,7 +338,7 @@ class DamageTest {
         return Stream.of(
                 zeros(logs(), Outcome.REFUSED, FIRST),
                 zeros(logs(), Outcome.REFUSED, MIDDLE),
-                // Such is left of a file that was never synced.
+                // A file that was never synced can look like this.
                 zeros(logs(), Outcome.PREFIX, NEWEST),
                 zeros(logs(), Outcome.REFUSED, "snapshot.0"),
                 zeros(logs(), Outcome.REFUSED, "acceptedEpoch"),
@@ -372,7 +371,7 @@ class DamageTest {
                 }));
     }
 
-    // ---- places
+    // ---- regions of a log file
 
     private static IntFunction<String> logPlaces(FaultyDisk disk, String file) {
         ByteBuffer content = ByteBuffer.wrap(disk.contentOf(FILES.resolve(file)));

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The two directories themselves, on the real disk.
+/// Tests of the data and log directories, on the real disk.
 class DirectoriesTest {
     @TempDir
     Path root;

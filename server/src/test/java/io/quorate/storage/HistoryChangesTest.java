@@ -122,7 +122,7 @@ class HistoryChangesTest {
         MemoryDirectory directory = threeFiles();
         try (DataDirectory data = directory.open()) {
             Tree tree = data.load(new TreeState()).state();
-            // The snapshot thread is in the middle of its work when the storage thread truncates.
+            // The storage thread truncates while the snapshot thread is writing.
             TreeWithInterruption source = new TreeWithInterruption(tree, () -> {
                 try {
                     data.truncate(Zxid.of(1, 6));
@@ -230,7 +230,7 @@ class HistoryChangesTest {
         assertThat(directory.load().lastLogged()).isEqualTo(Zxid.of(1, 10));
     }
 
-    /// What a learner that was away has missed is sent to it only if that is shorter than a snapshot.
+    /// A lagging learner gets its missed txns only if they are smaller than a snapshot.
     @Test
     void olderLogFilesStayWhileTheyAreSmallerThanASnapshotAndLeadOn() {
         MemoryDirectory directory = fiveSnapshots();
@@ -242,7 +242,7 @@ class HistoryChangesTest {
         directory.snapshot();
         purge(directory, 1);
         assertThat(directory.logsAndSnapshots())
-                .as("the first file does not say what came before it")
+                .as("the first file does not record the previous zxid")
                 .containsExactly(
                         "log.100000003",
                         "log.100000005",

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// A start remembers the last txns of the log, however large they are, in a bounded amount of memory.
+/// Recovery keeps the last txns of the log in bounded memory, however large they are.
 final class LargeTxnsTest {
     private final MemoryDirectory directory = MemoryDirectory.fresh();
     private final List<LoggedTxn> log = new ArrayList<>();

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/// A data directory on a disk in memory, which tests open, close and tamper with.
+/// A data directory on an in-memory disk, which tests open, close and tamper with.
 final class MemoryDirectory {
     static final Path ROOT = Path.of("/data");
     static final Path FILES = ROOT.resolve("version-2");
@@ -27,7 +27,7 @@ final class MemoryDirectory {
         return new StorageSettings(0, 0, true, 100, 1 << 20, true, autocreateDatabase, trustEmptySnapshot);
     }
 
-    /// A directory with a fresh snapshot and the promise of many epochs.
+    /// A directory with an empty snapshot and accepted epoch 9.
     static MemoryDirectory fresh() {
         MemoryDirectory directory = new MemoryDirectory();
         directory.load();
@@ -45,7 +45,7 @@ final class MemoryDirectory {
         }
     }
 
-    /// Appends one small txn for each counter to a file of its own.
+    /// Appends one small txn per counter, in a new log file.
     void append(long epoch, long from, long to) {
         try (DataDirectory data = open()) {
             data.load(new TreeState());
@@ -56,14 +56,14 @@ final class MemoryDirectory {
         }
     }
 
-    /// Writes a snapshot of what is there.
+    /// Writes a snapshot of the current state.
     void snapshot() {
         try (DataDirectory data = open()) {
             data.writeSnapshot(data.load(new TreeState()).state());
         }
     }
 
-    /// As an operator does from outside.
+    /// Purges like an external `zkCleanup.sh`.
     void cleanUp(int retain) throws IOException {
         Purge purge = new Purge(disk, FILES, FILES, settings.maxRecordBytes(), retain);
         purge.verify();
@@ -99,7 +99,7 @@ final class MemoryDirectory {
         }
     }
 
-    /// Puts a log file with these txns there, whatever is there already.
+    /// Writes a log file with these txns, ignoring the existing files.
     void putLog(LoggedTxn... txns) {
         List<LoggedTxn> list = List.of(txns);
         disk.put(LogFile.named(FILES, list.getFirst().zxid()).path(), bytesOf(list));
@@ -120,7 +120,7 @@ final class MemoryDirectory {
         return new String(content(name), StandardCharsets.UTF_8);
     }
 
-    /// What an epoch file says, without its checksum.
+    /// The number in an epoch file, without its checksum.
     String epoch(String name) {
         return text(name).lines().findFirst().orElse("");
     }
@@ -157,10 +157,10 @@ final class MemoryDirectory {
         return zxids;
     }
 
-    /// A log file with records as they are, also in orders that the log itself would refuse.
+    /// The bytes of a log file with these txns, even in an order that `TxnLog` would reject.
     private static byte[] bytesOf(List<LoggedTxn> txns) {
         byte[] all = TornLogTest.logOf(txns.subList(0, 1));
-        // As in Apache's files, what came before is not told.
+        // As in ZooKeeper's files, the header has no previous zxid.
         Arrays.fill(all, Long.BYTES, LogFile.HEADER_BYTES, (byte) 0);
         for (LoggedTxn txn : txns.subList(1, txns.size())) {
             byte[] one = TornLogTest.logOf(List.of(txn));

@@ -29,9 +29,9 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// The storage of one server through several processes, each of which ends in its own way: random orders, snapshots
-/// during whose writing more orders are carried out, purges, on a disk that fails. After each end the next start is
-/// compared with the book; so is, now and then, the start that a power failure at this very moment would lead to.
+/// Runs one server's storage through several processes on a failing disk: random commands, snapshots that are
+/// interleaved with further commands, and purges. After each process ends, recovery is checked against the
+/// {@link DurabilityModel}. At random points, so is recovery from a power loss at that moment.
 final class RandomLife {
     private static final Path DATA = Path.of("/data");
     private static final Path LOGS = Path.of("/logs");
@@ -57,10 +57,10 @@ final class RandomLife {
     private @Nullable StorageWork work;
     private int serial;
 
-    /// Where the history that was installed last began to differ.
+    /// The last zxid that the most recently installed history shares with the previous one.
     private Zxid shared = Zxid.ZERO;
 
-    /// How often what has happened, so that a test can tell that all of it has.
+    /// Counts the events, so that a test can check that each kind has occurred.
     static final class Tally {
         int truncated;
         int refused;
@@ -105,7 +105,7 @@ final class RandomLife {
             try {
                 liveFor(random.nextInt(1, 40));
                 close();
-                situation += " after a proper end";
+                situation += " after a clean shutdown";
             } catch (Stopped stopped) {
                 tally.ended++;
                 situation += " after " + stopped.getMessage();
@@ -123,7 +123,7 @@ final class RandomLife {
 
     private void name(String situation) throws IOException {
         start(situation);
-        // What a start has reported is a promise.
+        // The recovered state must be durable.
         disk.crash(random, Unsynced.LOST);
         start(situation + ", started twice");
         disk.crash(random, Unsynced.LOST);
@@ -165,7 +165,7 @@ final class RandomLife {
         }
     }
 
-    /// Starts that come to nothing, for lack of power or room.
+    /// Starts that fail because of a power loss or a full disk.
     private void startInTrouble() {
         for (int tries = random.nextInt(3); tries > 0; tries--) {
             disk.loseInsideOperation(random.nextInt(1, 15));
@@ -244,7 +244,7 @@ final class RandomLife {
         }
     }
 
-    /// The storage thread works on while the snapshot thread is in the middle of something.
+    /// Lets the storage thread run between the snapshot thread's disk operations.
     private void letInterrupt(int oneIn) {
         if (oneIn == 0) {
             disk.interruptedBy(null);
@@ -280,12 +280,12 @@ final class RandomLife {
         }
     }
 
-    /// Only of what is committed is a snapshot ever taken, and that is never given up.
+    /// A server snapshots only committed state, which is never truncated.
     private void forgetSnapshotsAfter(Zxid zxid) {
         snapshots.removeIf(tree -> tree.zxid().isAfter(zxid));
     }
 
-    /// Only what is not there, or what no snapshot is old enough for, may be refused.
+    /// A truncation may be refused only if the zxid is missing, or no snapshot is old enough.
     private void checkRefusal(Zxid zxid) {
         try {
             boolean couldBegin = disk.copy().list(DATA.resolve("version-2")).stream()
@@ -299,7 +299,7 @@ final class RandomLife {
         }
     }
 
-    /// What has been answered is there even if the power goes at once.
+    /// Checks that the acknowledged state survives an immediate power loss.
     private void checkCopy(Event event) {
         FaultyDisk copy = disk.copy();
         copy.crash(random, random.nextBoolean() ? Unsynced.LOST : Unsynced.EITHER);
@@ -307,7 +307,7 @@ final class RandomLife {
         book.checkFound(name + ", copied after " + event, found);
     }
 
-    // ---- what is asked for
+    // ---- random commands
 
     private List<Effect.StorageOrder> orders() {
         List<Effect.StorageOrder> orders = new ArrayList<>();
@@ -333,7 +333,8 @@ final class RandomLife {
                     }
                 }
                 case 4 -> {
-                    // As a server that looks for a leader does, before it may be told to cut.
+                    // A server that looks for a leader saves its epochs before it can receive a
+                    // TRUNC.
                     orders.add(new Effect.SaveEpochs(
                             accepted, Math.max(current, end.zxid().epoch())));
                     orders.add(new Effect.TruncateLog(somewhere()));
@@ -352,7 +353,7 @@ final class RandomLife {
                 }
                 default -> {
                     for (int txns = random.nextInt(1, 5); txns > 0; txns--) {
-                        // Nothing of an epoch is logged that has not been promised.
+                        // Txns are logged only for accepted epochs.
                         LoggedTxn txn = txn(next(end.zxid(), accepted));
                         orders.add(new Effect.Append(txn));
                         end = end.then(txn);
@@ -377,7 +378,7 @@ final class RandomLife {
         return durable.get(near).zxid();
     }
 
-    /// What a leader may have that shares a part of this history.
+    /// The state of a leader that shares a prefix of this history.
     private Tree anotherHistory(long epoch) {
         List<Moment> durable = book.durable();
         Moment end = durable.get(random.nextInt(durable.size()));
@@ -393,7 +394,7 @@ final class RandomLife {
         return end.tree();
     }
 
-    /// No two are the same, so that one that was given up is known when it reappears.
+    /// Each txn is unique, so a truncated txn is recognized if it reappears.
     private LoggedTxn txn(Zxid zxid) {
         serial++;
         String content = random.nextInt(5) == 0 ? "long ".repeat(random.nextInt(400)) : "";

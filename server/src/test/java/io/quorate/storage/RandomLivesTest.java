@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/// Storage through many lives, by the code that a server's storage thread runs.
+/// Runs random workloads through the code of a server's storage thread.
 class RandomLivesTest {
     private static final int SEEDS = Integer.getInteger("quorate.storage.lives", 100);
 

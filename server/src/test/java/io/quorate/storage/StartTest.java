@@ -12,11 +12,11 @@ import java.util.List;
 import org.assertj.core.api.ThrowableAssertAlternative;
 import org.junit.jupiter.api.Test;
 
-/// What a start finds, and when it refuses.
+/// What recovery finds, and when it refuses to start.
 class StartTest {
     private static final Path MARKER = MemoryDirectory.ROOT.resolve("initialize");
 
-    // ---- nothing there
+    // ---- an empty directory
 
     @Test
     void anEmptyDirectoryBecomesANewDatabase() {
@@ -119,7 +119,7 @@ class StartTest {
         directory.putLog(Txns.at(1, 1), Txns.at(1, 2), Txns.at(1, 4));
         refused(directory)
                 .withMessageContaining("log.100000001")
-                .withMessageContaining("0x100000004 although 0x100000002 comes before")
+                .withMessageContaining("0x100000004 after 0x100000002: txns are missing")
                 .withMessageContaining("at byte ");
     }
 
@@ -127,7 +127,7 @@ class StartTest {
     void aHoleBetweenSnapshotAndLogIsRefused() {
         MemoryDirectory directory = MemoryDirectory.fresh();
         directory.putLog(Txns.at(1, 2));
-        refused(directory).withMessageContaining("0x100000002 although 0x0 comes before");
+        refused(directory).withMessageContaining("0x100000002 after 0x0: txns are missing");
     }
 
     @Test
@@ -135,7 +135,7 @@ class StartTest {
         MemoryDirectory directory = MemoryDirectory.fresh();
         directory.putLog(Txns.at(1, 1));
         directory.putLog(Txns.at(2, 2));
-        refused(directory).withMessageContaining("0x200000002 although 0x100000001 comes before");
+        refused(directory).withMessageContaining("0x200000002 after 0x100000001: txns are missing");
     }
 
     @Test
@@ -161,7 +161,7 @@ class StartTest {
         refused(directory).withMessageContaining("a second txn 0x100000002");
     }
 
-    /// A server would go on in a file that is read before this one at the next start.
+    /// Otherwise the server would continue in a new file that sorts before this one at the next start.
     @Test
     void aFileWhoseNameIsNotItsFirstTxnIsRefused() {
         MemoryDirectory directory = MemoryDirectory.fresh();
@@ -191,7 +191,7 @@ class StartTest {
         refused(directory).withMessageContaining("cannot be read").withMessageContaining("at byte 16");
     }
 
-    // ---- what peers are offered
+    // ---- recent txns for learners
 
     @Test
     void recentTxnsReachBehindTheSnapshotWithinItsEpoch() {
@@ -267,7 +267,7 @@ class StartTest {
         directory.damage("snapshot.100000006");
         refused(directory)
                 .withMessageContaining("snapshot.100000006 in ")
-                .withMessageContaining("does not lead from the snapshot at 0x0 past it");
+                .withMessageContaining("the log after the older snapshot at 0x0 does not reach it");
     }
 
     @Test
@@ -276,7 +276,7 @@ class StartTest {
         directory.append(1, 1, 4);
         directory.snapshot();
         byte[] whole = directory.content("snapshot.100000004");
-        // Apache writes under the final name, and before its log is durable.
+        // ZooKeeper writes a snapshot under its final name, and before its log is durable.
         directory.disk.put(
                 MemoryDirectory.FILES.resolve("snapshot.100000009"), Arrays.copyOf(whole, whole.length - 40));
         assertThat(directory.load().lastLogged()).isEqualTo(Zxid.of(1, 4));
@@ -332,7 +332,7 @@ class StartTest {
         MemoryDirectory directory = MemoryDirectory.fresh();
         directory.putLog(Txns.at(4, 1));
         directory.write("acceptedEpoch", "3");
-        refused(directory).withMessageContaining("/data/version-2/acceptedEpoch says 3, expected at least 4");
+        refused(directory).withMessageContaining("/data/version-2/acceptedEpoch contains 3, expected at least 4");
     }
 
     @Test
@@ -354,7 +354,7 @@ class StartTest {
         String changed = directory.text("currentEpoch").replaceFirst("5", "7");
         directory.write("currentEpoch", changed);
         refused(directory)
-                .withMessageContaining("/data/version-2/currentEpoch says '7'")
+                .withMessageContaining("/data/version-2/currentEpoch contains '7'")
                 .withMessageContaining("checksum");
         directory.write("currentEpoch", "7");
         directory.load();
@@ -366,9 +366,9 @@ class StartTest {
         directory.delete("snapshot.0");
         refused(directory)
                 .withMessageContaining("neither a snapshot in /data/version-2 nor a log")
-                .withMessageContaining("promised epoch 9");
+                .withMessageContaining("accepted epoch 9");
         directory.disk.put(MARKER, new byte[0]);
-        refused(directory).withMessageContaining("promised epoch 9");
+        refused(directory).withMessageContaining("accepted epoch 9");
     }
 
     @Test
@@ -379,8 +379,8 @@ class StartTest {
         directory.append(2, 1, 3);
         directory.delete("log.100000005");
         refused(directory)
-                .withMessageContaining("log.200000001 was begun when the log ended at 0x100000007")
-                .withMessageContaining("what is left of the log before it ends at 0x100000004");
+                .withMessageContaining("log.200000001 was created when the log ended at 0x100000007")
+                .withMessageContaining("the earlier files end at 0x100000004");
     }
 
     @Test
@@ -388,7 +388,7 @@ class StartTest {
         MemoryDirectory directory = MemoryDirectory.fresh();
         directory.write("acceptedEpoch", "3");
         directory.write("currentEpoch", "5");
-        refused(directory).withMessageContaining("/data/version-2/acceptedEpoch says 3, expected at least 5");
+        refused(directory).withMessageContaining("/data/version-2/acceptedEpoch contains 3, expected at least 5");
     }
 
     @Test
@@ -396,7 +396,7 @@ class StartTest {
         for (String text : List.of("", "one", "-1", "99999999999999999999")) {
             MemoryDirectory directory = MemoryDirectory.fresh();
             directory.write("currentEpoch", text);
-            refused(directory).withMessageContaining("/data/version-2/currentEpoch says '" + text + "'");
+            refused(directory).withMessageContaining("/data/version-2/currentEpoch contains '" + text + "'");
         }
     }
 

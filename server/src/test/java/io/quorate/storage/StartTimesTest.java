@@ -7,7 +7,7 @@ import io.quorate.storage.memory.FaultyDisk;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/// Each start has a time of its own, from which ids of sessions are made.
+/// Each start gets a unique time, from which session ids are derived.
 class StartTimesTest {
     private static final long NOON = 1_767_268_800_000L;
     private static final long MOST_IDS_OF_ONE_MILLISECOND = 65_536;

@@ -14,15 +14,15 @@ import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/// Everything that a server does to its storage, step by step, with the book of what was promised;
-/// and the check whether a start keeps it.
+/// A fixed workload with every storage operation. It tracks what was acknowledged, and checks that recovery
+/// finds it.
 final class StorageLife {
     private static final Path DATA = Path.of("/data");
     private static final Path LOGS = Path.of("/logs");
     private static final StorageSettings SETTINGS =
             new StorageSettings(4096, 6000, true, 5, 1 << 16, true, true, false);
 
-    /// A history that a start may find: some beginning of `txns` that reaches `atLeast`.
+    /// The histories that recovery may find: any prefix of `txns` that reaches `atLeast`.
     private record Possible(List<LoggedTxn> txns, Zxid atLeast) {
         boolean includes(Zxid last) {
             return !atLeast.isAfter(last)
@@ -50,7 +50,7 @@ final class StorageLife {
         return disk;
     }
 
-    /// A whole life.
+    /// Runs the whole workload.
     void run() {
         start();
         saveEpochs(1, 1);
@@ -82,15 +82,15 @@ final class StorageLife {
         append(3, 13, 13, "end");
     }
 
-    /// Starts the server and loads.
+    /// Opens the directory and recovers.
     RecoveredState<Tree> start() {
         DataDirectory opened = DataDirectory.open(disk, DATA, LOGS, SETTINGS);
         data = opened;
         return opened.load(new TreeState());
     }
 
-    /// Starts it, compares what it finds with the book, takes the power away at once, and starts
-    /// again: what a start has reported, it has promised.
+    /// Recovers and checks the state, then cuts the power and recovers again: the recovered state must be
+    /// durable.
     void checkStart(String situation) {
         Zxid found = checkFound(situation, start());
         disk.crash(new Random(1), Unsynced.LOST);
@@ -122,7 +122,7 @@ final class StorageLife {
         EpochFiles epochs = data().epochs();
         assertThat(epochs.accepted()).as(situation).isBetween(acceptedPromised, acceptedTried);
         assertThat(epochs.current()).as(situation).isBetween(currentPromised, Math.max(currentTried, last.epoch()));
-        // What has been reported is a promise from now on.
+        // The recovered epochs must survive from now on.
         acceptedPromised = epochs.accepted();
         currentPromised = epochs.current();
         checkNames(situation, found);
@@ -134,7 +134,7 @@ final class StorageLife {
             assertThat(name).as(situation).matches("snapshot\\.[0-9a-f]+|(accepted|current)Epoch");
         }
         if (found.txns.contains(OTHERS_FIRST)) {
-            // Nothing of the own history is left that the leader's snapshot replaced.
+            // No file of the history that the leader's snapshot replaced is left.
             assertThat(names(LOGS)).as(situation).noneMatch(name -> name.matches("log\\.[12].*"));
         }
     }
@@ -204,7 +204,7 @@ final class StorageLife {
         currentPromised = current;
     }
 
-    /// What a leader has whose epochs 1 and 2 ended otherwise than ours.
+    /// The history of a leader whose epochs 1 and 2 ended differently from this server's.
     private static List<LoggedTxn> otherHistory() {
         List<LoggedTxn> txns = new ArrayList<>();
         txns.add(OTHERS_FIRST);

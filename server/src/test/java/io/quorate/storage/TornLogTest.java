@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What a start makes of the end of the log. Each case takes the bytes of a good log, does
-/// something to them and loads them from a disk in memory.
+/// Recovery from a torn or damaged end of the log. Each test modifies the bytes of a valid log, and loads them
+/// from an in-memory disk.
 class TornLogTest {
     private static final Path DIRECTORY = Path.of("/data");
     private static final Path LOG = Path.of("/data/version-2/log.100000001");
@@ -112,7 +112,8 @@ class TornLogTest {
         }
     }
 
-    /// A record begins with four zeros; where a sector ends behind them it must not be taken for a missing one.
+    /// A record starts with four zeros. If a sector ends right after them, it must not be taken for a lost
+    /// sector.
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 8, 12})
     void norDoesOneAtTheEdgeOfASector(int bytesBefore) {
@@ -124,7 +125,7 @@ class TornLogTest {
         }
     }
 
-    /// What clients write may well be zeros, and look as if sectors were missing.
+    /// A client's data may be all zeros, which looks like lost sectors.
     @Test
     void norDoesOneInATxnFullOfZeros() {
         LoggedTxn zeros = Txns.create(Zxid.of(1, 2), "/zeros", "\0".repeat(2000));

@@ -9,7 +9,7 @@ import io.quorate.tree.Tree;
 import java.util.Iterator;
 import java.util.Map;
 
-/// A tree during whose writing something happens.
+/// A tree that runs `interruption` while it is being written to a snapshot.
 record TreeWithInterruption(Tree tree, Runnable interruption) implements SnapshotSource {
     @Override
     public Zxid zxid() {

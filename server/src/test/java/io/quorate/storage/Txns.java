@@ -23,7 +23,7 @@ public final class Txns {
 
     private Txns() {}
 
-    /// A small create of its own path.
+    /// A small create txn with a unique path.
     public static LoggedTxn at(Zxid zxid) {
         return create(zxid, "/t" + zxid, "data of " + zxid);
     }
@@ -44,7 +44,7 @@ public final class Txns {
         return TxnCodec.seal(new TxnHeader(SESSION, (int) zxid.counter(), zxid, TIME_MILLIS), txn, null);
     }
 
-    /// A history with every kind of txn, beginning with the first of `epoch`, with right digests.
+    /// A history with every kind of txn and correct digests, starting at the first zxid of `epoch`.
     static List<LoggedTxn> everyKind(long epoch) {
         List<Acl> ours = List.of(new Acl(Acl.ALL, new Identity("digest", "me:secret")));
         List<Txn> txns = List.of(

@@ -1,7 +1,6 @@
-/// Tests of what survives. They run on the real disk where Apache's own classes are the oracle or
-/// the test is about bytes in files, and on a disk that forgets where the power goes. What a
-/// newcomer gets wrong: a state that was loaded says little; it must be the state of an exact
-/// prefix of what was appended, and no shorter than what was promised.
+/// Tests of durability. They use the real disk to compare with ZooKeeper's classes or to check bytes in files,
+/// and an in-memory disk to simulate power loss. A successful load is not enough: the state must match an exact
+/// prefix of the appended txns, and include all acknowledged ones.
 @NullMarked
 package io.quorate.storage;
 

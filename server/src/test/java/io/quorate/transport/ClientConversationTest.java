@@ -29,7 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// The test is the replica: it hears events and says messages.
+/// The test plays the replica: it receives events and sends messages.
 final class ClientConversationTest {
     private static final Request PING = new Request.Bare(OpCode.PING);
     private static final Stat STAT = new Stat(1, 1, 0, 0, 0, 0, 0, 0, 0, 0, 1);
@@ -87,7 +87,7 @@ final class ClientConversationTest {
         start(TransportSettings.defaults());
         try (RawClient client = new RawClient(port)) {
             ConnectionId connection = open(client);
-            // The client goes on talking, so bytes that nobody will read have arrived when the server closes.
+            // The client keeps sending, so the server has unread input when it closes.
             client.send(RawClient.request(1, PING));
             mailbox.next(Event.ClientRequest.class);
             byte[] large = new byte[3 << 20];
@@ -117,7 +117,7 @@ final class ClientConversationTest {
                     .isZero();
             assertThat(client.isClosedSilently()).isTrue();
             client.leave();
-            // The request behind the handshake has not been passed on.
+            // The request after the handshake was not dispatched.
             mailbox.next(Event.ClientGone.class);
         }
     }
@@ -273,7 +273,7 @@ final class ClientConversationTest {
             assertThat(mailbox.nextIfAny()).isNull();
             say(one, pong(1));
             assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(3);
-            // A place is also made by who leaves.
+            // A disconnect also frees capacity.
             first.send(RawClient.request(4, PING));
             while (listener.table().limits().waits() == 1) {
                 Thread.onSpinWait();
@@ -431,7 +431,7 @@ final class ClientConversationTest {
         }
     }
 
-    // ---- being looked at
+    // ---- statistics
 
     @Test
     void tableShowsWhatHasPassed() throws Exception {

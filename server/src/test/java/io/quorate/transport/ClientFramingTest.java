@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Sockets say bytes, well-formed or not, and the inbox shows what was understood.
+/// Sockets send valid and invalid bytes, and the inbox shows what was decoded.
 final class ClientFramingTest {
     private static final int MAX_FRAME_BYTES = 4096;
     private static final Request PING = new Request.Bare(OpCode.PING);
@@ -97,7 +97,8 @@ final class ClientFramingTest {
             eager.send(
                     RawClient.together(RawClient.handshake(), RawClient.request(1, PING), RawClient.request(2, PING)));
             ConnectionId connection = mailbox.next(Event.ClientHandshake.class).connection();
-            // Whatever was to be heard of the eager one has been heard once the other one is.
+            // Once the other client's handshake arrives, all input of the eager client has been
+            // processed.
             other.send(RawClient.handshake());
             mailbox.next(Event.ClientHandshake.class);
 

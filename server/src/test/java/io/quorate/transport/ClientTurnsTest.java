@@ -32,8 +32,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// Several clients have asked much before their event loop comes to look at its sockets. What is counted is how much
-/// the replica hears of some of them before it has heard each.
+/// Several clients send many requests before their event loop polls its sockets. The test counts how many
+/// requests reach the replica until it has one from each client.
 final class ClientTurnsTest {
     private static final int CLIENTS = 5;
     private static final int REQUESTS = 4000;
@@ -65,8 +65,8 @@ final class ClientTurnsTest {
         loops.close();
     }
 
-    /// Without turns the replica would hear of each client as much as may be under way before it hears the next. A
-    /// turn is 64 requests, but several small pieces may be read in one: about 256 of each client are heard.
+    /// Without turns, each client would fill its limit of outstanding requests before the next is read. A turn
+    /// is 64 requests, but several reads may occur in a row, so about 256 arrive from each client.
     @Test
     void whoAsksWaitsForATurnOfEachOfTheOthersAndNotForAllTheyAsk() throws Exception {
         for (int i = 0; i < CLIENTS; i++) {
@@ -112,7 +112,7 @@ final class ClientTurnsTest {
         clients.add(client);
         client.send(RawClient.handshake());
         client.readFrame();
-        // Until its answers are known to be short, it may not have much under way.
+        // A client may have only a few requests in flight until its replies are known to be small.
         for (int i = 0; i < SMALL_TALK; i++) {
             client.send(RawClient.request(1, PING));
             client.readFrame();
@@ -129,7 +129,7 @@ final class ClientTurnsTest {
                         new ServerMessage.Reply(request.xid(), new Zxid(1), ErrorCode.OK, new Response.Empty()));
             }
             default -> {
-                // Somebody has left.
+                // A client has disconnected.
             }
         }
     }

@@ -27,9 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The stock election, in this JVM, is one of two servers; the other is the port with a test that
-/// votes as the stock one does. It can only decide if both hear each other, whichever of them has
-/// to dial.
+/// An election between ZooKeeper's own code, in this JVM, and an `ElectionPort` for which the test votes. It
+/// succeeds only if notifications flow in both directions, whichever side has to dial.
 final class ElectionWithZooKeeperTest {
     private static final long SELF = 5;
 
@@ -51,7 +50,7 @@ final class ElectionWithZooKeeperTest {
                 CompletableFuture<org.apache.zookeeper.server.quorum.Vote> decided = new CompletableFuture<>();
                 var _ = looking.submit(() -> decided.complete(election.lookForLeader()));
 
-                // Agrees with whatever the stock server proposes.
+                // Vote for the candidate that ZooKeeper proposes.
                 Event.NotificationReceived received = mailbox.nextOf(Event.NotificationReceived.class);
                 assertThat(received.from()).isEqualTo(new ServerId(stock));
                 assertThat(received.notification().state()).isEqualTo(ServerState.LOOKING);

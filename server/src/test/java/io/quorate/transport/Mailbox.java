@@ -8,13 +8,13 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// An inbox that a test empties.
+/// An inbox from which a test takes the events.
 public final class Mailbox implements Inbox {
     private final LinkedBlockingQueue<Event> events = new LinkedBlockingQueue<>();
 
     private volatile CompletableFuture<?> taking = CompletableFuture.completedFuture(true);
 
-    /// What closed connections have asked counts as waiting until `done`.
+    /// Treats the requests of closed connections as queued until `done` completes.
     public void holdUntil(CompletableFuture<?> done) {
         taking = done;
     }
@@ -30,8 +30,8 @@ public final class Mailbox implements Inbox {
         events.add(event);
     }
 
-    /// The next event, which must be of this type. That bytes have moved may be said at any time, and is passed over
-    /// unless it is asked for.
+    /// The next event, which must have this type. `BytesMoved` can occur at any time, and is skipped unless
+    /// requested.
     public <E extends Event> E next(Class<E> type) throws InterruptedException {
         Event event = events.poll(20, TimeUnit.SECONDS);
         while (event instanceof Event.BytesMoved && !type.isInstance(event)) {
@@ -41,7 +41,7 @@ public final class Mailbox implements Inbox {
         return type.cast(event);
     }
 
-    /// The next event of this type; others are passed over.
+    /// The next event of this type; skips all others.
     public <E extends Event> E nextOf(Class<E> type) throws InterruptedException {
         while (true) {
             Event event = events.poll(20, TimeUnit.SECONDS);
@@ -52,7 +52,7 @@ public final class Mailbox implements Inbox {
         }
     }
 
-    /// The next event if there is one by then.
+    /// The next event; null if none arrives within `millis`.
     @Nullable
     public Event nextIfAny(int millis) throws InterruptedException {
         return events.poll(millis, TimeUnit.MILLISECONDS);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Addresses that come late, and servers that get others while they run.
+/// Addresses that can be bound only later, and servers whose addresses change at runtime.
 final class MovingPortsTest {
     private static final InetAddress OWN = InetAddress.getLoopbackAddress();
     private static final InetSocketAddress UNKNOWN = InetSocketAddress.createUnresolved("no-such-host.invalid", 3888);
@@ -59,7 +59,7 @@ final class MovingPortsTest {
         hears(mailbox, late);
     }
 
-    /// Whether the peer dials for good or only to be dialled.
+    /// Covers both a peer whose connection is kept, and one that is dialed back.
     @ParameterizedTest
     @ValueSource(longs = {1, 3})
     void whoMovesIsFoundWhereItIs(long id) throws Exception {
@@ -82,13 +82,13 @@ final class MovingPortsTest {
         other.notify(new ServerId(2), saying(2));
         Event.NotificationReceived heard;
         do {
-            // The last word may be said again on a new connection.
+            // The last notification may be resent on a new connection.
             heard = mailbox.nextOf(Event.NotificationReceived.class);
         } while (heard.notification().equals(saying(1)));
         assertThat(heard.notification()).isEqualTo(saying(2));
     }
 
-    /// It was away when the others learnt where it is to be, and where they are themselves.
+    /// The server was down during the reconfiguration that changed its own and its peer's address.
     @ParameterizedTest
     @ValueSource(longs = {1, 3})
     void whoDoesNotKnowThatItHasMovedIsFoundWhereItWas(long id) throws Exception {
@@ -106,7 +106,7 @@ final class MovingPortsTest {
                 .isEqualTo(saying(5));
     }
 
-    /// Each has to give up its port before the other one can have it.
+    /// Each server must release its port before the other can bind it.
     @Test
     void twoServersExchangeTheirPorts() throws Exception {
         Mailbox ones = new Mailbox();
@@ -145,10 +145,10 @@ final class MovingPortsTest {
         leader.acceptLearners(false);
         assertThat(isOpen(after)).isFalse();
         leader.listenAt(List.of(before), List.of());
-        assertThat(isOpen(before)).as("nobody is wanted").isFalse();
+        assertThat(isOpen(before)).as("learners are not accepted").isFalse();
     }
 
-    // ----
+    // ---- helpers
 
     private QuorumPort quorum(SocketLoops loops, InetSocketAddress address, Mailbox mailbox) {
         QuorumPort port = new QuorumPort(loops, QuorumSettings.listeningOn(address), mailbox, _ -> {
@@ -171,7 +171,7 @@ final class MovingPortsTest {
         return port;
     }
 
-    /// Somebody new finds whoever has this mailbox at `address`, now or soon.
+    /// Checks that a new peer reaches the owner of `mailbox` at `address`, retrying until the port is open.
     private static void hears(Mailbox mailbox, InetSocketAddress address) throws Exception {
         long stranger = 10L + address.getPort();
         for (int attempt = 1; ; attempt++) {

@@ -15,7 +15,7 @@ import org.apache.jute.BinaryOutputArchive;
 import org.apache.jute.Record;
 import org.apache.zookeeper.proto.ConnectRequest;
 
-/// A client made of a socket: it says whatever bytes a test wants.
+/// A client on a plain socket, which sends any bytes that a test wants.
 public final class RawClient implements AutoCloseable {
     private final Socket socket;
     private final DataInputStream in;
@@ -45,12 +45,12 @@ public final class RawClient implements AutoCloseable {
         return frame;
     }
 
-    /// Everything up to the end that the server makes.
+    /// Reads until the server closes the connection.
     String readToTheEnd() throws IOException {
         return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     }
 
-    /// Whether the server ends the connection without a word; a reset counts as well as an end.
+    /// Whether the server closes or resets the connection without sending anything.
     boolean isClosedSilently() throws IOException {
         try {
             return in.read() < 0;
@@ -59,7 +59,7 @@ public final class RawClient implements AutoCloseable {
         }
     }
 
-    /// Hangs up before the end of the test.
+    /// Disconnects before the end of the test.
     void leave() throws IOException {
         socket.close();
     }
@@ -71,7 +71,7 @@ public final class RawClient implements AutoCloseable {
 
     // ---- bytes
 
-    /// The handshake of a new session as the stock classes write it.
+    /// The handshake for a new session, encoded by ZooKeeper's classes.
     public static byte[] handshake() {
         return framed(new ConnectRequest(0, 0, 30_000, 0, new byte[16], false));
     }

@@ -12,7 +12,7 @@ import java.net.SocketException;
 import java.util.Arrays;
 import java.util.List;
 
-/// A server on the election port made of a socket.
+/// An election peer on a plain socket.
 public final class RawPeer implements AutoCloseable {
     private static final int PIECE_BYTES = 4096;
 
@@ -36,7 +36,7 @@ public final class RawPeer implements AutoCloseable {
         socket.getOutputStream().write(bytes);
     }
 
-    /// What the other side says of itself, which must arrive in one piece: ZooKeeper reads the address at one go.
+    /// Reads the hello, which must arrive in one piece, because ZooKeeper reads the address with a single call.
     public ElectionCodec.Hello readHello() throws IOException {
         byte[] piece = new byte[PIECE_BYTES];
         int read = Math.max(0, pieces.read(piece));

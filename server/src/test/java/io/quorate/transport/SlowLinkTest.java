@@ -23,7 +23,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// What the replica hears of a peer that takes long over a message. The peer is a socket of the test.
+/// The events that the replica gets while a peer is slow to transfer a message. A test socket plays the peer.
 final class SlowLinkTest {
     private static final LinkId DIALLED = new LinkId(-1);
     private static final InetSocketAddress ANYWHERE = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
@@ -74,7 +74,7 @@ final class SlowLinkTest {
         }
     }
 
-    /// Signs are rare on purpose, so it takes some bytes until there is another one.
+    /// Progress events are rate-limited, so the next one takes several writes.
     private void sendSessionsUntilNoticed(Socket leader) throws IOException, InterruptedException {
         JuteWriter out = new JuteWriter();
         out.writeInt(Integer.MAX_VALUE);
@@ -90,7 +90,7 @@ final class SlowLinkTest {
         assertThat(next).isEqualTo(new Event.BytesMoved(DIALLED));
     }
 
-    /// The system takes some megabytes for a process that has stopped; only one that lives reads them.
+    /// The OS buffers megabytes even for a stopped process, but only a live process reads them.
     @Test
     void whoReadsWhatHasWaitedIsAlive() throws Exception {
         port.acceptLearners(true);

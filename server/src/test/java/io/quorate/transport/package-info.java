@@ -1,5 +1,5 @@
-/// Tests of the sockets, over loopback and real sockets. What a newcomer gets wrong: nothing here waits by the clock; a
-/// test that must show that something does not happen lets something else happen behind it on the same event loop.
+/// Tests of the transport, with real sockets on loopback. To show that something does not happen, prefer not to
+/// wait for a time: trigger a later event on the same event loop, and wait for that.
 @NullMarked
 package io.quorate.transport;
 

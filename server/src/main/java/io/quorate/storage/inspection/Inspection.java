@@ -29,10 +29,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeSet;
 
-/// Looks at each file of a data directory, sound or not, and changes nothing. For those who want to
-/// know what is wrong with it; a start asks only whether something is.
+/// Examines each file of a data directory, intact or not, and changes nothing. Recovery stops at the first
+/// problem; this class lets tools report all of them.
 ///
-/// While a server writes to the directory, the end of the newest log file is a moving thing.
+/// While a server is writing, the end of the newest log file keeps changing.
 public final class Inspection {
     private final Disk disk;
     private final int maxRecordBytes;
@@ -92,7 +92,7 @@ public final class Inspection {
         return summaries;
     }
 
-    /// The newest snapshot of `directory` that was finished. Nothing else of it is looked at.
+    /// The newest complete snapshot of `directory`. Its content is not verified.
     public Optional<SnapshotFile> newestSnapshot(Path directory) throws IOException {
         for (SnapshotFile file : SnapshotFile.in(disk, directory)) {
             if (file.wasFinished(disk)) {
@@ -122,7 +122,7 @@ public final class Inspection {
         return number(directory, EpochFiles.ACCEPTED);
     }
 
-    /// The epoch whose history it has adopted.
+    /// The epoch whose history the server has adopted.
     public NumberSummary currentEpoch(Path directory) throws IOException {
         return number(directory, EpochFiles.CURRENT);
     }
@@ -136,7 +136,7 @@ public final class Inspection {
         }
     }
 
-    /// What crashes left in `directory`, which nothing will ever read.
+    /// The temporary files that crashes have left in `directory`. They are never read.
     public List<String> leftovers(Path directory) throws IOException {
         TreeSet<String> names = new TreeSet<>();
         for (String name : disk.list(directory)) {
@@ -147,7 +147,7 @@ public final class Inspection {
         return List.copyOf(names);
     }
 
-    /// Whether `name` is one that this server or Apache's gives to a file in a data directory.
+    /// Whether Quorate or ZooKeeper uses `name` for a file in a data directory.
     public static boolean isKnown(String name) {
         return isLog(name)
                 || isSnapshot(name)
@@ -163,7 +163,7 @@ public final class Inspection {
                         .contains(name.endsWith(".tmp") ? name.substring(0, name.length() - 4) : name);
     }
 
-    /// Whether it is a snapshot from a leader or an operator that is about to replace everything.
+    /// Whether `name` is a snapshot whose installation is not complete.
     public static boolean isInstallation(String name) {
         return Installation.isUnderWay(name);
     }
@@ -176,12 +176,12 @@ public final class Inspection {
         return name.startsWith(SnapshotFile.PREFIX);
     }
 
-    /// Whether it is a file from before an operator has restored something.
+    /// Whether `name` is an old file that was kept when an operator restored a snapshot.
     public static boolean isReplaced(String name) {
         return Installation.isReplaced(name);
     }
 
-    /// The file that a running server of ours holds a lock on.
+    /// The file that a running Quorate server locks.
     public static Path lockFile(Path directory) {
         return directory.resolve(DataDirectory.LOCK);
     }
@@ -196,7 +196,7 @@ public final class Inspection {
         new NumberFile(disk, directory, name.toString()).write(epoch);
     }
 
-    /// Reads a snapshot only for how far it reaches.
+    /// Finds the highest zxid whose changes a snapshot may contain.
     private static final class Reach implements SnapshotSink {
         private Zxid reaches;
 

@@ -4,10 +4,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/// What a file with one number says.
+/// The content of a file that holds one number.
 ///
-/// @param number empty if there is no such file, or if it says something else
-/// @param complaint what is wrong with it
+/// @param number empty if the file is missing or damaged
+/// @param complaint the damage, if any
 public record NumberSummary(Path file, OptionalLong number, Optional<String> complaint) {
     public boolean isMissing() {
         return number.isEmpty() && complaint.isEmpty();

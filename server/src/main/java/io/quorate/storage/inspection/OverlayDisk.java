@@ -18,13 +18,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// A disk that reads what is on another one and keeps every change to itself: a start can be tried
-/// on it, and what was there is as it was. Nobody is kept out, so it must not be in use.
+/// A copy-on-write view of another disk: all changes stay in memory, so recovery can be tried without modifying
+/// any file. It takes no locks, so no server may be using the directories.
 ///
-/// What a start writes is small: first snapshots, epochs, and the end of a log once more.
+/// Recovery writes little: an initial snapshot, the epochs, and the end of the log.
 public final class OverlayDisk implements Disk {
-    /// A file that differs from what is on disk: the first `kept` bytes of `base`, then `added`,
-    /// then what `base` has behind that, up to `size`.
+    /// A modified file: the first `kept` bytes of `base`, then `added`, then the rest of `base`, up to `size`.
     private record Version(@Nullable Path base, long kept, byte[] added, long size) {}
 
     private final Disk real;
@@ -106,7 +105,7 @@ public final class OverlayDisk implements Disk {
     public Output open(Path file, long offset) throws IOException {
         Version version = version(file);
         if (version.base() == null || version.kept() < version.size()) {
-            throw new IOException(file + " is changed a second time, which a rehearsal does not do");
+            throw new IOException(file + " is changed a second time, which a dry run does not support");
         }
         return new Writing(file, version.base(), offset);
     }
@@ -127,7 +126,7 @@ public final class OverlayDisk implements Disk {
 
     @Override
     public void syncDirectory(Path directory) {
-        // Nothing is to survive.
+        // Changes are never made durable.
     }
 
     @Override
@@ -179,12 +178,12 @@ public final class OverlayDisk implements Disk {
 
         @Override
         public void sync() {
-            // Nothing is to survive.
+            // Changes are never made durable.
         }
 
         @Override
         public void close() {
-            // All is kept already.
+            // Each write has already been stored.
         }
     }
 

@@ -7,14 +7,14 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 
-/// What the log of a server still tells of one znode.
+/// Finds the changes of one znode in a server's log.
 public final class ZnodeHistory {
     private ZnodeHistory() {}
 
-    /// The last things that happened to a znode, the newest first. All log files are read for it.
+    /// The latest changes of a znode, newest first. Reads all log files.
     ///
     /// @param logs the directory of the log files
-    /// @param most so many at most
+    /// @param most the maximum number of changes
     public static List<ZnodeChange> of(Path logs, String path, int most) throws IOException {
         Deque<ZnodeChange> last = new ArrayDeque<>();
         ZnodeChangeReader reader = new ZnodeChangeReader(path::equals, change -> {
@@ -25,7 +25,7 @@ public final class ZnodeHistory {
         });
         DataFileReader files = new DataFileReader(new RealDisk());
         for (Path log : files.logs(logs)) {
-            // The newest one ends where the server writes just now.
+            // The newest file may end in a partial record, as the server is still writing it.
             var unused = files.read(log, reader::add);
         }
         return List.copyOf(last);

@@ -1,4 +1,4 @@
-/// Reads the files of a server, running or not, for tools: what is sound in them, and who changed a znode.
+/// Reads the files of a running or stopped server for tools: which files are intact, and who changed a znode.
 /// Changes nothing.
 @NullMarked
 package io.quorate.storage.inspection;

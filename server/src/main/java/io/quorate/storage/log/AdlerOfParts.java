@@ -1,9 +1,9 @@
 package io.quorate.storage.log;
 
-/// The Adler-32 of any part of an array, in the same short time however long the part is.
+/// Computes the Adler-32 of any range of an array in constant time.
 ///
-/// The checksum consists of two sums over the bytes, one of them weighted by the position. Both are remembered up to
-/// every 64th byte; for a part, what came before it is subtracted.
+/// Adler-32 consists of two sums over the bytes, one of them weighted by position. Both are stored as prefix
+/// sums for every 64th byte, and the checksum of a range is derived from their differences.
 final class AdlerOfParts {
     private static final int MODULUS = 65_521;
     private static final int STRIDE = 64;
@@ -12,7 +12,7 @@ final class AdlerOfParts {
     private final int[] plain;
     private final int[] weighted;
 
-    /// Of the first `length` bytes, which must not change meanwhile.
+    /// Covers the first `length` bytes, which must not change afterwards.
     AdlerOfParts(byte[] bytes, int length) {
         this.bytes = bytes;
         this.plain = new int[length / STRIDE + 1];
@@ -24,10 +24,10 @@ final class AdlerOfParts {
         }
     }
 
-    /// The checksum of what is from `begin` to before `end`.
+    /// The checksum from `begin` (inclusive) to `end` (exclusive).
     long of(int begin, int end) {
         long sum = plainUpTo(end) - plainUpTo(begin);
-        // Each byte counts as often as there are bytes from it to the end.
+        // The weight of each byte is its distance from the end.
         long counted = end % MODULUS * sum - (weightedUpTo(end) - weightedUpTo(begin));
         long low = Math.floorMod(1 + sum, MODULUS);
         long high = Math.floorMod(end - begin + counted, MODULUS);
@@ -44,7 +44,7 @@ final class AdlerOfParts {
         return weighted[from] + weighted(from * STRIDE, end);
     }
 
-    /// Of at most 64 bytes.
+    /// The sum of a range of at most 64 bytes.
     private long plain(int begin, int end) {
         int sum = 0;
         for (int i = begin; i < end; i++) {
@@ -53,7 +53,7 @@ final class AdlerOfParts {
         return sum;
     }
 
-    /// Of at most 64 bytes.
+    /// The weighted sum of a range of at most 64 bytes.
     private long weighted(int begin, int end) {
         long sum = 0;
         for (int i = begin; i < end; i++) {

@@ -10,14 +10,14 @@ import java.util.ArrayDeque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Reads a part of this server's history from its log files, and proves on the way that it is one.
+/// Reads a range of this server's history from the log files, and verifies that it has no gaps.
 ///
-/// Others take these txns for committed, so nothing may be missing, and nothing be there that was given up. Within a
-/// file one txn follows the other. Each file says where the log ended when it was begun, and that is where the file
-/// before it has to end. ZooKeeper's files do not say it: a snapshot from a leader leaves them as they are, with txns
-/// that never were, and a hole behind them. So nothing in them counts.
+/// Learners treat these txns as committed, so none may be missing, and none may be from an abandoned history.
+/// Within a file, each txn must follow the previous one. The header of each file holds the last zxid before the
+/// file, and the previous file must end there. ZooKeeper's files lack this field, and after a snapshot from a
+/// leader they may contain uncommitted txns followed by a gap. So they are never used.
 ///
-/// The files may grow, be purged or damaged meanwhile: whatever does not fit ends the reading. Any thread may read.
+/// The files may grow, be purged or be damaged meanwhile: any mismatch ends the read. Any thread may read.
 public final class HistoryReader implements Closeable {
     private final Disk disk;
     private final ArrayDeque<LogFile> files;
@@ -27,7 +27,7 @@ public final class HistoryReader implements Closeable {
     private final Zxid upTo;
     private @Nullable LogReader reader;
 
-    /// The end of what is proven.
+    /// The last zxid that has been verified.
     private Zxid last = Zxid.UNKNOWN;
 
     private Zxid before = Zxid.UNKNOWN;
@@ -42,9 +42,9 @@ public final class HistoryReader implements Closeable {
         this.upTo = upTo;
     }
 
-    /// The txns after `from`, which need not be one, up to `upTo`, which must be a durable one after it.
+    /// Opens the txns after `from`, up to `upTo`. `from` need not be in the log; `upTo` must be a later, durable txn.
     ///
-    /// @param beginning the file with which this history began, if this process began it: it has no other to name
+    /// @param beginning the first file of the history, if this process created it; its header has no previous zxid
     static HistoryReader open(
             Disk disk, Path directory, int maxRecordBytes, @Nullable Path beginning, Zxid from, Zxid upTo)
             throws IOException {
@@ -60,7 +60,7 @@ public final class HistoryReader implements Closeable {
 
     /// The next txn; null once `upTo` has been returned.
     ///
-    /// @throws IOException if it cannot be proven to be that, and why
+    /// @throws IOException if the log has a gap or cannot be verified
     public @Nullable Entry next() throws IOException {
         while (!last.equals(upTo)) {
             LogReader current = reader == null ? nextFile() : reader;
@@ -71,7 +71,7 @@ public final class HistoryReader implements Closeable {
             }
             Zxid zxid = entry.zxid();
             if (!zxid.follows(last) || zxid.isAfter(upTo)) {
-                throw new IOException("the log file " + current.file() + " goes on with " + zxid + " after " + last);
+                throw new IOException("the log file " + current.file() + " continues with " + zxid + " after " + last);
             }
             last = zxid;
             if (zxid.isAfter(from)) {
@@ -82,8 +82,8 @@ public final class HistoryReader implements Closeable {
         return null;
     }
 
-    /// The last txn that is not after `from`, once {@link #next} has returned something; {@link Zxid#ZERO} if the
-    /// history begins there.
+    /// The last txn that is not after `from`; {@link Zxid#ZERO} if the history starts there. Valid once
+    /// {@link #next} has returned a txn.
     public Zxid before() {
         return before;
     }
@@ -98,7 +98,7 @@ public final class HistoryReader implements Closeable {
         reader = opened;
         Zxid previous = opened.previous();
         if (previous.equals(Zxid.ZERO) && !file.path().equals(beginning)) {
-            throw new IOException("the log file " + file + " does not say what came before it");
+            throw new IOException("the log file " + file + " does not record the previous zxid");
         }
         if (last.equals(Zxid.UNKNOWN)) {
             if (previous.isAfter(from)) {
@@ -107,7 +107,7 @@ public final class HistoryReader implements Closeable {
             last = previous;
             before = previous;
         } else if (!previous.equals(last)) {
-            throw new IOException("the log file " + file + " was begun when the log ended at " + previous
+            throw new IOException("the log file " + file + " was created when the log ended at " + previous
                     + ", but the file before it ends at " + last);
         }
         return opened;

@@ -8,8 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/// A log file that is made of the records of another one. It has no room at its end, which a server adds if it goes on
-/// there.
+/// Writes a new log file with records from another one. The file is not preallocated.
 public final class LogCopy implements Closeable {
     private final DataOutputStream out;
 
@@ -17,7 +16,7 @@ public final class LogCopy implements Closeable {
         this.out = out;
     }
 
-    /// @throws java.nio.file.FileAlreadyExistsException if `file` is there
+    /// @throws java.nio.file.FileAlreadyExistsException if `file` exists
     public static LogCopy create(Path file, LogRecords like) throws IOException {
         DataOutputStream out = new DataOutputStream(
                 new BufferedOutputStream(Files.newOutputStream(file, StandardOpenOption.CREATE_NEW)));

@@ -16,24 +16,22 @@ import org.jspecify.annotations.Nullable;
 /// record  long Adler-32 of the entry ; int length ; entry ; byte 'B'
 /// ```
 ///
-/// Apache writes 0 for `previous`, the number of a database that there has never been a second of, and
-/// does not look at it. Here it is the zxid that the log ended at when the file was begun: without it
-/// nobody could tell that a file is missing at the end of an epoch, for the next epoch begins anew. 0
-/// says nothing.
+/// `previous` is ZooKeeper's `dbid`, which ZooKeeper always sets to 0 and ignores. Quorate stores the last zxid
+/// before the file there; 0 means unknown. Without it, a missing file at the end of an epoch could not be
+/// detected, because the counter restarts in the next epoch.
 public record LogFile(Zxid first, Path path) {
     public static final String PREFIX = "log.";
     static final int MAGIC = 0x5A4B4C47;
     static final int VERSION = 2;
     public static final int HEADER_BYTES = 16;
 
-    /// Checksum and length, in front of an entry.
+    /// The checksum and the length that precede an entry.
     public static final int RECORD_HEAD_BYTES = 12;
 
     public static final byte END_OF_RECORD = 0x42;
 
-    /// How much is written at most between two syncs, apart from the one record that crosses this
-    /// line. A crash can damage no more than that, so damage further from the end has another
-    /// reason.
+    /// The maximum number of bytes between two syncs, not counting the record that crosses the limit. A crash
+    /// cannot tear more than that, so a bad record further from the end is damage.
     static final int BATCH_BYTES = 1 << 20;
 
     public static LogFile named(Path directory, Zxid first) {
@@ -53,14 +51,13 @@ public record LogFile(Zxid first, Path path) {
         return files;
     }
 
-    /// What can be torn by a crash at most, counted from the end of what was written.
+    /// The maximum size of a torn tail.
     static long maxTornBytes(int maxRecordBytes) {
         return (long) HEADER_BYTES + BATCH_BYTES + RECORD_HEAD_BYTES + maxRecordBytes + 1;
     }
 
-    /// The zxid in hexadecimal behind `prefix`, null if `name` is something else. Epochs end at 2^31 -
-    /// 1: what begins with a higher digit than 7 is no zxid, and to Apache no name of a file of its own
-    /// either.
+    /// Parses the hexadecimal zxid after `prefix`; null if `name` has another form. The highest epoch is 2^31 -
+    /// 1, so a value with the top bit set is not a zxid. ZooKeeper ignores such names too.
     public static @Nullable Zxid zxidBehind(String prefix, String name) {
         if (!name.startsWith(prefix)) {
             return null;

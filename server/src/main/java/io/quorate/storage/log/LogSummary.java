@@ -5,17 +5,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/// What one log file holds, sound or not.
+/// Describes one log file, intact or not.
 ///
-/// @param named the zxid in its name
-/// @param previous where the log ended when the file was begun; {@link Zxid#ZERO} if the file does
-/// not say
-/// @param first of the records that can be read; empty if none can
-/// @param goodUntil where the first record that cannot be read would begin; 0 if not even the
-/// header can
-/// @param tail what is there
-/// @param complaint why that is no record
-/// @param jumps where a record is not the next one after the record before it
+/// @param named the zxid in the file name
+/// @param previous the last zxid before this file; {@link Zxid#ZERO} if the header does not have it
+/// @param first the zxid of the first readable record; empty if there is none
+/// @param goodUntil the offset after the last readable record; 0 if the header is unreadable
+/// @param tail what follows that offset
+/// @param complaint why there is no record at that offset
+/// @param jumps the places where a record does not follow the previous one
 public record LogSummary(
         Path file,
         Zxid named,
@@ -32,11 +30,11 @@ public record LogSummary(
         jumps = List.copyOf(jumps);
     }
 
-    /// Two records that stand one behind the other.
+    /// Two adjacent records whose zxids are not consecutive.
     ///
-    /// @param offset of the second one
+    /// @param offset the offset of the second record
     public record Jump(long offset, Zxid before, Zxid after) {
-        /// Whether the log goes back here; otherwise txns are missing.
+        /// Whether the zxid repeats or decreases; otherwise txns are missing.
         public boolean isBackwards() {
             return after.isAtMost(before);
         }

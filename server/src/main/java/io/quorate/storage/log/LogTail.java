@@ -7,26 +7,24 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.zip.Adler32;
 
-/// What follows the last readable record of a log file.
+/// Classifies the bytes after the last readable record of a log file.
 ///
-/// A crash leaves a trace that can be told from damage. A file is extended with zeros before
-/// records are written into it, so whatever of an unsynced batch did not reach the disk reads as
-/// zeros, in whole sectors; and no more than one batch is ever unsynced.
+/// A torn tail can be distinguished from damage. The file is extended with zeros before records are written, so
+/// any sector of an unsynced batch that did not reach the disk reads as zeros. At most one batch is unsynced.
 public enum LogTail {
-    /// Nothing but zeros.
+    /// Only zeros.
     CLEAN,
-    /// The beginning of one record (or of the file's header), and zeros.
+    /// The start of one record or of the file header, followed by zeros.
     CUT,
-    /// Some sectors of an unsynced batch are missing although later ones are there: disks do not
-    /// keep the order of writes.
+    /// Some sectors of an unsynced batch are missing, but later ones are present: disks reorder writes.
     SCATTERED,
-    /// Something else: what stood here was complete once.
+    /// Anything else: the record was complete and has been corrupted.
     DAMAGED;
 
     private static final int SECTOR_BYTES = 512;
     private static final int SCAN_BYTES = 64 * 1024;
 
-    /// Judges what begins at {@link LogReader#goodUntil()} of a reader that is at its end.
+    /// Classifies the bytes from {@link LogReader#validBytes()} on. The reader must have returned its last record.
     public static LogTail judge(Disk disk, LogReader reader, int maxRecordBytes) throws IOException {
         long from = reader.goodUntil();
         long window = LogFile.maxTornBytes(maxRecordBytes);
@@ -73,8 +71,8 @@ public enum LogTail {
         return scattered ? SCATTERED : DAMAGED;
     }
 
-    /// Whether there is a whole record where the beginning of one should be, or after it: then it is the length
-    /// that is damaged, and to drop what it spans would lose txns.
+    /// Whether the tail contains a complete record, at its start or later. If so, the length field is
+    /// corrupted, and truncating the tail would lose txns.
     private static boolean holdsRecord(byte[] tail, int used, int maxRecordBytes) {
         if (isWholeWithAnotherLength(tail, used)) {
             return true;
@@ -90,7 +88,7 @@ public enum LogTail {
         return false;
     }
 
-    /// Whether the checksum at the beginning of `tail` is that of an entry which ends somewhere else.
+    /// Whether the checksum at the start of `tail` matches an entry of a different length.
     private static boolean isWholeWithAnotherLength(byte[] tail, int used) {
         long expected = ByteBuffer.wrap(tail).getLong();
         Adler32 adler = new Adler32();
@@ -107,12 +105,11 @@ public enum LogTail {
         return false;
     }
 
-    /// Data of a client's choosing can look like the head of a record at every few bytes, so this must not take longer
-    /// for long records.
+    /// Runs in constant time, because a client's data can resemble a record header every few bytes.
     private static boolean isRecord(ByteBuffer bytes, int begin, int longest, AdlerOfParts checksums) {
         long checksum = bytes.getLong(begin);
         int length = bytes.getInt(begin + Long.BYTES);
-        // The checksum is a number of 32 bits in 64: that alone rules out most places.
+        // The upper 32 bits of the checksum field are zero, which rules out most offsets.
         if (checksum >>> Integer.SIZE != 0 || length <= 0 || length > longest) {
             return false;
         }
@@ -120,9 +117,9 @@ public enum LogTail {
         return bytes.get(entry + length) == LogFile.END_OF_RECORD && checksums.of(entry, entry + length) == checksum;
     }
 
-    /// Whether one of the sectors under the first `length` bytes of `tail`, which begins at
-    /// `offset` in the file, is all zeros, not counting what precedes the tail. The first bytes of a
-    /// record are always zeros, so a sector that holds nothing else of it tells nothing.
+    /// Whether any sector that overlaps the first `length` bytes of `tail` is all zeros. `tail` starts at
+    /// `offset` in the file, and bytes before it are ignored. A record always starts with four zero bytes, so a
+    /// sector with nothing else of the record is skipped.
     private static boolean missesSector(byte[] tail, int length, long offset) {
         int inFirst = SECTOR_BYTES - (int) (offset % SECTOR_BYTES);
         int begin = inFirst <= Integer.BYTES ? inFirst : 0;
@@ -137,7 +134,7 @@ public enum LogTail {
         return false;
     }
 
-    /// The length without the zeros at the end.
+    /// The length without trailing zeros.
     private static int usedBytes(byte[] bytes, int length) {
         int used = length;
         while (used > 0 && bytes[used - 1] == 0) {

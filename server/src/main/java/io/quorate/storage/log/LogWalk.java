@@ -13,23 +13,23 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Reads the log behind a snapshot, and makes sure that nothing is missing in it: a state with a
-/// hole in its history must never be served, and a hole once replayed spreads to the peers.
+/// Reads the log after a snapshot and checks that it has no gaps. A state with a gap must never be served, as
+/// it would spread to other servers.
 public final class LogWalk {
     private static final Logger LOG = LoggerFactory.getLogger(LogWalk.class);
 
-    /// What is done with the records.
+    /// Receives the records.
     public interface Visitor {
-        /// A record that the snapshot covers, in the order of the log; not all of them are visited,
-        /// and older ones may belong to a history that was given up.
+        /// A record that the snapshot covers, in log order. Not all such records are visited, and older ones
+        /// may belong to an abandoned history.
         void covered(Entry entry);
 
-        /// The next txn behind the snapshot.
+        /// The next txn after the snapshot.
         ///
-        /// @throws MalformedException if it is no txn
+        /// @throws MalformedException if it cannot be decoded
         void txn(Entry entry);
 
-        /// Whether a record that comes a second time is the same as the first.
+        /// Whether a record with a repeated zxid equals the first record with that zxid.
         boolean isRepetition(Entry entry);
     }
 
@@ -40,8 +40,7 @@ public final class LogWalk {
     private final Zxid base;
     private Zxid last;
 
-    /// Where a file that is not the newest ended in a record that was cut off, until the next txn
-    /// shows whether something was lost.
+    /// Describes a partial record at the end of an older file, until the next txn shows whether a txn was lost.
     private @Nullable String cutOff;
 
     /// @param base the zxid of the snapshot
@@ -62,7 +61,7 @@ public final class LogWalk {
                 firstNeeded = i;
             }
         }
-        // One file more, for txns that peers may lack; whatever is wrong with it is of no importance.
+        // Also read the preceding file, for txns that learners may need. Errors in that file are ignored.
         for (int i = Math.max(0, firstNeeded - 1); i < files.size(); i++) {
             walk(files.get(i), i >= firstNeeded);
         }
@@ -86,20 +85,20 @@ public final class LogWalk {
                 checkTail(reader);
             }
         } catch (NoSuchFileException gone) {
-            // A purge from outside may delete a file that is not needed at any time.
+            // An external purge may delete an unneeded file at any time.
             if (needed) {
                 throw gone;
             }
         }
     }
 
-    /// Which files are read, in which order, and which ones a truncation deletes, goes by their names.
+    /// The name must be right: it determines which files are read, in which order, and which a truncation deletes.
     private static void checkName(LogFile file, Entry entry) {
         if (!entry.zxid().equals(file.first())) {
             throw refuse(
                     file,
                     LogFile.HEADER_BYTES,
-                    "begins with the txn " + entry.zxid() + ", expected " + file.first() + " as its name says");
+                    "begins with the txn " + entry.zxid() + ", expected " + file.first() + " from its name");
         }
     }
 
@@ -109,8 +108,8 @@ public final class LogWalk {
             throw refuse(
                     reader.file(),
                     0,
-                    "was begun when the log ended at " + previous + ", but what is left of the log before it ends at "
-                            + last + ": txns are missing");
+                    "was created when the log ended at " + previous + ", but the earlier files end at " + last
+                            + ": txns are missing");
         }
     }
 
@@ -121,18 +120,15 @@ public final class LogWalk {
             return;
         }
         if (zxid.isAtMost(last)) {
-            // Apache numbers a request that it cannot parse like the one before it; its log may repeat a series.
+            // ZooKeeper gives an unparsable request the zxid of the previous one, and may log a series of txns twice.
             if (!entry.isFailure() && !visitor.isRepetition(entry)) {
-                throw refuse(file, offset, "holds a second txn " + zxid + " behind " + last);
+                throw refuse(file, offset, "holds a second txn " + zxid + " after " + last);
             }
             LOG.warn("{} holds a second txn {} at byte {}, which is ignored", file, zxid, offset);
             return;
         }
         if (!zxid.follows(last)) {
-            throw refuse(
-                    file,
-                    offset,
-                    "continues with the txn " + zxid + " although " + last + " comes before: txns are missing");
+            throw refuse(file, offset, "continues with the txn " + zxid + " after " + last + ": txns are missing");
         }
         if (cutOff != null) {
             if (!zxid.equals(last.next())) {
@@ -156,7 +152,7 @@ public final class LogWalk {
         switch (tail) {
             case CLEAN -> {}
             case CUT -> {
-                // Our own start removes such a tail. Apache's leaves it and begins the next file.
+                // Quorate truncates such a tail at startup. ZooKeeper leaves it and starts a new file.
                 cutOff = reader.file() + " has a record that was cut off at byte " + reader.goodUntil();
                 if (newest) {
                     throw new StorageFailure(Kind.UNUSABLE_DATA, cutOff);
@@ -166,7 +162,7 @@ public final class LogWalk {
         }
     }
 
-    /// The sentence for a file that was complete once.
+    /// The failure for a record that was complete and has been corrupted.
     static StorageFailure damaged(LogReader reader) {
         return refuse(reader.file(), reader.goodUntil(), "is damaged: " + reader.complaint());
     }

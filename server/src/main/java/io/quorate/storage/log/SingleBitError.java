@@ -3,16 +3,16 @@ package io.quorate.storage.log;
 import java.nio.ByteBuffer;
 import java.util.zip.Adler32;
 
-/// Whether a record of the log that cannot be read was whole once and has one bit that is wrong. A crash does not leave
-/// such records, but for one in many thousands of long ones, disks and memory do.
+/// Detects whether an unreadable log record is a complete record with one flipped bit. Faulty disks and memory
+/// cause such records. A torn write looks like one only by chance, once in many thousands of long records.
 final class SingleBitError {
-    /// Of Adler-32 (RFC 1950): both of its sums are taken modulo this.
+    /// The modulus of both sums of Adler-32 (RFC 1950).
     private static final int MODULUS = 65_521;
 
     private SingleBitError() {}
 
-    /// @param tail begins with the checksum and the length of the record, and goes on beyond its end
-    /// @param length of its entry, as the record says; that one of its bits is wrong is not looked for
+    /// @param tail starts with the record's checksum and length, and extends beyond the record's end
+    /// @param length the record's length field; a flipped bit in this field is not detected
     static boolean explains(byte[] tail, int length) {
         if (length == 0) {
             return false;
@@ -28,7 +28,7 @@ final class SingleBitError {
         return Long.bitCount(expected ^ found) == 1 || inEntry(tail, length, found, expected);
     }
 
-    /// The first sum of Adler-32 has each byte once, the second as often as there are bytes from it to the end.
+    /// Adler-32 adds each byte once to its first sum, and weighted by its distance from the end to its second.
     private static boolean inEntry(byte[] tail, int length, long found, long expected) {
         long missingOnce = Math.floorMod((expected & 0xFFFF) - (found & 0xFFFF), (long) MODULUS);
         long missingOften = Math.floorMod((expected >>> 16) - (found >>> 16), (long) MODULUS);

@@ -1,4 +1,5 @@
-/// The txn log: its files and records, its end after a crash, and the proof that nothing is missing in it.
+/// The txn log: its file format, the repair of a torn tail, and the check for gaps. `LogReader` is the only
+/// parser of records; the other readers build on it.
 @NullMarked
 package io.quorate.storage.log;
 

@@ -2,7 +2,7 @@ package io.quorate.storage.memory;
 
 import java.nio.file.Path;
 
-/// A bit that has changed while it lay there.
+/// A bit that was flipped in a stored file.
 public record BitFlip(Path file, int offset, int bit, int sizeBytes) {
     @Override
     public String toString() {

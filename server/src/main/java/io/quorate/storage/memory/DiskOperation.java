@@ -1,22 +1,22 @@
 package io.quorate.storage.memory;
 
-/// What can be done on a disk.
+/// The kinds of disk operation.
 public enum DiskOperation {
     LIST,
     READ,
     CREATE_DIRECTORY,
     CREATE,
     WRITE,
-    /// Of a file, which becomes longer or shorter.
+    /// Extends or truncates a file.
     RESIZE,
-    /// Of a file's content.
+    /// Syncs the content of a file.
     SYNC,
     RENAME,
     DELETE,
     SYNC_DIRECTORY;
 
-    /// Whether it concerns what is in a file, not names. Between these the storage thread and the snapshot thread of a
-    /// server may take turns; around names they keep one another out.
+    /// Whether the operation accesses the content of a file, not a directory. The storage thread and the
+    /// snapshot thread may interleave at these operations; directory changes are mutually exclusive.
     public boolean isOfContent() {
         return this == READ || this == CREATE || this == WRITE || this == RESIZE || this == SYNC;
     }

@@ -17,14 +17,14 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// A disk in memory that fails as real ones do.
+/// An in-memory disk that fails like a real one.
 ///
-/// When the power goes, sectors that were written but not synced are kept or lost one by one, so that a write of many
-/// may be torn anywhere, and so is what happened to the names in a directory that was not synced; only a rename is one
-/// thing. When a sync fails, what it should have written counts as written from then on, and is not.
+/// On power loss, each unsynced sector is kept or lost independently, so a write can be torn anywhere. The same
+/// holds for unsynced directory changes, but a rename is atomic. After a failed sync, the dirty sectors count
+/// as clean although they were not written.
 ///
-/// Each operation that changes something, or makes it durable, counts; what is to go wrong is set for an operation
-/// ahead, 1 being the next. For one thread.
+/// Each operation that changes or syncs something is counted. A fault is scheduled by operation number, where 1
+/// is the next operation. Not thread-safe.
 public final class FaultyDisk implements Disk {
     private static final long NEVER = Long.MAX_VALUE;
 
@@ -51,7 +51,7 @@ public final class FaultyDisk implements Disk {
         this.tree = tree;
     }
 
-    /// What becomes of that which was not synced.
+    /// What a power loss does to unsynced data.
     public enum Unsynced {
         LOST,
         KEPT,
@@ -66,7 +66,7 @@ public final class FaultyDisk implements Disk {
         }
     }
 
-    /// The process that uses the disk is no more, as of an operation.
+    /// The process that uses the disk has died during an operation.
     public abstract static sealed class Stopped extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -75,7 +75,7 @@ public final class FaultyDisk implements Disk {
         }
     }
 
-    /// With the machine: {@link FaultyDisk#crash} decides what is left of what was not synced.
+    /// The machine lost power. {@link FaultyDisk#crash} decides which unsynced data survives.
     public static final class PowerLost extends Stopped {
         private static final long serialVersionUID = 1L;
 
@@ -84,7 +84,7 @@ public final class FaultyDisk implements Disk {
         }
     }
 
-    /// By itself: all that it did is there.
+    /// Only the process died, so all its writes remain in the page cache.
     public static final class ProcessKilled extends Stopped {
         private static final long serialVersionUID = 1L;
 
@@ -93,36 +93,35 @@ public final class FaultyDisk implements Disk {
         }
     }
 
-    /// What happens between the operations of somebody who is busy on the disk.
+    /// Lets a test act between two disk operations of the code under test.
     @FunctionalInterface
     public interface Interruption {
-        /// Called before each operation. What it does on this disk itself is not interrupted. If the process ends
-        /// meanwhile, the operation is not carried out any more.
+        /// Called before each operation, except those that this callback performs itself. If the process dies
+        /// during the call, the operation is not performed.
         void before(DiskOperation operation, Path path);
     }
 
-    // ---- what goes wrong
+    // ---- fault injection
 
-    /// The power goes inside the operation with this number from now. What it did counts as not synced, and a sync has
-    /// not been completed.
+    /// Cuts the power during the `number`th operation from now. Its effect is unsynced; a sync does not complete.
     public void loseInsideOperation(long number) {
         powerLostAt = fromNow(number);
     }
 
-    /// The process is killed inside the operation with this number from now: a write may have come to any of its
-    /// bytes, everything else has happened or not.
+    /// Kills the process during the `number`th operation from now. A write may stop at any byte; other
+    /// operations happen completely or not at all.
     public void killInsideOperation(long number, RandomGenerator random) {
         killedAt = fromNow(number);
         tear = random;
     }
 
-    /// The operation with this number from now fails, and all later ones.
+    /// Fails the `number`th operation from now, and all later ones.
     public void failFromOperation(long number) {
         failFromOperation(number, EnumSet.allOf(DiskOperation.class));
     }
 
-    /// From the operation with this number from now on, those of these kinds fail. Reading does not count as an
-    /// operation, so it fails as soon as the operation would be the next.
+    /// Fails operations of the given kinds, starting with the `number`th operation from now. Reads are not
+    /// counted, so they fail as soon as that operation is the next.
     public void failFromOperation(long number, Set<DiskOperation> kinds) {
         failsFrom = fromNow(number);
         failing.clear();
@@ -133,37 +132,36 @@ public final class FaultyDisk implements Disk {
         return number > NEVER - operations ? NEVER : operations + number;
     }
 
-    /// No more than this fits, names being free. A write comes as far as there is room, and fails.
+    /// Limits the total size of all files. A write that does not fit fills the remaining space and then fails.
     public void capacity(long bytes) {
         capacityBytes = bytes;
     }
 
-    /// A bit of some file changes on the platters, where it was safe.
+    /// Flips a random bit in the durable content of a file.
     ///
-    /// @return null if there is nothing that could change
+    /// @return null if no file has durable content
     public @Nullable BitFlip flip(RandomGenerator random) {
         return flip(random, unused -> true);
     }
 
-    /// The same in one of the files that `which` accepts.
+    /// Flips a random bit in one of the files that `filter` accepts.
     public @Nullable BitFlip flip(RandomGenerator random, Predicate<Path> which) {
         return tree.flip(random, which);
     }
 
-    /// Everything is gone, as on a disk that was replaced. The process is not running.
+    /// Deletes everything, like a replaced disk. The process must not be running.
     public void wipe() {
         tree.wipe();
         restartProcess();
     }
 
-    /// The power was lost and comes back; no fault is set any more, but for the capacity.
+    /// Simulates a power loss and a reboot. Clears all faults except the capacity.
     public void crash(RandomGenerator random, Unsynced unsynced) {
         tree.crash(random, unsynced);
         restartProcess();
     }
 
-    /// The process is gone, the operating system is not: nothing is lost yet. No fault is set any more, but for the
-    /// capacity.
+    /// Simulates a process restart without a reboot, so no data is lost. Clears all faults except the capacity.
     public void restartProcess() {
         powerLostAt = NEVER;
         killedAt = NEVER;
@@ -172,29 +170,29 @@ public final class FaultyDisk implements Disk {
         locked.clear();
     }
 
-    /// Who is asked before each operation from now on.
+    /// Sets the callback that runs before each operation.
     public void interruptedBy(@Nullable Interruption newInterruption) {
         interruption = newInterruption;
     }
 
-    // ---- what is there
+    // ---- inspection
 
-    /// How many operations there have been.
+    /// The number of operations so far.
     public long operations() {
         return operations;
     }
 
-    /// What the files take, synced or not.
+    /// The total size of all files, synced or not.
     public long bytesUsed() {
         return tree.bytesUsed();
     }
 
-    /// The same disk once more, with what is synced and what is not, but without faults, for a process of its own.
+    /// An independent copy with the same synced and unsynced data, but without faults.
     public FaultyDisk copy() {
         return new FaultyDisk(tree.copy());
     }
 
-    /// A copy of what is in a file now.
+    /// A copy of the current content of a file.
     public byte[] contentOf(Path file) {
         try {
             return tree.file(file).copyOfBytes();
@@ -203,7 +201,7 @@ public final class FaultyDisk implements Disk {
         }
     }
 
-    /// Replaces what is in a file, durably and behind everybody's back; its directory need not exist.
+    /// Replaces the content of a file durably, without counting an operation. Creates missing directories.
     public void put(Path file, byte[] content) {
         tree.put(file, content);
     }
@@ -301,7 +299,7 @@ public final class FaultyDisk implements Disk {
     private void operate(DiskOperation operation, Path path, Deed deed) throws IOException {
         begin(operation, path);
         if (operations >= powerLostAt) {
-            // What is not synced may be lost anyhow.
+            // The crash decides later whether this unsynced change survives.
             if (operation != DiskOperation.SYNC && operation != DiskOperation.SYNC_DIRECTORY) {
                 deed.carryOut();
             }
@@ -365,7 +363,7 @@ public final class FaultyDisk implements Disk {
         return new IOException("no space left on the device");
     }
 
-    /// A position in a file, which outlives its name.
+    /// An open file. It remains writable after the file is renamed or deleted.
     private final class FaultyOutput implements Output {
         private final Path path;
         private final StoredFile file;

@@ -5,12 +5,12 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.random.RandomGenerator;
 
-/// What is in a file: for whoever reads it now, and on the platters. Nothing here costs more than the sectors it
-/// concerns, apart from a crash and a copy.
+/// The content of a file, both as readers see it and as it is durable. Except for a crash and a copy, the cost
+/// of an operation depends only on the sectors that it touches.
 final class StoredFile {
     private static final int SECTOR_BYTES = 512;
 
-    /// Both arrays are longer than what they hold, and zero beyond it.
+    /// Both arrays may be longer than the file, and are zero beyond its end.
     private byte[] content = {};
 
     private byte[] durable = {};
@@ -20,7 +20,7 @@ final class StoredFile {
     /// The sectors that the next sync has to write.
     private final BitSet dirty = new BitSet();
 
-    /// Whether a name leads here; a file that has none takes no room.
+    /// Whether the file has a directory entry. A deleted file uses no capacity.
     private boolean named = true;
 
     int size() {
@@ -39,7 +39,7 @@ final class StoredFile {
         named = hasName;
     }
 
-    /// The bytes for a reader, of which {@link #size} count. They change when the file does.
+    /// The live backing array, of which the first {@link #size} bytes are valid.
     byte[] bytes() {
         return content;
     }
@@ -48,7 +48,7 @@ final class StoredFile {
         return Arrays.copyOf(content, size);
     }
 
-    /// The bit that a reader sees after a power failure changes, and nobody is told.
+    /// Silently flips a bit in both the durable and the cached content.
     void flip(int offset, int bit) {
         durable[offset] ^= (byte) (1 << bit);
         if (offset < size) {
@@ -86,7 +86,7 @@ final class StoredFile {
         dirty.clear();
     }
 
-    /// What a sync that failed leaves behind: whoever reads sees what was written, no later sync will write it again.
+    /// Simulates a failed sync: readers still see the written data, but no later sync makes it durable.
     void forgetDirty() {
         dirty.clear();
     }
@@ -115,7 +115,7 @@ final class StoredFile {
         return copy;
     }
 
-    /// Gives the durable side a size; what is new reads as zeros until its sectors are written.
+    /// Sets the durable size. New sectors read as zeros until they are synced.
     private void settle(int newSize) {
         if (newSize < durableSize) {
             Arrays.fill(durable, newSize, durableSize, (byte) 0);

@@ -9,14 +9,13 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// The names in a directory, as they are now and as they are on the platters, and what has happened to them in
-/// between.
+/// The entries of a directory: the current ones, the durable ones, and the unsynced changes between them.
 final class StoredNames {
     private final TreeMap<String, StoredFile> names = new TreeMap<>();
     private final TreeMap<String, StoredFile> durable = new TreeMap<>();
     private final List<Change> unsynced = new ArrayList<>();
 
-    /// `removed` vanishes, `added` stands for `file`: a rename is one thing, and so it is kept or lost.
+    /// Removes the entry `removed` and adds `added` for `file`. A rename is one change, so it is atomic in a crash.
     private record Change(
             @Nullable String removed,
             @Nullable String added,
@@ -69,7 +68,7 @@ final class StoredNames {
         change(new Change(from, to, file));
     }
 
-    /// Puts a file there behind everybody's back, durably.
+    /// Adds a file durably, without a pending change.
     void put(String name, StoredFile file) {
         names.put(name, file);
         durable.put(name, file);

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// All directories and files, and what they take. Directories are durable as soon as they exist.
+/// All directories and files, and their total size. Directories are durable as soon as they exist.
 final class StoredTree {
     private final TreeMap<Path, StoredNames> directories = new TreeMap<>();
     private long bytesUsed;
@@ -55,7 +55,7 @@ final class StoredTree {
         return names == null ? null : names.find(name(path));
     }
 
-    /// The names beside that of `file`, which need not exist.
+    /// The directory that contains `file`. The file itself need not exist.
     StoredNames around(Path file) throws NoSuchFileException {
         Path directory = file.getParent();
         StoredNames names = directory == null ? null : directories.get(directory);
@@ -65,7 +65,7 @@ final class StoredTree {
         return names;
     }
 
-    /// Its parent exists.
+    /// The parent directory must exist.
     void createDirectory(Path directory) throws FileAlreadyExistsException {
         if (findFile(directory) != null) {
             throw new FileAlreadyExistsException(directory.toString());
@@ -73,7 +73,7 @@ final class StoredTree {
         directories.put(directory, new StoredNames());
     }
 
-    /// One that is there already keeps its name and loses its content.
+    /// Creates a file, or truncates an existing one.
     void createOrEmpty(Path path) throws NoSuchFileException {
         StoredFile file = findFile(path);
         if (file == null) {
@@ -102,7 +102,7 @@ final class StoredTree {
         file.resize(newSize);
     }
 
-    /// Directories that are missing come with it.
+    /// Creates missing directories.
     void put(Path path, byte[] content) {
         Path directory = path.getParent();
         if (directory == null) {

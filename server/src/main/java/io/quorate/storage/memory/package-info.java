@@ -1,10 +1,9 @@
-/// Disks in memory that fail as real ones do.
+/// In-memory disks that fail like real ones.
 ///
-/// Relies on {@link io.quorate.storage.Disk} only, and knows nothing of what is in the files. Promises
-/// that the same operations with the same random numbers leave the same bytes.
+/// Depends only on the `Disk` interface and knows no file formats. Deterministic: the same operations and
+/// random numbers leave the same bytes.
 ///
-/// What a newcomer gets wrong: not synced means that anything may be left of it, in any order; and a
-/// name is not synced with the file that it stands for.
+/// Pitfalls: any subset of unsynced writes may survive a crash, and syncing a file does not sync its directory entry.
 @NullMarked
 package io.quorate.storage.memory;
 

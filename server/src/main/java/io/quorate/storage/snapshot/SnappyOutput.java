@@ -5,15 +5,16 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/// Writes the stream that {@link SnappyStream} reads and draws. It looks for repetitions as far back as a block goes,
-/// with one guess for each place: fast, and enough for znodes, which resemble their neighbours.
+/// Compresses to the stream format that {@link SnappyStream} describes. It finds matches within a block through
+/// a hash table with one candidate per slot. That is fast, and enough for znodes, which resemble their
+/// neighbors.
 ///
-/// Closing it writes the last block, and closes what is below.
+/// Closing it writes the last block and closes the underlying stream.
 final class SnappyOutput extends OutputStream {
-    /// As Apache's writer cuts it. Every distance within a block fits into two bytes.
+    /// ZooKeeper's block size. Every offset within a block fits into two bytes.
     private static final int BLOCK_BYTES = 32 * 1024;
 
-    /// A block in which nothing repeats itself grows by this at most: its length, and a tag of 3 bytes.
+    /// The maximum overhead of an incompressible block: its length, and a tag of 3 bytes.
     private static final int MOST_GROWTH_BYTES = 16;
 
     private static final int VERSION = 1;
@@ -29,7 +30,7 @@ final class SnappyOutput extends OutputStream {
     private final OutputStream out;
     private final byte[] block = new byte[BLOCK_BYTES];
 
-    /// Everything may turn out to be copies of 4 bytes, 3 bytes each, between literals of one byte, 2 bytes each.
+    /// Sized for the worst case: copies of 4 bytes (encoded in 3) alternate with literals of 1 byte (encoded in 2).
     private final byte[] compressed = new byte[BLOCK_BYTES + BLOCK_BYTES / 4 + MOST_GROWTH_BYTES];
 
     private final short[] places = new short[1 << TABLE_BITS];

@@ -6,13 +6,13 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/// Reads what Apache, or {@link SnappyOutput}, compresses with snappy.
+/// Decompresses the Snappy stream format that ZooKeeper and {@link SnappyOutput} write.
 ///
 /// ```
 /// stream   0x82 "SNAPPY" 0x00 ; int version ; int compatible with ; block ...
 /// block    int length ; varint length when decompressed ; element ...
 /// element  tag, its low two bits say what follows
-///            0  literal: length - 1 in the tag, or in 1 to 4 bytes behind it; the bytes
+///            0  literal: length - 1 in the tag, or in 1 to 4 bytes after it; the bytes
 ///            1  copy of 4 to 11 bytes from up to 2047 bytes back
 ///            2  copy of 1 to 64 bytes, distance in 2 bytes, little-endian
 ///            3  the same, distance in 4 bytes
@@ -22,10 +22,10 @@ public final class SnappyStream extends InputStream {
 
     private static final int VERSIONS_BYTES = 8;
 
-    /// The writer cuts the stream into blocks of 32 KiB unless told otherwise.
+    /// Writers use blocks of 32 KiB by default.
     private static final int MOST_BLOCK_BYTES = 64 << 20;
 
-    /// The shortest way to say most: 3 bytes copy 64. What announces more is not worth an array.
+    /// The best possible ratio: 3 bytes encode a copy of 64. A block that claims more is rejected before allocation.
     private static final int MOST_GROWTH = 22;
 
     private static final int LONGEST_LENGTH_IN_TAG = 60;
@@ -38,12 +38,12 @@ public final class SnappyStream extends InputStream {
     private byte[] block = {};
     private int position;
 
-    /// @throws IOException if `in` does not begin as such a stream does
+    /// @throws IOException if `in` does not start with a Snappy header
     public SnappyStream(InputStream in) throws IOException {
         this.in = in;
         if (!Arrays.equals(in.readNBytes(MAGIC.length), MAGIC)
                 || in.readNBytes(VERSIONS_BYTES).length < VERSIONS_BYTES) {
-            throw new IOException("it does not begin as a snappy stream");
+            throw new IOException("it has no snappy header");
         }
     }
 
@@ -82,7 +82,7 @@ public final class SnappyStream extends InputStream {
         try {
             block = decompress(compressed);
         } catch (IndexOutOfBoundsException ignored) {
-            throw new IOException("a snappy block refers to bytes that it does not have");
+            throw new IOException("a snappy block refers to bytes outside of the block");
         }
         position = 0;
         return true;
@@ -132,7 +132,7 @@ public final class SnappyStream extends InputStream {
         return to;
     }
 
-    /// The source may run into what is being copied: then it repeats.
+    /// The source may overlap the destination, which repeats the pattern.
     private static void copyWithin(byte[] bytes, int to, int distance, int length) {
         if (distance <= 0) {
             throw new IndexOutOfBoundsException();

@@ -2,8 +2,8 @@ package io.quorate.storage.snapshot;
 
 import java.io.InputStream;
 
-/// A snapshot that was written for somebody else, and can be read even if it is purged meanwhile.
+/// An open snapshot file for download. It remains readable even if the file is purged.
 ///
-/// @param name of the file
-/// @param content to be closed by whoever has asked for it
+/// @param name the file name
+/// @param content the caller must close it
 public record SnapshotExport(String name, long sizeBytes, InputStream content) {}

@@ -26,12 +26,12 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
-/// A snapshot under its final name, which holds the zxid it stands for. The suffix says how it is
-/// compressed, whatever the settings are now.
+/// A snapshot file. Its name holds its zxid, and its suffix determines the compression, regardless of the
+/// current settings.
 public record SnapshotFile(Zxid zxid, Path path, Compression compression) {
     public static final String PREFIX = "snapshot.";
 
-    /// For reading a snapshot only to see whether it can be read.
+    /// Discards the content, for verifying a snapshot.
     private static final SnapshotSink NOWHERE = new SnapshotSink() {
         @Override
         public void session(SessionId session, int timeoutMillis) {}
@@ -43,18 +43,19 @@ public record SnapshotFile(Zxid zxid, Path path, Compression compression) {
         public void digest(Zxid zxid, TxnDigest digest) {}
     };
 
+    private static final int MIN_CHUNK_BYTES = 4 * 1024;
     private static final int CHUNK_BYTES = 64 * 1024;
 
-    /// So much is written at a time before it is synced: the log is flushed to the same disk meanwhile, and would wait
-    /// for all that has gathered.
+    /// The file is synced after this many bytes. Otherwise a log flush on the same disk would wait for all of
+    /// the snapshot's dirty pages.
     private static final int SYNC_BYTES = 1 << 20;
 
-    /// What each section of a plain snapshot ends with: the string "/".
+    /// The string "/", which ends each section of an uncompressed snapshot.
     private static final byte[] SEAL = {0, 0, 0, 1, '/'};
 
     private static final byte[] GZIP_MAGIC = {0x1F, (byte) 0x8B};
 
-    /// A header of 16 bytes is followed by at least a seal.
+    /// ZooKeeper's minimum size of a complete snapshot.
     private static final int LEAST_BYTES = 10;
 
     /// The snapshot that would be written for `zxid`.
@@ -67,7 +68,7 @@ public record SnapshotFile(Zxid zxid, Path path, Compression compression) {
         return new SnapshotFile(zxid, directory.resolve(name), compression);
     }
 
-    /// The snapshot that `name` is the name of, null if it is none.
+    /// Parses a file name; null if it is not the name of a snapshot.
     public static @Nullable SnapshotFile of(Path directory, String prefix, String name) {
         Compression compression = Compression.of(name);
         String core = name.substring(0, name.length() - compression.suffix().length());
@@ -88,9 +89,8 @@ public record SnapshotFile(Zxid zxid, Path path, Compression compression) {
         return files;
     }
 
-    /// The check that Apache makes before it opens a snapshot: whether its writer came to the end.
-    /// One that fails it was being written when a server of Apache's went away; nothing depends on
-    /// it.
+    /// ZooKeeper's quick check of whether a snapshot was written completely. A snapshot that fails it was being
+    /// written when a ZooKeeper server stopped, and can be ignored.
     public boolean wasFinished(Disk disk) throws IOException {
         long size = disk.size(path);
         if (size < LEAST_BYTES) {
@@ -109,14 +109,16 @@ public record SnapshotFile(Zxid zxid, Path path, Compression compression) {
         }
     }
 
-    /// Reads all of it, with all its checksums.
+    /// Reads the whole snapshot and verifies its checksums.
     ///
-    /// @throws MalformedException if it is damaged; `sink` may have been told of some of it
+    /// @throws MalformedException if it is damaged; `sink` may have received a part of it
     public void read(Disk disk, int maxBufferBytes, SnapshotSink sink) throws IOException {
         try (InputStream raw = disk.read(path, 0)) {
-            InputStream in = decompressed(new BufferedInputStream(raw, CHUNK_BYTES), compression);
+            // For the tiny files of tests and simulations, full-size buffers are a third of all allocation.
+            int chunkBytes = Math.clamp(raw.available(), MIN_CHUNK_BYTES, CHUNK_BYTES);
+            InputStream in = decompressed(new BufferedInputStream(raw, chunkBytes), compression);
             SnapshotDecoder decoder = SnapshotDecoder.file(sink, maxBufferBytes);
-            byte[] chunk = new byte[CHUNK_BYTES];
+            byte[] chunk = new byte[chunkBytes];
             for (int read = in.read(chunk); read >= 0; read = in.read(chunk)) {
                 int consumed = decoder.feed(chunk, 0, read);
                 if (consumed < read) {
@@ -124,16 +126,16 @@ public record SnapshotFile(Zxid zxid, Path path, Compression compression) {
                 }
             }
             if (!decoder.finished()) {
-                throw new MalformedException("it ends in the middle");
+                throw new MalformedException("it is truncated");
             }
         }
     }
 
-    /// Reads a snapshot that somebody sends. Its first bytes tell how it is compressed.
+    /// Reads an uploaded snapshot. Its first bytes determine the compression.
     ///
-    /// @return the last zxid, by its own account
-    /// @throws MalformedException if it is damaged, or does not say which zxid it stands for
-    /// @throws IOException if it cannot be decompressed, or no more of it comes
+    /// @return the last zxid, as recorded in the snapshot
+    /// @throws MalformedException if it is damaged, or does not record its last zxid
+    /// @throws IOException if it cannot be decompressed, or the stream fails
     public static Zxid read(InputStream raw, int maxBufferBytes, SnapshotSink sink) throws IOException {
         BufferedInputStream buffered = new BufferedInputStream(raw, CHUNK_BYTES);
         InputStream in = decompressed(buffered, compression(buffered));
@@ -141,15 +143,15 @@ public record SnapshotFile(Zxid zxid, Path path, Compression compression) {
         byte[] chunk = new byte[CHUNK_BYTES];
         for (int read = in.read(chunk); read >= 0; read = in.read(chunk)) {
             if (decoder.feed(chunk, 0, read) < read) {
-                throw new MalformedException("something follows its end");
+                throw new MalformedException("it has extra bytes after its end");
             }
         }
         if (!decoder.finished()) {
-            throw new MalformedException("it ends in the middle");
+            throw new MalformedException("it is truncated");
         }
         Zxid last = decoder.lastZxid();
         if (last == null || last.value() < 0) {
-            throw new MalformedException("it does not say up to which zxid it goes, as servers since 3.9 do with"
+            throw new MalformedException("it does not record its last zxid; expected a snapshot of 3.9 or later with"
                     + " serializeLastProcessedZxid.enabled=true");
         }
         return last;
@@ -180,10 +182,10 @@ public record SnapshotFile(Zxid zxid, Path path, Compression compression) {
         read(disk, maxBufferBytes, NOWHERE);
     }
 
-    /// Writes `source` to `path` and syncs the content; the name is not durable yet.
+    /// Writes `source` to `path` and syncs the content. The caller must sync the directory.
     public static void write(Disk disk, Path path, SnapshotSource source, SnapshotForm form) throws IOException {
         try (Disk.Output output = disk.create(path)) {
-            // Closing what compresses writes the rest; the file itself is synced and closed afterwards.
+            // Closing the compressor writes its last block, but does not close the file.
             try (OutputStream compressor = compressor(form.compression(), new DiskStream(output))) {
                 SnapshotEncoder chunks = SnapshotEncoder.file(source, form.sections());
                 while (chunks.hasNext()) {
@@ -203,7 +205,7 @@ public record SnapshotFile(Zxid zxid, Path path, Compression compression) {
         };
     }
 
-    /// A file that is being written, for those who know streams only. Closing it does nothing.
+    /// Adapts a `Disk.Output` to a stream. Closing the stream does nothing.
     private static final class DiskStream extends OutputStream {
         private final Disk.Output output;
         private int unsyncedBytes;

@@ -2,16 +2,16 @@ package io.quorate.storage.snapshot;
 
 import io.quorate.protocol.snapshot.SnapshotEncoder.Sections;
 
-/// How snapshots are written. How they are read, their names and contents tell.
+/// The format in which snapshots are written. Existing files are recognized by name and content.
 ///
 /// @param compression `zookeeper.snapshot.compression.method`
-/// @param sections what follows the znodes (`zookeeper.digest.enabled`,
-/// `zookeeper.serializeLastProcessedZxid.enabled`)
+/// @param sections the sections after the znodes (`zookeeper.digest.enabled`,
+///     `zookeeper.serializeLastProcessedZxid.enabled`)
 public record SnapshotForm(Compression compression, Sections sections) {
-    /// As ZooKeeper without any configuration.
+    /// ZooKeeper's default.
     public static final SnapshotForm PLAIN = new SnapshotForm(Compression.NONE, Sections.ALL);
 
-    /// The end of a file's name tells it.
+    /// Identified by the suffix of the file name.
     public enum Compression {
         NONE(""),
         GZIP(".gz"),

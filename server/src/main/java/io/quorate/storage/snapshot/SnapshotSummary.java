@@ -4,15 +4,14 @@ import io.quorate.model.Zxid;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/// What can be said of one snapshot.
+/// Describes one snapshot file, intact or not.
 ///
-/// @param finished whether its writer came to the end
-/// @param complaint why it cannot be read; empty if all its checksums are right
-/// @param reaches the last txn of which it may hold something: Apache's servers go on working while
-/// they write one
+/// @param finished whether the file was written completely
+/// @param complaint why it cannot be read; empty if all checksums match
+/// @param reaches the last txn whose changes it may contain, as ZooKeeper's snapshots are fuzzy
 public record SnapshotSummary(
         Path file, Zxid zxid, long sizeBytes, boolean finished, Optional<String> complaint, Zxid reaches) {
-    /// Whether a start could use it.
+    /// Whether recovery could use it.
     public boolean isGood() {
         return finished && complaint.isEmpty();
     }

@@ -1,4 +1,4 @@
-/// Snapshot files: their names, their forms and their compression.
+/// Snapshot files: their names, formats and compression.
 @NullMarked
 package io.quorate.storage.snapshot;
 

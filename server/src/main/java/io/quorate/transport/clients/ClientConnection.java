@@ -282,7 +282,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     // ---- four-letter words
 
-    /// A four-letter word has arrived; {@link #sendWordReply} will be called.
+    /// A four-letter word has arrived; {@link #sayWord} will be called.
     void awaitWord() {
         phase = Phase.WORD;
         cancelDeadline();

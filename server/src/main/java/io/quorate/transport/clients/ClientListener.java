@@ -39,12 +39,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
-/// The clients' port: accepts connections, passes on what they ask, and says what the replica answers.
+/// The client port: accepts connections, passes requests to the replica, and sends its replies.
 ///
-/// `say`, `hangUp` and `flush` belong to the one thread that carries out effects: the first two only note what the
-/// present batch says, `flush` hands it to the event loops. Everything else may be called from any thread.
+/// `send`, `closeConnection` and `flush` are for the replica thread only. The first two add to the current
+/// batch, and `flush` hands the batch to the event loops. All other methods are thread-safe.
 public final class ClientListener implements AutoCloseable {
-    /// How much of what is said is turned into bytes before the client has read it.
+    /// Limits how much output is encoded before the client has read it.
     private static final WriteBufferWaterMark UNREAD_OUTPUT = new WriteBufferWaterMark(64 << 10, 256 << 10);
 
     private volatile TransportSettings settings;
@@ -60,7 +60,7 @@ public final class ClientListener implements AutoCloseable {
     private final Map<InetAddress, Integer> perAddress = new ConcurrentHashMap<>();
     private final AtomicInteger inAll = new AtomicInteger();
 
-    /// Requests from all clients together that have not been answered.
+    /// The number of unanswered requests of all clients.
     private final AtomicInteger underWay = new AtomicInteger();
 
     private final CloseLog closeLog = new CloseLog();
@@ -76,12 +76,12 @@ public final class ClientListener implements AutoCloseable {
     /// One for each event loop.
     private final IdentityHashMap<EventExecutor, ResponseDelivery> deliveries = new IdentityHashMap<>();
 
-    /// @param loops must live longer than the listener
+    /// @param loops must outlive the listener
     public ClientListener(SocketLoops loops, TransportSettings settings, Inbox inbox, FourLetterWords words) {
         this(loops, settings, Encryption.NONE, inbox, words);
     }
 
-    /// @param encryption of the usual port
+    /// @param encryption the TLS mode of the default port
     public ClientListener(
             SocketLoops loops, TransportSettings settings, Encryption encryption, Inbox inbox, FourLetterWords words) {
         this.settings = settings;
@@ -95,8 +95,8 @@ public final class ClientListener implements AutoCloseable {
         this.usual = port(encryption);
     }
 
-    /// Goes by other limits from now on; connections that stand stay. Frames, memory and what counts as a large request
-    /// must be the same, since others go by them, too.
+    /// Applies new limits; existing connections stay open. The limits on frames and memory, and the threshold
+    /// for large requests, must not change, since other components use them too.
     public void limit(TransportSettings next) {
         if (!next.connectionThrottle().equals(settings.connectionThrottle())) {
             handshakes.limit(next.connectionThrottle());
@@ -106,9 +106,9 @@ public final class ClientListener implements AutoCloseable {
         requestThrottle.limit(next.requests());
     }
 
-    /// Listens on one more address and returns the port, which differs from the one asked for if that was 0.
+    /// Listens on one more address and returns the bound port, which is useful if the address has port 0.
     ///
-    /// @throws PortUnavailableException if the port cannot be had
+    /// @throws PortUnavailableException if the port cannot be bound
     public int start(InetSocketAddress address) {
         return usual.open(address);
     }
@@ -117,14 +117,14 @@ public final class ClientListener implements AutoCloseable {
         return usual;
     }
 
-    /// One more kind of port, not open yet.
+    /// Adds a port with its own TLS mode. It is not open yet.
     public ListeningPort port(Encryption encryption) {
         ListeningPort port = new ListeningPort(address -> bind(address, channel -> admit(channel, encryption)));
         ports.add(port);
         return port;
     }
 
-    /// @param accepted gets each connection, on its event loop
+    /// @param accepted receives each connection, on the connection's event loop
     Channel bind(InetSocketAddress address, Consumer<SocketChannel> accepted) {
         ServerBootstrap door = ListenSockets.bootstrap(loops, loops, accepted)
                 .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
@@ -140,10 +140,9 @@ public final class ClientListener implements AutoCloseable {
         return bound.channel();
     }
 
-    // ---- speaking
+    // ---- sending
 
-    /// Says `message` after everything said before on this connection, with the next `flush`. A connection that is gone
-    /// hears nothing.
+    /// Queues `message` for the next `flush`, after all earlier messages. Does nothing if the connection is closed.
     public void say(ConnectionId connection, ServerMessage message) {
         ClientConnection known = connections.get(connection);
         if (known != null) {
@@ -151,9 +150,9 @@ public final class ClientListener implements AutoCloseable {
         }
     }
 
-    /// Closes the connection once everything said before has been written, beginning with the next `flush`.
+    /// Closes the connection after the next `flush`, once all earlier messages have been written.
     ///
-    /// @param detail what exactly happened, for the log
+    /// @param detail the exact cause, for the log
     public void hangUp(ConnectionId connection, HangUpReason reason, String detail) {
         ClientConnection known = connections.get(connection);
         if (known != null) {
@@ -161,7 +160,7 @@ public final class ClientListener implements AutoCloseable {
         }
     }
 
-    /// Hands to the event loops what has been said, but for what may wait for more until {@link #wakeAtNanos}.
+    /// Hands the queued messages to the event loops. Some may be delayed until {@link #wakeAtNanos} to batch them.
     public void flush() {
         flush(System.nanoTime());
     }
@@ -170,8 +169,7 @@ public final class ClientListener implements AutoCloseable {
         dispatch.send(underWay.get(), nowNanos);
     }
 
-    /// When {@link #flush} is to be called again at the latest, in the nanoseconds of `System.nanoTime`;
-    /// `Long.MAX_VALUE` if everything has left.
+    /// The `System.nanoTime` by which {@link #flush} must be called again; `Long.MAX_VALUE` if nothing is delayed.
     public long wakeAtNanos() {
         return dispatch.wakeAtNanos();
     }
@@ -189,7 +187,7 @@ public final class ClientListener implements AutoCloseable {
     private void admit(SocketChannel channel, Encryption ofPort) {
         InetSocketAddress remote = channel.remoteAddress();
         if (remote == null) {
-            // Gone before it was looked at.
+            // The client has already disconnected.
             shut(channel);
             return;
         }
@@ -231,14 +229,14 @@ public final class ClientListener implements AutoCloseable {
         var unused = channel.close();
     }
 
-    // ---- being looked at
+    // ---- monitoring and administration
 
     /// How many clients are connected.
     public int connections() {
         return connections.size();
     }
 
-    /// All connections and counters at this moment; its cost grows with the number of connections.
+    /// A snapshot of all connections and counters. Its cost grows with the number of connections.
     public ConnectionTable table() {
         List<ConnectionTable.Row> rows =
                 connections.values().stream().map(ClientConnection::row).toList();
@@ -272,14 +270,14 @@ public final class ClientListener implements AutoCloseable {
                         writers.stream().mapToLong(FrameWriter::notifiedBytes).sum()));
     }
 
-    /// What clients have read.
+    /// Read statistics by path.
     public PathUses reads() {
         return new PathUses(deliveries.values().stream()
                 .map(delivery -> delivery.traffic().reads().paths())
                 .toList());
     }
 
-    /// Forgets what all connections together have done so far.
+    /// Resets the totals over all connections.
     public void resetTotals() {
         for (ResponseDelivery delivery : deliveries.values()) {
             delivery.traffic().reset();
@@ -287,13 +285,13 @@ public final class ClientListener implements AutoCloseable {
         }
     }
 
-    /// Forgets what each connection has done so far. Not from an event loop: it waits for them.
+    /// Resets the statistics of each connection. Waits for the event loops, so it must not run on one.
     public void resetConnections() {
         for (EventExecutor loop : deliveries.keySet()) {
             try {
                 loop.submit(() -> resetConnections(loop)).syncUninterruptibly();
             } catch (RejectedExecutionException ignored) {
-                // The listener is closed, and nobody is connected.
+                // The listener is closed, so there are no connections.
             }
         }
     }
@@ -306,22 +304,22 @@ public final class ClientListener implements AutoCloseable {
         }
     }
 
-    /// Ends the connection from `remote` on an operator's word. Its session may go on over another one.
+    /// Closes the connection from `remote` at an operator's request. Its session may continue on another connection.
     public void disconnect(InetSocketAddress remote) {
         from(remote).forEach(connection -> connection.disconnect("by JMX"));
     }
 
-    /// Ends a share of the connections on an operator's word. Their sessions may go on over others.
+    /// Closes a share of the connections at an operator's request. Their sessions may continue on other connections.
     ///
     /// @param percentage from 0 to 100
-    /// @return how many
+    /// @return the number of connections that are closed
     public int shed(int percentage) {
         List<ClientConnection> some = GradualClose.share(List.copyOf(connections.values()), percentage);
         GradualClose.of(some, connection -> connection.disconnect("by shed_connections"));
         return some.size();
     }
 
-    /// Forgets what the connection from `remote` has done so far.
+    /// Resets the statistics of the connection from `remote`.
     public void resetConnection(InetSocketAddress remote) {
         from(remote).forEach(ClientConnection::resetCounters);
     }
@@ -332,12 +330,12 @@ public final class ClientListener implements AutoCloseable {
                 .toList();
     }
 
-    /// Lets nobody in any more. Connections stay.
+    /// Stops accepting connections. Existing ones stay open.
     public void stopListening() {
         ports.forEach(ListeningPort::close);
     }
 
-    /// Stops listening, closes all connections, and returns when all of that has happened.
+    /// Stops listening, closes all connections, and waits until they are closed.
     @Override
     public void close() {
         stopListening();
@@ -346,7 +344,7 @@ public final class ClientListener implements AutoCloseable {
                 connection -> connection.channel().close().awaitUninterruptibly());
     }
 
-    /// From now on `other` is told of each slow request, by threads that must not wait.
+    /// Sets the listener for slow requests. It runs on the event loops and must not block.
     public void tellSlowRequests(Consumer<SlowRequest> other) {
         slowRequests.tell(other);
     }
@@ -365,7 +363,7 @@ public final class ClientListener implements AutoCloseable {
         return words;
     }
 
-    /// Requests from all clients together that have not been answered.
+    /// The number of unanswered requests of all clients.
     AtomicInteger underWay() {
         return underWay;
     }
@@ -382,7 +380,7 @@ public final class ClientListener implements AutoCloseable {
         return requestThrottle;
     }
 
-    /// What waits to be read by all clients, in bytes.
+    /// The bytes that all clients together have not read yet.
     AtomicLong waitingOutput() {
         return waitingOutput;
     }

@@ -3,19 +3,19 @@ package io.quorate.transport.clients;
 import io.quorate.model.OpCode;
 import java.util.concurrent.TimeUnit;
 
-/// What one connection takes of the room that all share. Belongs to its event loop.
+/// One connection's share of the global request limits. Owned by the connection's event loop.
 final class ConnectionLimits {
-    /// What becomes of the next request.
+    /// The decision on the next request.
     enum Verdict {
         GO_ON,
-        /// Until there is room.
+        /// Wait until there is capacity.
         WAIT,
-        /// It is more than the operator allows.
+        /// The request would exceed `largeRequestMaxBytes`.
         TOO_LARGE
     }
 
-    /// How much of answers one client may be waiting for at a time, as far as can be known before they are made: the
-    /// larger the last ones were, the fewer requests are passed on together.
+    /// The target size of one client's outstanding replies. Their size is estimated from recent replies: the
+    /// larger those were, the fewer requests may be in flight.
     private static final int ANSWER_WINDOW_BYTES = 8 << 20;
 
     private static final int FIRST_EXPECTED_BYTES = 256 << 10;
@@ -25,20 +25,20 @@ final class ConnectionLimits {
     private long expectedAnswerBytes = FIRST_EXPECTED_BYTES;
     private boolean throttled;
 
-    /// Whether its connection stands in line for room among all.
+    /// Whether the connection is in the wait queue of the {@link RequestThrottle}.
     private boolean inLine;
 
-    /// For the request that is next, if it is a large one.
+    /// The memory reserved for the next request, if it is large.
     private int reservedBytes;
 
-    /// Since when the requests at hand have waited for others to be answered; 0 if they have not.
+    /// When the buffered requests began to wait for the throttle; 0 if they have not waited.
     private long waitingSinceNanos;
 
     ConnectionLimits(RequestThrottle requestThrottle) {
         this.requestThrottle = requestThrottle;
     }
 
-    /// Whether another request may be looked at while so many are unanswered.
+    /// Whether another request may be read while `outstanding` requests are unanswered.
     boolean allowsMore(int outstanding) {
         if (inLine) {
             return false;
@@ -47,12 +47,12 @@ final class ConnectionLimits {
                 ANSWER_WINDOW_BYTES / expectedAnswerBytes,
                 1,
                 requestThrottle.limits().outstandingPerConnection());
-        // Half way down before reading again, so that a busy connection is not switched on and off for each request.
+        // Resume at half the limit, so that a busy connection does not toggle reading for each request.
         throttled = throttled ? outstanding > limit / 2 : outstanding >= limit;
         return !throttled && !(outstanding > 0 && requestThrottle.isBusy());
     }
 
-    /// @param whole whether all of the request has arrived
+    /// @param whole whether the request has arrived completely
     Verdict judge(int length, boolean whole) {
         if (requestThrottle.exceedsLarge(length)) {
             return Verdict.TOO_LARGE;
@@ -70,7 +70,7 @@ final class ConnectionLimits {
         return Verdict.GO_ON;
     }
 
-    /// Has `connection` stand in line until there may be room for its next request, which has this length.
+    /// Queues `connection` until there may be capacity for its next request, which has `length` bytes.
     void standInLine(ClientConnection connection, int length) {
         inLine = true;
         requestThrottle.queue(connection, length > RequestThrottle.LARGE_BYTES && reservedBytes == 0 ? length : 0);
@@ -80,10 +80,10 @@ final class ConnectionLimits {
         inLine = false;
     }
 
-    /// The request is under way from now on.
+    /// Counts the request as in flight.
     ///
-    /// @return whether it has waited too long to be worth it; those at hand have waited as long as the
-    ///     first of them
+    /// @return whether it has waited too long and is to be rejected; buffered requests share the wait time of
+    ///     the first
     boolean begin(int length, OpCode op) {
         requestThrottle.begin(length);
         reservedBytes = 0;
@@ -107,9 +107,9 @@ final class ConnectionLimits {
         requestThrottle.end(length);
     }
 
-    /// The connection is gone.
+    /// Releases the capacity of a closed connection.
     ///
-    /// @param abandoned the lengths of the requests that were under way
+    /// @param abandoned the lengths of its unanswered requests
     void giveUp(int... abandoned) {
         requestThrottle.leave(reservedBytes);
         reservedBytes = 0;

@@ -4,33 +4,32 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 
-/// Lets in so many sessions at a time: a bucket of tokens that is filled again at a steady pace. A handshake takes
-/// some; one that finds too few is turned away before the replica hears of it.
+/// Limits the rate of session handshakes with a token bucket. A handshake that finds too few tokens is rejected
+/// before it reaches the replica.
 ///
-/// While the bucket stays empty, handshakes are also turned away by chance, more and more of them, which wears a
-/// storm down gently (the method is known as BLUE; `connection_throttle_freeze_time` switches it on). For all event
-/// loops.
+/// While the bucket stays empty, handshakes are also dropped at random, with a growing probability, which damps
+/// a connection storm. This is the BLUE algorithm, enabled by `connection_throttle_freeze_time`. Thread-safe.
 public final class ConnectionThrottle {
-    /// @param tokens the size of the bucket; 0: everybody is let in
-    /// @param fillCount tokens that come back every `fillMillis`
-    /// @param blue how the chance to be turned away changes
-    /// @param weights what handshakes take
+    /// @param tokens the size of the bucket; 0: no limit
+    /// @param fillCount the tokens that are added every `fillMillis`
+    /// @param blue how the drop probability changes
+    /// @param weights the cost of a handshake
     public record Settings(int tokens, int fillMillis, int fillCount, Blue blue, Weights weights) {
         public static final Settings OFF = new Settings(0, 1, 1, Blue.OFF, Weights.EQUAL);
     }
 
-    /// @param freezeMillis the least time between two changes of the chance; -1: it stays 0
-    /// @param increase by how much it grows when the bucket is empty
-    /// @param decrease by how much it shrinks when hardly anything is taken from the bucket
-    /// @param decreaseRatio how much of the bucket may be gone for that
+    /// @param freezeMillis the minimum time between two changes of the drop probability; -1: it stays 0
+    /// @param increase the increase when the bucket is empty
+    /// @param decrease the decrease when the bucket is nearly full
+    /// @param decreaseRatio the share of tokens that may be missing from a bucket that counts as nearly full
     public record Blue(int freezeMillis, double increase, double decrease, double decreaseRatio) {
         public static final Blue OFF = new Blue(-1, 0.02, 0.002, 0);
     }
 
-    /// In tokens.
+    /// The cost of a handshake, in tokens.
     ///
     /// @param created for a new session
-    /// @param resumed for one that goes on
+    /// @param resumed for a resumed session
     public record Weights(int created, int resumed) {
         public static final Weights EQUAL = new Weights(1, 1);
     }
@@ -43,7 +42,7 @@ public final class ConnectionThrottle {
     private long changedNanos;
     private double dropProbability;
 
-    /// @param chance from 0 to 1, evenly
+    /// @param chance supplies numbers that are uniform between 0 and 1
     ConnectionThrottle(Settings settings, LongSupplier nanoClock, DoubleSupplier chance) {
         this.settings = settings;
         this.nanoClock = nanoClock;
@@ -53,7 +52,7 @@ public final class ConnectionThrottle {
         changedNanos = filledNanos;
     }
 
-    /// Whether a handshake may go on; takes its tokens if so.
+    /// Whether a handshake is allowed. If so, takes its tokens.
     synchronized boolean admits(boolean resumed) {
         if (settings.tokens() <= 0) {
             return true;
@@ -74,7 +73,7 @@ public final class ConnectionThrottle {
         return true;
     }
 
-    /// How many tokens are taken.
+    /// How many tokens are missing from a full bucket.
     synchronized long deficit() {
         return settings.tokens() - (long) tokens;
     }

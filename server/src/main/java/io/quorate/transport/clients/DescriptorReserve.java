@@ -6,35 +6,35 @@ import io.netty.channel.unix.UnixChannel;
 import java.lang.management.ManagementFactory;
 import org.jspecify.annotations.Nullable;
 
-/// The file descriptors that clients must leave to others: without one for its next log file, a server has to stop.
+/// Reserves file descriptors that clients may not use: a server that cannot open its next log file has to stop.
 final class DescriptorReserve {
-    /// For the log, snapshots and what is read of them, links to other servers, monitors and the JVM's own files.
+    /// Enough for logs, snapshots, connections to other servers, monitoring and the JVM's own files.
     private static final long MOST_RESERVED = 128;
 
-    /// Where only few are allowed, clients still get most of them.
+    /// With a low limit, only a quarter is reserved, so that clients still get most descriptors.
     private static final int RESERVED_PART = 4;
 
-    /// A server cannot even start with fewer.
+    /// A server cannot even start with fewer descriptors, so lower numbers need no check.
     private static final int FEW = 64;
 
     private DescriptorReserve() {}
 
-    /// What there is too little of for `accepted` to stay; null if it may.
+    /// Returns why `accepted` must be closed; null if there are enough descriptors.
     ///
-    /// @param connections how many clients there are, this one included
+    /// @param connections the number of clients, including this one
     static @Nullable String shortage(SocketChannel accepted, int connections) {
-        // The system gives out the lowest number that is free, so it tells how many are taken.
+        // The OS assigns the lowest free number, so the number shows how many descriptors are in use.
         int number = accepted instanceof UnixChannel unix ? unix.fd().intValue() : connections;
         if (number < FEW
                 || !(ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system)) {
             return null;
         }
-        // Asked each time: whoever runs the server may raise it.
+        // Read each time, since the operator may raise the limit.
         long limit = system.getMaxFileDescriptorCount();
         long reserved = Math.min(MOST_RESERVED, limit / RESERVED_PART);
         return limit <= 0 || number < limit - reserved
                 ? null
-                : "this process may have " + limit + " (ulimit -n), and the last " + reserved
+                : "this process may have " + limit + " open files (ulimit -n), and the last " + reserved
                         + " are kept for the log, snapshots and other servers";
     }
 }

@@ -3,21 +3,21 @@ package io.quorate.transport.clients;
 import io.quorate.transport.clients.statistics.ConnectionTable;
 import org.jspecify.annotations.Nullable;
 
-/// Answers the words an operator may say instead of a handshake: four ASCII letters at the start of a connection.
+/// Answers four-letter words, which an operator sends at the start of a connection instead of a handshake.
 public interface FourLetterWords {
-    /// The name under which the four bytes of an impatient telnet are asked for.
+    /// The name for the four bytes that telnet sends on Ctrl-C.
     String TELNET_CLOSE = "telnet close";
 
-    /// Whether `word` is answered at all; one that is not says so without waiting for what would follow it.
+    /// Whether `word` is enabled. A disabled word is answered at once, without waiting for its argument.
     default boolean allows(String word) {
         return true;
     }
 
-    /// The text to answer, or null when nobody knows the word, which closes the connection without an answer. Called
-    /// on a thread of its own, so it may wait for the replica; the connection waits with it.
+    /// Returns the reply, or null for an unknown word, which closes the connection. Runs on its own thread, so
+    /// it may wait for the replica.
     ///
-    /// @param word four lower-case letters, or {@link #TELNET_CLOSE}; behind `stmk` a blank and a number
-    /// @param connections the connections of this listener at this moment
+    /// @param word four lower-case letters, or {@link #TELNET_CLOSE}; `stmk` is followed by a space and a number
+    /// @param connections a snapshot of this listener's connections
     @Nullable
     String answer(String word, ConnectionTable connections);
 }

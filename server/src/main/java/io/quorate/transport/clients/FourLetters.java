@@ -3,8 +3,8 @@ package io.quorate.transport.clients;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 
-/// Four-letter words as they stand where the length of the first frame would. No frame can be as long as four letters
-/// are as a number, so nothing is lost by taking them for a word.
+/// Recognizes a four-letter word in the length field of the first frame. Read as a number, four letters exceed
+/// any valid frame length, so there is no ambiguity.
 final class FourLetters {
     private static final int TELNET_CLOSE = 0xfff4fffd;
 
@@ -13,7 +13,7 @@ final class FourLetters {
 
     private FourLetters() {}
 
-    /// Whether these bytes are four lower-case letters, or what an impatient telnet sends.
+    /// Whether these bytes are four lower-case letters, or what telnet sends on Ctrl-C.
     static boolean isWord(int bytes) {
         for (int shift = 0; shift < Integer.SIZE; shift += Byte.SIZE) {
             int letter = (bytes >>> shift) & 0xff;
@@ -29,7 +29,7 @@ final class FourLetters {
         return bytes == SET_TRACE_MASK ? Long.BYTES : 0;
     }
 
-    /// @param argument what follows the word
+    /// @param argument the bytes after the word
     static String word(int bytes, byte[] argument) {
         return word(bytes) + (argument.length == 0 ? "" : " " + new BigInteger(argument));
     }

@@ -4,28 +4,29 @@ import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.client.ClientCodec;
 import io.quorate.protocol.client.ServerMessage;
 
-/// A part of a frame as bytes. Usually the part is all of it; a long frame is never in memory as a whole, but encoded
-/// again for each of its parts. That costs little: what makes frames long are values that are passed over then.
+/// A window on an encoded frame. Most frames fit completely. A long frame is never in memory as a whole, but is
+/// encoded again for each window. That is cheap, as long frames consist mostly of data that the encoder can
+/// skip.
 final class FrameWindow {
-    /// How long a part is.
+    /// The size of the window.
     static final int BYTES = 1 << 20;
 
     private static final int INITIAL_BYTES = 4096;
 
     private final JuteWriter jute = new JuteWriter(INITIAL_BYTES, BYTES, this::pass);
 
-    /// Of a long frame; empty until there is one.
+    /// The window of a long frame; empty until one occurs.
     private byte[] part = {};
 
-    /// Where the window begins.
+    /// The offset of the window in the frame.
     private int from;
 
-    /// Bytes that have been encoded and are not in `jute`.
+    /// The number of encoded bytes that have already left `jute`.
     private long passed;
 
     private int frameBytes;
 
-    /// @param start where the window is to begin
+    /// @param start the offset of the window in the frame
     void encode(ServerMessage message, int start) {
         jute.reset();
         from = start;
@@ -50,7 +51,7 @@ final class FrameWindow {
         passed += length;
     }
 
-    /// How long the whole frame is.
+    /// The length of the whole frame.
     int frameBytes() {
         return frameBytes;
     }
@@ -60,12 +61,12 @@ final class FrameWindow {
         return position >= from && position - from < BYTES;
     }
 
-    /// From `position` on, up to `most` bytes as far as they are in the window.
+    /// How many bytes from `position` on are in the window, up to `max`.
     int length(int position, int most) {
         return Math.min(Math.min(most, frameBytes - position), from + BYTES - position);
     }
 
-    /// The array that holds the window from {@link #index} on.
+    /// The array that holds the window; see {@link #index}.
     byte[] bytes() {
         return passed > 0 ? part : jute.buffer();
     }
@@ -74,7 +75,7 @@ final class FrameWindow {
         return position - from;
     }
 
-    /// Whether it has taken the memory that only a long frame needs.
+    /// Whether the buffer for long frames has been allocated.
     boolean isLong() {
         return part.length > 0;
     }

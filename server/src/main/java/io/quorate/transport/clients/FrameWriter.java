@@ -9,15 +9,15 @@ import io.quorate.transport.clients.statistics.SizeTally;
 import java.util.IdentityHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// Turns messages into frames; one for each event loop. A notification that goes to many watchers is one instance and
-/// is encoded once for all connections of a batch on this loop.
+/// Encodes messages as frames; one instance per event loop. A notification for many watchers is a single
+/// object, and is encoded once per batch.
 final class FrameWriter {
-    /// So much of one frame is appended at a time.
+    /// The most bytes of one frame that are appended per call.
     private static final int PIECE_BYTES = 64 << 10;
 
     private FrameWindow window = new FrameWindow();
 
-    /// Whose bytes are at hand.
+    /// The message that is in `window`.
     private @Nullable ServerMessage encoded;
 
     private final SizeTally answers = new SizeTally();
@@ -25,12 +25,12 @@ final class FrameWriter {
 
     private final IdentityHashMap<ServerMessage.Notification, byte[]> notifications = new IdentityHashMap<>();
 
-    /// Appends a frame, length first, or its next piece if it is a long one. Between two pieces nothing is kept but the
-    /// message, which becomes bytes again if others were written meanwhile: slow readers hold no copies.
+    /// Appends a frame with its length prefix, or the next piece of a long frame. Only the message is kept
+    /// between two pieces, and is encoded again if necessary, so slow readers hold no copies.
     ///
-    /// @param said what the last call for this message returned, 0 at first
-    /// @return how much of the message has been appended, or 0 if that was all
-    @SuppressWarnings("ReferenceEquality") // comparing messages costs more than encoding one again
+    /// @param said the result of the previous call for this message; 0 for the first call
+    /// @return how many bytes of the message have been appended so far; 0 if it is complete
+    @SuppressWarnings("ReferenceEquality") // comparing messages costs more than encoding again
     int append(ServerMessage message, int said, ByteBuf out) {
         if (message instanceof ServerMessage.Notification notification) {
             byte[] body = notifications.computeIfAbsent(notification, FrameWriter::bytes);
@@ -51,12 +51,12 @@ final class FrameWriter {
         return said + piece == frameBytes ? 0 : said + piece;
     }
 
-    /// How large the frames were that this event loop wrote, but for notifications.
+    /// The sizes of the frames that this event loop has written, except for notifications.
     SizeTally answers() {
         return answers;
     }
 
-    /// What all notifications had together.
+    /// The total size of all notifications.
     long notifiedBytes() {
         return notifiedBytes.now();
     }
@@ -66,7 +66,7 @@ final class FrameWriter {
         notifiedBytes.reset();
     }
 
-    /// Forgets what only this batch shares.
+    /// Releases the caches of the current batch.
     void endBatch() {
         notifications.clear();
         if (window.isLong()) {

@@ -8,24 +8,24 @@ import io.netty.util.concurrent.Future;
 import io.quorate.transport.tls.Encryption;
 import java.util.concurrent.TimeUnit;
 
-/// Ends a connection so that the other side reads everything that was written. Closing at once would make the kernel
-/// reset the connection when bytes have arrived that nobody has read, and a reset can overtake the last answer.
+/// Closes a connection so that the peer can read all output. An immediate close with unread input makes the
+/// kernel send a reset, which can overtake the last reply.
 final class GracefulClose {
-    /// How long the last may take to be written.
+    /// The time limit for writing the remaining output.
     private static final int LAST_WORDS_MILLIS = 10_000;
 
-    /// How long the other side may then take to close as well.
+    /// The time limit for the peer to close its side after that.
     private static final int LINGER_MILLIS = 1_000;
 
     private GracefulClose() {}
 
-    /// From now on there is little time left for {@link #bid}.
+    /// Starts the timeout within which {@link #close} must complete.
     static void prepare(SocketChannel channel) {
         closeIn(channel, LAST_WORDS_MILLIS);
     }
 
-    /// Flushes, says that there is no more, and closes when the other side has closed or has taken too long. Whoever
-    /// calls this goes on reading, or the end of the other side is not noticed.
+    /// Flushes, shuts down the output, and closes when the peer has closed or timed out. The caller must keep
+    /// reading, or the peer's close is not noticed.
     static void bid(SocketChannel channel) {
         ChannelFuture last = Encryption.end(channel);
         ChannelFuture said = last == null ? channel.writeAndFlush(Unpooled.EMPTY_BUFFER) : last;

@@ -8,10 +8,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
-/// Closes many connections in portions. If all clients went to the other servers at once, they would hold up whoever is
-/// there.
+/// Closes many connections in batches. If all clients moved to the other servers at once, they would delay the
+/// clients there.
 final class GradualClose {
-    /// So many are closed at a time: with the pause behind each portion, 20,000 in a second.
+    /// Connections per batch. With the pause after each batch, that is 20,000 per second.
     private static final int PORTION = 200;
 
     private static final long BETWEEN_PORTIONS_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
@@ -29,8 +29,8 @@ final class GradualClose {
         }
     }
 
-    /// So many of `all`, by chance. A fraction of one is rounded by chance, too, so that repeated calls also reach a
-    /// server with few clients.
+    /// A random sample of `all`. Its size is rounded at random too, so that repeated calls also affect a server
+    /// with few clients.
     static <T> List<T> share(List<T> all, int percentage) {
         List<T> some = new ArrayList<>(all);
         Collections.shuffle(some);

@@ -8,10 +8,10 @@ import io.quorate.replica.Event;
 import io.quorate.transport.clients.statistics.CloseReason;
 import io.quorate.transport.tls.Encryption;
 
-/// Reads the first thing that a client says: the handshake of a session, or a four-letter word. Called on the
-/// event loop of the connection.
+/// Reads the first message of a client: a session handshake or a four-letter word. Runs on the connection's
+/// event loop.
 final class Greeting {
-    /// No handshake is nearly as long, and until it has come nobody can be held to account.
+    /// Far more than any handshake needs. The limit is low because the client is still anonymous.
     private static final int MAX_HANDSHAKE_BYTES = 64 << 10;
 
     private final ClientListener listener;
@@ -20,7 +20,7 @@ final class Greeting {
         this.listener = listener;
     }
 
-    /// Whether there was a whole handshake.
+    /// Returns whether a complete handshake was consumed.
     boolean read(ClientConnection connection, IncomingFrames incoming) {
         int length = incoming.length();
         if (FourLetters.isWord(length)) {
@@ -40,7 +40,7 @@ final class Greeting {
     }
 
     private void readWord(ClientConnection connection, IncomingFrames incoming, int letters) {
-        // Whoever is refused need not say more.
+        // A disabled word is rejected without waiting for its argument.
         boolean allowed = listener.words().allows(FourLetters.word(letters));
         int argumentBytes = allowed ? FourLetters.argumentBytes(letters) : 0;
         if (!incoming.isWhole(argumentBytes)) {

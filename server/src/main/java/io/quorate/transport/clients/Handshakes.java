@@ -9,7 +9,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/// The pace at which sessions are let in, and how many asked. From any thread.
+/// Throttles and counts session handshakes. Thread-safe.
 final class Handshakes {
     private volatile ConnectionThrottle throttle;
     private final Tally tokenDeficits = new Tally();
@@ -31,9 +31,9 @@ final class Handshakes {
         throttle = throttle(pace);
     }
 
-    /// Whether the pace allows this one.
+    /// Whether the throttle allows this handshake.
     ///
-    /// @param subject of the client's certificate; null without one
+    /// @param subject the subject of the client's certificate; null without one
     boolean admits(ConnectRequest request, InetAddress from, @Nullable String subject) {
         AtomicLong unproven = from.isLoopbackAddress() ? local : remote;
         (subject == null ? unproven : proven).incrementAndGet();

@@ -4,26 +4,26 @@ import io.netty.buffer.ByteBuf;
 import io.quorate.replica.PendingQueue;
 import org.jspecify.annotations.Nullable;
 
-/// What a client has sent and nobody has looked at yet, frame by frame. Belongs to an event loop.
+/// The unprocessed input of a client, split into frames. Owned by one event loop.
 ///
-/// The pieces stay as the socket gave them, and each is given back once it has been read: a client that pipelines
-/// usually leaves half a frame behind, so there may never be a moment at which nothing is left.
+/// The socket's buffers are kept as they are, and each is released once it has been read. A pipelining client
+/// usually leaves a partial frame behind, so the input may never be empty.
 final class IncomingFrames {
     private static final int LENGTH_BYTES = 4;
 
-    /// None is empty.
+    /// No buffer in the queue is empty.
     private final PendingQueue<ByteBuf> pieces = new PendingQueue<>();
 
     private int readableBytes;
 
-    /// Takes `more` over.
+    /// Takes ownership of `more`.
     void add(ByteBuf more) {
         int bytes = more.readableBytes();
         ByteBuf last = pieces.peekLast();
         if (bytes == 0) {
             more.release();
         } else if (last != null && last.writableBytes() >= bytes) {
-            // Whoever sends byte by byte must not cost a buffer for each.
+            // A client that sends single bytes must not cost one buffer per byte.
             last.writeBytes(more);
             more.release();
         } else {
@@ -37,7 +37,7 @@ final class IncomingFrames {
         return readableBytes >= LENGTH_BYTES;
     }
 
-    /// What the next frame says of its length: anything.
+    /// The length field of the next frame, not validated.
     int length() {
         ByteBuf first = pieces.element();
         if (first.readableBytes() >= LENGTH_BYTES) {
@@ -54,19 +54,19 @@ final class IncomingFrames {
         return length;
     }
 
-    /// Whether all of the next frame has arrived, if it has this length.
+    /// Whether the next frame, which has `length` bytes, has arrived completely.
     boolean isWhole(int length) {
         return readableBytes - LENGTH_BYTES >= length;
     }
 
-    /// The next frame, which must be whole.
+    /// Removes and returns the next frame, which must be complete.
     byte[] take(int length) {
         byte[] frame = new byte[length];
         take(length, frame);
         return frame;
     }
 
-    /// The same, into the beginning of `target`.
+    /// Removes the next frame and copies it to the start of `target`.
     void take(int length, byte[] target) {
         pass(LENGTH_BYTES, null);
         pass(length, target);
@@ -90,7 +90,7 @@ final class IncomingFrames {
         readableBytes -= length;
     }
 
-    /// Nobody will look at it.
+    /// Releases all buffered input.
     void forget() {
         pieces.forEach(ByteBuf::release);
         pieces.clear();

@@ -6,31 +6,32 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 
-/// Where clients of one kind connect. It can be moved and closed; connections stay.
+/// A client port, plain or TLS. Moving or closing it does not affect existing connections.
 public final class ListeningPort {
     private final Function<InetSocketAddress, Channel> binding;
     private final List<Channel> doors = new CopyOnWriteArrayList<>();
 
-    /// @param binding listens on an address
+    /// @param binding binds an address and returns the listening channel
     ListeningPort(Function<InetSocketAddress, Channel> binding) {
         this.binding = binding;
     }
 
-    /// Listens on one more address and returns the port, which differs from the one asked for if that was 0.
+    /// Listens on one more address and returns the bound port, which is useful if the address has port 0.
     ///
-    /// @throws io.quorate.transport.PortUnavailableException if the port cannot be had
+    /// @throws io.quorate.transport.PortUnavailableException if the port cannot be bound
     public int open(InetSocketAddress address) {
         Channel door = binding.apply(address);
         doors.add(door);
         return port(door);
     }
 
-    /// The same, instead of where it did.
+    /// Listens on `address` instead of the current addresses, and returns the bound port.
     ///
-    /// @throws io.quorate.transport.PortUnavailableException if the port cannot be had
+    /// @throws io.quorate.transport.PortUnavailableException if the port cannot be bound
     public synchronized int moveTo(InetSocketAddress address) {
         List<Channel> former = List.copyOf(doors);
-        // At the same port two doors would be in each other's way; else there is always one open.
+        // If the port number stays, the old socket must close first. Otherwise the new one opens first, without
+        // a gap.
         if (former.stream().anyMatch(door -> port(door) == address.getPort())) {
             shut(former);
         }

@@ -8,15 +8,14 @@ import io.quorate.protocol.client.Weight;
 import io.quorate.replica.PendingQueue;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// What one client has not read yet. Messages wait as they are and become bytes only when the
-/// socket takes them, so that neither slow readers nor a batch of huge answers fill the memory with
-/// frames, and huge answers to one client do not hold up the others of its event loop. Belongs to
-/// that loop.
+/// The output that one client has not read yet. Messages are encoded only when the socket is writable. So
+/// neither slow readers nor huge replies fill the memory with frames, and one client does not delay the others
+/// on its event loop. Owned by that loop.
 final class Outbox {
-    /// After about so much, it is the others' turn.
+    /// After about this many bytes, the connection yields to the others.
     private static final int TURN_BYTES = 64 << 10;
 
-    /// However much waits for all clients, one that is so little behind is not to blame.
+    /// A client with less unread output is never closed because of the global limit.
     private static final int BLAMELESS_BYTES = 256 << 10;
 
     private static final int MESSAGE_BYTES = 100;
@@ -28,7 +27,7 @@ final class Outbox {
 
     private final PendingQueue<ServerMessage> messages = new PendingQueue<>();
 
-    /// How much of the first message has been written, if it is a long one.
+    /// How many bytes of the first message have been written, if it is long.
     private int saidOfFirst;
 
     private long heldBytes;
@@ -49,24 +48,24 @@ final class Outbox {
         return messages.isEmpty();
     }
 
-    /// What waits, written or not.
+    /// The size of the unread output, encoded or not.
     long waitingBytes() {
         ChannelOutboundBuffer written = channel.unsafe().outboundBuffer();
         return heldBytes + (written == null ? 0 : written.totalPendingWriteBytes());
     }
 
-    /// Whether this client, or all of them while it is one of the slow ones, have left too much unread.
+    /// Whether this client exceeds its own limit, or is a slow reader while the global limit is exceeded.
     boolean isTooFarBehind(TransportSettings.Memory limits) {
         long waiting = waitingBytes();
         return waiting > limits.outputPerConnection() || (waiting > BLAMELESS_BYTES && inAll.get() > limits.output());
     }
 
-    /// Writes and flushes what the socket takes, up to one turn's worth.
+    /// Writes and flushes while the socket is writable, for at most one turn.
     ///
-    /// @return whether it could take more at once
+    /// @return whether more could be written immediately
     boolean write(FrameWriter writer) {
         if (writing || messages.isEmpty()) {
-            // Flushing tells of writability at once, and so comes here again.
+            // A flush can fire a writability event, which calls this method again.
             count();
             return false;
         }
@@ -88,7 +87,7 @@ final class Outbox {
         return !messages.isEmpty() && channel.isWritable();
     }
 
-    /// The end of a long frame ends the buffer as well: behind it, it may be the others' turn.
+    /// Stops at the end of a long frame, so that the connection can yield there.
     private void fill(ByteBuf out, FrameWriter writer) {
         boolean endsLongOne = false;
         while (!endsLongOne && !messages.isEmpty() && out.readableBytes() < TURN_BYTES) {
@@ -103,7 +102,7 @@ final class Outbox {
         }
     }
 
-    /// Adds what waits here now to the sum over all connections.
+    /// Updates this connection's share of the total over all connections.
     void count() {
         long now = waitingBytes();
         if (now != countedBytes) {
@@ -112,7 +111,7 @@ final class Outbox {
         }
     }
 
-    /// Nobody will read it.
+    /// Discards the output of a closed connection.
     void forget() {
         messages.clear();
         heldBytes = 0;
@@ -120,7 +119,7 @@ final class Outbox {
         countedBytes = 0;
     }
 
-    /// About how much memory a message takes.
+    /// Estimates the memory that a message uses.
     static long weigh(ServerMessage message) {
         return MESSAGE_BYTES
                 + switch (message) {

@@ -14,19 +14,18 @@ import java.net.SocketTimeoutException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/// Client connections that a server opens to itself, for its console. They need neither a client port nor TLS, and so
-/// do not carry the identity of the server's certificate.
+/// Client connections that a server opens to itself, for its console. They need neither a client port nor TLS,
+/// and so do not carry the identity of the server's certificate.
 ///
-/// Each is a pair of sockets. The port that joins them exists only for that moment, and accepts nothing but the one
-/// socket whose address was reserved before.
+/// Each is a pair of sockets. A temporary port connects them, and accepts only the expected client address.
 public final class OwnConnections {
     private static final AttributeKey<Boolean> OWN = AttributeKey.valueOf(OwnConnections.class, "own");
 
     private OwnConnections() {}
 
-    /// Blocks; not for event loops.
+    /// Blocks, so it must not run on an event loop.
     ///
-    /// @param host an address of this machine, which becomes the client's address
+    /// @param host a local address, which becomes the client's address
     public static Socket open(ClientListener listener, InetAddress host, int timeoutMillis) throws IOException {
         Socket socket = new Socket();
         try {

@@ -6,17 +6,16 @@ import io.quorate.transport.Inbox;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What one connection has asked in its turn, on its way to the replica. It goes on together, and counts as heard
-/// at one moment: a look at the clock and a lock for each would take a tenth of a short request's time. One for
-/// each event loop.
+/// The requests that one connection passes to the replica in one turn. They share one timestamp and one post: a
+/// clock read and a lock for each would cost a tenth of a short request's time. One instance per event loop.
 final class RequestBatch {
-    /// Longer frames get an array of their own.
+    /// Longer frames get their own array.
     private static final int KEPT_BYTES = 256 << 10;
 
     private final List<Event> events = new ArrayList<>();
     private long atNanos;
 
-    /// For one frame after the other: decoding copies what outlives it.
+    /// Reused for each frame; the decoder copies the data that it keeps.
     private byte[] frame = new byte[4096];
 
     void begin() {
@@ -27,7 +26,7 @@ final class RequestBatch {
         return atNanos;
     }
 
-    /// The next frame of `incoming`, which must be whole; good until the next call.
+    /// Takes the next frame of `incoming`, which must be complete. The result is valid until the next call.
     JuteReader frame(IncomingFrames incoming, int length) {
         byte[] target = frame;
         if (target.length < length) {

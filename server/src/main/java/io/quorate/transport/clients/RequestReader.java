@@ -8,8 +8,8 @@ import io.quorate.protocol.client.Request;
 import io.quorate.replica.Event;
 import io.quorate.transport.clients.statistics.CloseReason;
 
-/// Reads the requests of a session, one frame after the other, as long as there is room for them among those of all
-/// connections. Called on the event loop of the connection.
+/// Reads the requests of a session, frame by frame, while the global limits allow it. Runs on the connection's
+/// event loop.
 final class RequestReader {
     private final ClientListener listener;
 
@@ -17,7 +17,7 @@ final class RequestReader {
         this.listener = listener;
     }
 
-    /// Whether there was a whole request.
+    /// Returns whether a complete request was consumed.
     boolean read(ClientConnection connection, IncomingFrames incoming) {
         int length = incoming.length();
         int max = listener.settings().requests().maxFrameBytes();
@@ -44,7 +44,7 @@ final class RequestReader {
         }
         if (request.request() instanceof Request.Malformed(OpCode op, String why)
                 && (op == OpCode.AUTH || op == OpCode.SASL)) {
-            // As ZooKeeper does: whoever garbles credentials is not answered.
+            // As in ZooKeeper, malformed credentials get no reply.
             connection.close(CloseReason.BAD_REQUEST, op + ": " + why);
             return;
         }
@@ -55,7 +55,7 @@ final class RequestReader {
         connection.delivery().heard().add(new Event.ClientRequest(connection.id(), request.xid(), asked));
     }
 
-    /// Whether the next request may go on; otherwise its connection stands in line, or is closed.
+    /// Whether the next request may proceed. If not, its connection is queued or closed.
     private boolean hasRoomFor(ClientConnection connection, int length, boolean whole) {
         return switch (connection.limits().judge(length, whole)) {
             case GO_ON -> true;
@@ -66,7 +66,7 @@ final class RequestReader {
             case TOO_LARGE -> {
                 connection.close(
                         CloseReason.TOO_LARGE_REQUESTS,
-                        "length " + length + " besides what is under way, expected at most "
+                        "length " + length + " in addition to the requests in flight, expected at most "
                                 + listener.settings().requests().large().maxBytes() + " together");
                 yield false;
             }

@@ -4,25 +4,25 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// What all connections together may have under way. A connection whose next request finds no room stands in line
-/// here, is not read from meanwhile, and is woken when there may be room again. For all event loops.
+/// Limits the requests in flight over all connections. A connection without capacity for its next request waits
+/// in a queue, is not read meanwhile, and is woken when capacity may be free. Thread-safe.
 final class RequestThrottle {
-    /// What is longer has to find room before it is read as a whole.
+    /// A longer request must reserve memory before it is read completely.
     static final int LARGE_BYTES = 64 << 10;
 
-    /// Shorter requests are bounded by their number alone, which costs them nothing.
+    /// Shorter requests are limited only by count, which needs no extra accounting.
     private static final int SMALL_BYTES = 1 << 10;
 
-    /// Each answer makes a little room only, and whoever finds none goes to the end of the line again.
+    /// Each reply frees little capacity, and a connection that finds none goes back to the end of the queue.
     private static final int WOKEN_AT_ONCE = 16;
 
-    /// So many requests may be under way whatever they are about.
+    /// Up to this many requests may be in flight regardless of the average size.
     private static final int MANY = 1000;
 
-    /// Until it is known better.
+    /// The initial estimate of {@link #averageBytes}.
     private static final long FIRST_USUAL_BYTES = 64 << 10;
 
-    /// How many exchanges it takes until {@link #usualBytes} follows.
+    /// The window of the moving average {@link #averageBytes}, in requests.
     private static final int MEMORY_EXCHANGES = 64;
 
     private volatile TransportSettings.Requests limits;
@@ -31,7 +31,7 @@ final class RequestThrottle {
     private final AtomicInteger underWay;
     private final AtomicLong reserved = new AtomicLong();
 
-    /// Of the requests in flight that are neither small nor have reserved room.
+    /// The total size of the requests in flight that are neither small nor large.
     private final AtomicLong mediumBytes = new AtomicLong();
 
     private final AtomicLong large = new AtomicLong();
@@ -40,11 +40,10 @@ final class RequestThrottle {
     private final AtomicLong waits = new AtomicLong();
     private final AtomicLong refused = new AtomicLong();
 
-    /// What a request and its answer took together, lately and on average. If two event loops write at a time, one of
-    /// them is not heard, and the next will be.
+    /// The moving average of the size of a request plus its reply. Concurrent updates may be lost, which is harmless.
     private volatile long usualBytes = FIRST_USUAL_BYTES;
 
-    /// @param underWay how many requests are, from all clients together
+    /// @param underWay the number of unanswered requests of all clients
     RequestThrottle(TransportSettings settings, AtomicInteger underWay) {
         this.limits = settings.requests();
         this.exchangesLimit = settings.memory().output() / 2;
@@ -52,7 +51,7 @@ final class RequestThrottle {
         this.underWay = underWay;
     }
 
-    /// Goes by other limits from now on.
+    /// Applies new limits.
     void limit(TransportSettings.Requests next) {
         limits = next;
         wake();
@@ -62,8 +61,8 @@ final class RequestThrottle {
         return limits;
     }
 
-    /// Whether connections with a request under way have to wait for its answer: there are as many as the operator
-    /// allows, or more than there is memory for, as they are or if they are like the last ones.
+    /// Whether connections with a request in flight must wait for its reply. That is so if the configured limit
+    /// is exceeded, or if the actual or estimated size of the requests exceeds the memory limit.
     boolean isBusy() {
         int outstanding = underWay.get();
         return outstanding > limits.outstanding()
@@ -71,7 +70,7 @@ final class RequestThrottle {
                 || (outstanding > MANY && outstanding * usualBytes > exchangesLimit);
     }
 
-    /// A request and its answer took so many bytes.
+    /// Records the size of a request plus its reply.
     void exchanged(long bytes) {
         long usual = usualBytes;
         long next = usual + (bytes - usual) / MEMORY_EXCHANGES;
@@ -85,7 +84,7 @@ final class RequestThrottle {
         return limits.throttle() > 0 && underWay.get() >= limits.throttle();
     }
 
-    /// Takes room for a large request that is about to arrive. There is always room for one.
+    /// Reserves memory for a large request that is arriving. One request is always allowed, whatever its size.
     boolean reserve(int bytes) {
         while (true) {
             long now = reserved.get();
@@ -98,14 +97,14 @@ final class RequestThrottle {
         }
     }
 
-    /// A request that arrived or was to arrive is under way no more.
+    /// Releases the reservation of a large request, whether or not it has arrived completely.
     void leave(int bytes) {
         if (bytes > LARGE_BYTES) {
             reserved.addAndGet(-bytes);
         }
     }
 
-    /// A request of this length is in flight from now on.
+    /// Counts a request as in flight.
     void begin(int bytes) {
         if (isMedium(bytes)) {
             mediumBytes.addAndGet(bytes);
@@ -113,7 +112,7 @@ final class RequestThrottle {
         beginLarge(bytes);
     }
 
-    /// A request that has begun is in flight no more.
+    /// Counts a request as no longer in flight.
     void end(int bytes) {
         if (isMedium(bytes)) {
             mediumBytes.addAndGet(-bytes);
@@ -126,9 +125,9 @@ final class RequestThrottle {
         return bytes > SMALL_BYTES && bytes <= LARGE_BYTES;
     }
 
-    // ---- the operator's limit on large requests
+    // ---- the configured limit on large requests
 
-    /// Whether a request of this size would be one too many.
+    /// Whether a request of this size would exceed `largeRequestMaxBytes`.
     boolean exceedsLarge(int bytes) {
         TransportSettings.Large operators = limits.large();
         return isLarge(bytes) && large.get() + bytes > operators.maxBytes();
@@ -151,23 +150,23 @@ final class RequestThrottle {
         return threshold >= 0 && bytes > threshold;
     }
 
-    // ---- the line
+    // ---- the wait queue
 
-    /// Lets `connection` wait for room; it is woken once, and may have to wait again.
+    /// Queues `connection` until capacity may be free. It is woken once, and may have to queue again.
     ///
-    /// @param bytes what it needs room for; 0 if it waits for others' answers
+    /// @param bytes the memory that it needs to reserve; 0 if it waits for replies to other requests
     void queue(ClientConnection connection, int bytes) {
         waits.incrementAndGet();
         line.add(connection);
         inLine.incrementAndGet();
         long now = reserved.get();
         if (!isFull() && (now == 0 || now + bytes <= largeLimit)) {
-            // Room was made while it was looking for some.
+            // Capacity became free between the caller's check and the enqueue.
             wake();
         }
     }
 
-    /// There may be room: wakes as many as may find some.
+    /// Wakes as many waiting connections as may find capacity.
     void wake() {
         int waiting = inLine.get();
         if (waiting == 0) {
@@ -184,7 +183,7 @@ final class RequestThrottle {
         }
     }
 
-    // ---- being looked at
+    // ---- statistics
 
     /// How often a connection has had to wait.
     long waits() {
@@ -195,7 +194,7 @@ final class RequestThrottle {
         refused.incrementAndGet();
     }
 
-    /// How many requests were refused because they had waited too long.
+    /// How many requests were rejected because they had waited too long.
     long refusals() {
         return refused.get();
     }

@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What is said on one connection together. Filled by the thread that carries out effects, then handed over, as a whole
-/// and for good, to the connection's event loop.
+/// Messages that are sent together on one connection. The replica thread fills the batch, and then passes its
+/// ownership to the connection's event loop.
 final class ResponseBatch {
     private final ClientConnection connection;
     private final long openedNanos;
@@ -21,7 +21,7 @@ final class ResponseBatch {
         this.openedNanos = openedNanos;
     }
 
-    /// After the last batch nothing is added any more: what comes later was meant for a connection that is over.
+    /// Ignores messages after {@link #closeAfter}, as the connection is closing.
     void add(ServerMessage message) {
         if (ending == null) {
             messages.add(message);
@@ -29,7 +29,7 @@ final class ResponseBatch {
         }
     }
 
-    /// The connection ends with what is in here.
+    /// Closes the connection after the messages of this batch.
     void hangUp(HangUpReason reason, String why) {
         if (ending == null) {
             ending = reason;
@@ -42,7 +42,7 @@ final class ResponseBatch {
         return openedNanos;
     }
 
-    /// Neither events, which nobody waits for by asking, nor the end of the connection.
+    /// Whether the batch has neither a watch notification nor a close. Those must not be delayed.
     boolean holdsOnlyAnswers() {
         return onlyAnswers;
     }
@@ -55,7 +55,7 @@ final class ResponseBatch {
         return messages;
     }
 
-    /// Why the connection ends with what is in here; null if it does not.
+    /// Why the connection closes after this batch; null if it stays open.
     @Nullable
     HangUpReason ending() {
         return ending;

@@ -5,32 +5,32 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/// What is said to clients, until it leaves for their event loops. Belongs to the thread that carries out effects.
+/// Holds messages for clients until they are handed to the event loops. Owned by the replica thread.
 ///
-/// A write to a socket costs as much as several requests. So while many are under way, who is owed more answers than
-/// are here waits a moment for the next ones, and gets them together.
+/// A socket write costs as much as several requests. So under load, replies are delayed briefly if the
+/// connection has more pending, and are then sent together.
 final class ResponseDispatcher {
-    /// With fewer requests under way, nobody waits: there is time for a write each.
+    /// With fewer requests in flight, nothing is delayed: there is time for one write per reply.
     static final int MANY_REQUESTS = 200;
 
-    /// Little beside the time that a request takes where there are so many.
+    /// Small compared with the latency at that load.
     private static final long LONGEST_WAIT_NANOS = TimeUnit.MICROSECONDS.toNanos(300);
 
     private List<ClientConnection> addressees = new ArrayList<>();
 
-    /// What leaves with the present call, for each event loop.
+    /// The batches that the current call sends, by event loop.
     private final IdentityHashMap<ResponseDelivery, List<ResponseBatch>> batches = new IdentityHashMap<>();
 
     private long wakeAtNanos = Long.MAX_VALUE;
 
-    /// Something is said on `connection`, for the first time since its last batch left.
+    /// Registers a connection that has started a new batch.
     void add(ClientConnection connection) {
         addressees.add(connection);
     }
 
-    /// Sends off what need not wait.
+    /// Sends the batches that are not to be delayed.
     ///
-    /// @param requests under way from all clients together
+    /// @param requests the number of requests in flight from all clients
     void send(int requests, long nowNanos) {
         wakeAtNanos = Long.MAX_VALUE;
         if (addressees.isEmpty()) {
@@ -53,7 +53,7 @@ final class ResponseDispatcher {
         batches.clear();
     }
 
-    /// When {@link #send} is due again; `Long.MAX_VALUE` if nothing waits.
+    /// When {@link #send} must be called again; `Long.MAX_VALUE` if nothing is delayed.
     long wakeAtNanos() {
         return wakeAtNanos;
     }

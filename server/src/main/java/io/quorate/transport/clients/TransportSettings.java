@@ -1,9 +1,9 @@
 package io.quorate.transport.clients;
 
-/// The limits of the clients' port. Each bounds something that a client could otherwise make grow.
+/// The limits of the client port. Each limits a resource that a client could otherwise exhaust.
 ///
-/// @param backlog connections that the operating system keeps until they are accepted; -1: its own default
-/// @param slowMillis requests that take longer are logged; 0: none is
+/// @param backlog the length of the OS's accept queue; -1: the system default
+/// @param slowMillis requests that take longer are logged; 0: none are
 public record TransportSettings(
         Connections connections,
         Requests requests,
@@ -11,20 +11,22 @@ public record TransportSettings(
         ConnectionThrottle.Settings connectionThrottle,
         int backlog,
         int slowMillis) {
-    /// @param perAddress connections from one IP address (`maxClientCnxns`); 0: no limit
-    /// @param inAll connections in all (`maxCnxns`); 0: no limit
-    /// @param sessionlessTimeoutMillis how long a connection may take to send its whole first frame
+    /// @param perAddress the maximum connections from one IP address (`maxClientCnxns`); 0: no limit
+    /// @param inAll the maximum connections in total (`maxCnxns`); 0: no limit
+    /// @param sessionlessTimeoutMillis how long a connection may take to send its complete first frame
     public record Connections(int perAddress, int inAll, int sessionlessTimeoutMillis) {}
 
-    /// @param maxFrameBytes the longest frame a client may send (`jute.maxbuffer`); a longer one closes the connection
-    /// @param outstandingPerConnection unanswered requests of one connection; at the limit it is not read from
-    /// @param outstanding unanswered requests in all (`globalOutstandingLimit`); above it, connections that have an
-    ///     unanswered request of their own are not read from
-    /// @param throttle unanswered requests in all at which every other one waits (`request_throttle_max_requests`);
+    /// @param maxFrameBytes the longest frame a client may send (`jute.maxbuffer`); a longer one closes the
+    ///     connection
+    /// @param outstandingPerConnection the maximum unanswered requests of one connection; at the limit it is not
+    ///     read
+    /// @param outstanding the maximum unanswered requests in total (`globalOutstandingLimit`); above it,
+    ///     connections that have an unanswered request are not read
+    /// @param throttle the number of unanswered requests at which all further ones wait
+    ///     (`request_throttle_max_requests`); 0: no limit
+    /// @param maxWaitMillis requests that wait longer for the throttle are rejected (`throttled_op_wait_time`);
     ///     0: no limit
-    /// @param maxWaitMillis what has waited longer than this for the throttle is refused
-    ///     (`throttled_op_wait_time`); 0: nothing is
-    /// @param large the operator's own limit on large requests
+    /// @param large the configured limit on large requests
     public record Requests(
             int maxFrameBytes,
             int outstandingPerConnection,
@@ -33,24 +35,24 @@ public record TransportSettings(
             int maxWaitMillis,
             Large large) {}
 
-    /// A large request closes its connection if all large ones under way would have too many bytes.
+    /// A large request closes its connection if the large requests in flight would exceed `maxBytes`.
     ///
-    /// @param thresholdBytes what is larger is large (`largeRequestThreshold`); -1: nothing is
-    /// @param maxBytes of all large requests together (`largeRequestMaxBytes`)
+    /// @param thresholdBytes longer requests count as large (`largeRequestThreshold`); -1: none do
+    /// @param maxBytes the maximum total size of large requests (`largeRequestMaxBytes`)
     public record Large(int thresholdBytes, long maxBytes) {
         public static final Large NONE = new Large(-1, 100 << 20);
     }
 
-    /// What clients may make this server keep in memory, in bytes.
+    /// The memory that clients may use on this server, in bytes.
     ///
-    /// @param outputPerConnection what may wait to be read by a client; a client that is further behind is closed
-    /// @param output what may wait to be read by all clients; above it, those that are behind are closed
-    /// @param largeRequests large requests that arrive or are under way; above it, the next ones wait
+    /// @param outputPerConnection the maximum unread output of one client; above it, the connection is closed
+    /// @param output the maximum unread output of all clients; above it, slow readers are closed
+    /// @param largeRequests the maximum size of large requests arriving or in flight; above it, further ones wait
     public record Memory(long outputPerConnection, long output, long largeRequests) {
         private static final long MOST_PER_CONNECTION = 128L << 20;
         private static final long LEAST_LARGE_REQUESTS = 8L << 20;
 
-        /// As much as a process with so much heap can spare.
+        /// The limits for a given heap size.
         static Memory of(long heapBytes) {
             return new Memory(
                     Math.min(MOST_PER_CONNECTION, heapBytes / 4),
@@ -59,13 +61,13 @@ public record TransportSettings(
         }
     }
 
-    /// Unanswered requests in all, unless the operator says otherwise. ZooKeeper's 1000 is fewer than a thousand
-    /// clients have that ask for four things at a time; here a request costs little more than its bytes.
+    /// The default for `globalOutstandingLimit`. ZooKeeper's 1000 is too low for a thousand clients with four
+    /// requests in flight each, and here a request costs little more than its bytes.
     public static final int USUAL_OUTSTANDING = 16 * 1024;
 
     private static final int USUAL_SLOW_MILLIS = 1000;
 
-    /// ZooKeeper's defaults where it has the limit and it is a good one, else ours.
+    /// ZooKeeper's defaults, except where it has no such limit or a poor one.
     public static TransportSettings defaults() {
         return new TransportSettings(
                 new Connections(60, 0, 10_000),
@@ -110,7 +112,7 @@ public record TransportSettings(
                 requests.large()));
     }
 
-    /// The limits on how many connections there may be; 0 means none.
+    /// Sets the connection limits; 0 means no limit.
     public TransportSettings withConnectionLimits(int perAddress, int inAll) {
         return with(new Connections(perAddress, inAll, connections.sessionlessTimeoutMillis()));
     }
@@ -125,7 +127,7 @@ public record TransportSettings(
                 requests.large()));
     }
 
-    /// @param most unanswered requests in all; 0 means no limit
+    /// @param most the maximum unanswered requests in total; 0 means no limit
     public TransportSettings withThrottle(int most, int maxWaitMillis) {
         return with(new Requests(
                 requests.maxFrameBytes(),

@@ -2,7 +2,7 @@ package io.quorate.transport.clients;
 
 import java.util.function.LongSupplier;
 
-/// How many bytes clients have not read yet, for whoever decides what more they get. From any thread.
+/// Exposes how many bytes clients have not read yet, for back-pressure. Thread-safe.
 public final class UnreadOutput {
     private UnreadOutput() {}
 

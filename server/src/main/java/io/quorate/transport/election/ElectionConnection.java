@@ -14,8 +14,8 @@ import io.quorate.transport.quorum.ReceiveBuffer;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Reads one connection of the election port: the hello, if the other side has dialled, then notifications. What is
-/// wrong with it ends this connection and nothing else.
+/// Reads one connection of the election port: the hello, if the peer dialed, then notifications. A protocol
+/// error closes only this connection.
 final class ElectionConnection extends ChannelInboundHandlerAdapter {
     private final ElectionPort port;
     private final Channel channel;
@@ -25,14 +25,14 @@ final class ElectionConnection extends ChannelInboundHandlerAdapter {
     private boolean stranger;
     private boolean over;
 
-    /// @param peer who was dialled, or null if the other side has dialled and is yet to say who it is
+    /// @param peer the peer that this server dialed; null for an accepted connection, until its hello arrives
     ElectionConnection(ElectionPort port, Channel channel, @Nullable ElectionPeer peer) {
         this.port = port;
         this.channel = channel;
         this.peer = peer;
     }
 
-    /// Makes sure that a silent peer does not stay.
+    /// Closes the connection if no hello arrives in time.
     void expectHello(int timeoutMillis) {
         stranger = true;
         helloLimit = channel.eventLoop()
@@ -72,7 +72,7 @@ final class ElectionConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /// Whether more may follow on this connection and has arrived.
+    /// Returns whether the hello was complete and the connection is kept.
     private boolean understandHello() {
         int size = ElectionCodec.sizeOfHello(unread.array(), unread.offset(), unread.length());
         if (size < 0 || size > unread.length()) {
@@ -107,8 +107,8 @@ final class ElectionConnection extends ChannelInboundHandlerAdapter {
         return true;
     }
 
-    /// A notification that makes no sense is ignored, as ZooKeeper does: its length was right, so the next one can be
-    /// understood, while a new connection would only bring the same again.
+    /// A malformed notification is ignored, as in ZooKeeper. Its length was valid, so the next one can be read,
+    /// and a new connection would only deliver the same notification again.
     private void pass(ElectionPeer from, byte[] body) {
         ElectionNotification notification;
         try {
@@ -116,7 +116,7 @@ final class ElectionConnection extends ChannelInboundHandlerAdapter {
         } catch (MalformedException e) {
             port.warnings()
                     .warn(
-                            "Ignored what server {} said about elections: {}",
+                            "Ignored a malformed election notification from server {}: {}",
                             from.peer(),
                             String.valueOf(e.getMessage()));
             return;
@@ -130,12 +130,12 @@ final class ElectionConnection extends ChannelInboundHandlerAdapter {
             over = true;
             ElectionPeer from = peer;
             String who = from == null ? String.valueOf(channel.remoteAddress()) : "server " + from.peer();
-            port.warnings().warn("Closing the connection for elections with {}: {}", who, why);
+            port.warnings().warn("Closing the election connection with {}: {}", who, why);
             var unused = channel.close();
         }
     }
 
-    /// It has said who it is, or has gone.
+    /// The peer has sent its hello, or has disconnected.
     private void noStranger() {
         if (stranger) {
             stranger = false;

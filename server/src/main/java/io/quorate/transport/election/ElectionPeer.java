@@ -19,14 +19,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One peer of the election port: the connection to it if there is one, the attempts to have one if there is none, and
-/// the last that was said to it. All of it runs on the port's event loop.
+/// One peer of the election port: its connection, the attempts to connect, and the last notification for it.
+/// All methods run on the port's event loop.
 ///
-/// Between two servers one connection is kept, the one dialled by the server with the larger id. So there are two kinds
-/// of dialling: to a smaller peer for good, to a larger one only to say hello, upon which it dials back.
+/// Two servers keep one connection: the one that the server with the larger id dialed. A server dials a peer
+/// with a larger id only to send a hello, and that peer then dials back.
 ///
-/// What is said is a state, not an event: only the newest counts. It is sent again on each new connection, since the
-/// old one may have swallowed it.
+/// A notification is a state, so only the newest one matters. It is sent again on each new connection, since it
+/// may have been lost on the old one.
 final class ElectionPeer {
     private static final Logger LOG = LoggerFactory.getLogger(ElectionPeer.class);
     private static final int SHORTEST_PAUSE_MILLIS = 200;
@@ -40,7 +40,8 @@ final class ElectionPeer {
     private List<InetSocketAddress> configured = List.of();
     private List<InetSocketAddress> helloAddresses = List.of();
 
-    /// Where it was by earlier configurations, and nobody else is now: it may have been away when it moved.
+    /// The peer's addresses in earlier configurations, unless another server has them now. The peer may have
+    /// missed the reconfiguration.
     private final LinkedHashSet<InetSocketAddress> former = new LinkedHashSet<>();
 
     private @Nullable Channel channel;
@@ -60,9 +61,9 @@ final class ElectionPeer {
         this.peer = peer;
     }
 
-    /// Where the configuration says the peer is; empty if it does not know the peer, which is then not dialled.
+    /// Sets the peer's configured addresses. A peer without addresses is not a member, and is not dialed.
     ///
-    /// @param taken where servers are by the same configuration
+    /// @param taken the addresses of all servers in the same configuration
     void configure(List<InetSocketAddress> addresses, Set<InetSocketAddress> taken) {
         List<InetSocketAddress> before = configured;
         configured = List.copyOf(addresses);
@@ -78,7 +79,7 @@ final class ElectionPeer {
         }
     }
 
-    /// Who was dialled where the peer no longer is may be another server by now.
+    /// The peer's address has changed, so a connection to the old address may now lead to another server.
     private void moved() {
         helloAddresses = List.of();
         dials = 0;
@@ -92,7 +93,7 @@ final class ElectionPeer {
         }
     }
 
-    /// If the peer has come in through `door`, which is closed now, it is to find another way.
+    /// Closes the connection if it was accepted by `listener`, which has been closed. The peer then reconnects.
     void comeAgain(@Nullable Channel door) {
         if (door != null && channel != null && door.equals(channel.parent())) {
             var unused = channel.close();
@@ -103,9 +104,9 @@ final class ElectionPeer {
         return !configured.isEmpty();
     }
 
-    // ---- speaking
+    // ---- sending
 
-    /// @param frame with its length in front; replaces one that has not been sent
+    /// @param frame includes the length prefix; replaces any frame that has not been sent yet
     void say(byte[] frame) {
         newest = frame;
         newestNumber++;
@@ -141,7 +142,7 @@ final class ElectionPeer {
 
     // ---- the connection
 
-    /// From now on this is the connection to the peer; one that there was is closed first.
+    /// Makes `kept` the connection to the peer, and closes the previous one.
     void keep(Channel kept) {
         hangUp();
         stopDialling();
@@ -152,7 +153,7 @@ final class ElectionPeer {
         write(kept);
     }
 
-    /// The peer has the smaller id and has dialled: it wants to be dialled.
+    /// A peer with a smaller id has sent its hello, so this server dials back.
     void calledFrom(List<InetSocketAddress> addresses) {
         hangUp();
         helloAddresses = addresses;
@@ -160,7 +161,7 @@ final class ElectionPeer {
         dialNow();
     }
 
-    /// The peer has said something that was understood: dialling it is no waste.
+    /// The peer has sent a valid notification, so the back-off is reset.
     void heard() {
         pauseMillis = SHORTEST_PAUSE_MILLIS;
         former.clear();
@@ -177,13 +178,13 @@ final class ElectionPeer {
     private void lost(Channel lost) {
         if (lost.equals(channel)) {
             channel = null;
-            LOG.info("The connection for elections to server {} is lost", peer);
+            LOG.info("Lost the election connection to server {}", peer);
             dialLater();
             port.disconnected(peer);
         }
     }
 
-    // ---- dialling
+    // ---- dialing
 
     private void dialSoon() {
         if (dial == null && nextDial == null) {
@@ -213,7 +214,7 @@ final class ElectionPeer {
         if (dial != null || channel != null || configured.isEmpty() || port.isClosed()) {
             return;
         }
-        // What the peer said of itself is newer than what the configuration says, but may be wrong for this host.
+        // The addresses in the peer's hello are newer than the configuration, but may be unreachable from here.
         List<List<InetSocketAddress>> places = Stream.of(helloAddresses, configured, List.copyOf(former))
                 .filter(place -> !place.isEmpty())
                 .toList();
@@ -239,7 +240,7 @@ final class ElectionPeer {
         dial.start(addresses);
     }
 
-    /// The hello comes first, then a proof, if one is wanted.
+    /// Sends the hello, then authenticates if SASL is enabled.
     private Future<?> sayHello(Channel dialled) {
         Future<Void> said = dialled.writeAndFlush(Unpooled.wrappedBuffer(port.hello()));
         Future<Channel> proof = port.security().proof().dialled(dialled);
@@ -249,7 +250,7 @@ final class ElectionPeer {
     private void introduce(Channel connected) {
         connected.config().setOption(ChannelOption.SO_KEEPALIVE, port.settings().keepAlive());
         if (peer.compareTo(port.settings().self()) > 0) {
-            // It dials back; if it does not, it is woken again.
+            // The peer dials back. If it does not, the hello is sent again.
             var unused = connected.close();
             dialLater();
         } else {
@@ -259,7 +260,7 @@ final class ElectionPeer {
         }
     }
 
-    /// Also at the end of the port.
+    /// Cancels the current and the scheduled attempt to connect.
     void stopDialling() {
         if (dial != null) {
             dial.cancel();

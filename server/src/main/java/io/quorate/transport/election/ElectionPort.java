@@ -31,24 +31,23 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The port on which servers tell one another their states and votes.
+/// The port on which servers exchange election notifications.
 ///
-/// It has one event loop, and all that it remembers belongs to that; the methods may be called from
-/// any thread and, except `start` and `close`, return at once. Connections are the port's own
-/// business: nobody is told when they come and go, and what was said last is said again to whoever
-/// comes back.
+/// One event loop owns all of its state. The methods are thread-safe and, except for `start` and `close`, do
+/// not block. The port manages its connections itself, and resends the last notification when a peer
+/// reconnects.
 public final class ElectionPort implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ElectionPort.class);
     private static final long BETWEEN_TRIES_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long BETWEEN_LOOKS_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
-    /// A container may run for a while before anybody, itself included, can look up its name.
+    /// In a container, the host's own name may not resolve for a while after the start.
     private static final int TRIES_WITHOUT_NAME = 60;
 
-    /// Connections that have not said who they are.
+    /// The limit on connections that have not sent a hello yet.
     private static final int MAX_STRANGERS = 256;
 
-    /// Peers that are connected without being in the configuration: they may be about to join.
+    /// The limit on connected peers that are not in the configuration. They may be about to join.
     private static final int MAX_UNCONFIGURED = 64;
 
     private final ElectionSettings settings;
@@ -74,10 +73,10 @@ public final class ElectionPort implements AutoCloseable {
         this.inbox = inbox;
     }
 
-    /// Listens at its addresses, and returns the port as soon as there is one; those that cannot be had yet are taken
-    /// when they come. If there is none, it is tried as often as the settings say, a second apart.
+    /// Listens, and returns the port as soon as one address is bound. The other addresses are retried in the
+    /// background. If none can be bound, it retries for as many seconds as the settings allow.
     ///
-    /// @throws PortUnavailableException if no address can be had
+    /// @throws PortUnavailableException if no address can be bound
     public int start() {
         listenAt(settings.listen(), settings.advertised());
         long beganAtNanos = System.nanoTime();
@@ -109,10 +108,10 @@ public final class ElectionPort implements AutoCloseable {
         return tries > 0 && System.nanoTime() - beganAtNanos >= (enough - 1) * BETWEEN_TRIES_NANOS;
     }
 
-    /// From now on peers find this server at these addresses, and no longer where it was. Whoever came in there is to
-    /// come again: it may have taken this server for another one, which is there by a newer configuration.
+    /// Moves the port to `addresses`. Connections that were accepted at a removed address are closed: a newer
+    /// configuration may assign that address to another server, for which the peer may mistake this one.
     ///
-    /// @param advertised what this server says of itself when it dials; empty for where it listens
+    /// @param advertised the addresses for this server's hello; empty for the bound addresses
     public synchronized void listenAt(List<InetSocketAddress> addresses, List<String> advertised) {
         if (closed) {
             return;
@@ -137,9 +136,9 @@ public final class ElectionPort implements AutoCloseable {
         return (host.indexOf(':') < 0 ? host : "[" + host + "]") + ":" + bound.getPort();
     }
 
-    /// The servers and their election addresses. Only these are dialled; whoever is no longer among them
-    /// keeps a connection that stands, but does not get another one. Who has moved is looked for where it
-    /// was as well, unless another one is there now: it may not know of it.
+    /// Sets the servers and their election addresses. Only these are dialed. A removed server keeps its
+    /// connection, but is not dialed again. A server that has moved may not know it yet, so its old address is
+    /// tried too, unless another server has that address now.
     public void members(Map<ServerId, List<InetSocketAddress>> addresses) {
         Map<ServerId, List<InetSocketAddress>> copy = Map.copyOf(addresses);
         execute(() -> {
@@ -150,8 +149,7 @@ public final class ElectionPort implements AutoCloseable {
         });
     }
 
-    /// After `start`: tells `to` the newest state of this server, in place of an older one that has
-    /// not been sent yet.
+    /// Sends this server's newest state to `to`, replacing any unsent older one. Call it only after `start`.
     public void notify(ServerId to, ElectionNotification notification) {
         if (to.equals(settings.self())) {
             inbox.post(new Event.NotificationReceived(to, notification));
@@ -208,7 +206,7 @@ public final class ElectionPort implements AutoCloseable {
                         channel,
                         ElectionPort::helloBytes,
                         why -> warnings.warn(
-                                "Refused {}, which wants to talk about elections: {}", channel.remoteAddress(), why));
+                                "Refused the election connection from {}: {}", channel.remoteAddress(), why));
         channel.pipeline().addLast(connection);
         connection.expectHello(settings.helloTimeoutMillis());
     }
@@ -222,14 +220,13 @@ public final class ElectionPort implements AutoCloseable {
         strangers--;
     }
 
-    /// Somebody who has dialled has said who it is. Returns whom the connection is kept with, null
-    /// if it is not kept.
+    /// Handles the hello of an accepted connection. Returns the peer if the connection is kept, otherwise null.
     @Nullable
     ElectionPeer greeted(ElectionCodec.Hello from, Channel channel) {
         ServerId peer = from.server();
         if (peer.equals(settings.self())) {
             warnings.warn(
-                    "{} says hello as server {}, which is this server: two servers have the same id",
+                    "{} identifies as server {}, which is this server's id: two servers have the same id",
                     channel.remoteAddress(),
                     peer);
             return null;
@@ -260,7 +257,7 @@ public final class ElectionPort implements AutoCloseable {
                 .count();
     }
 
-    /// The codec has checked that it is `host:port`.
+    /// The codec has already checked the form `host:port`.
     private static InetSocketAddress parsed(String address) {
         int colon = address.lastIndexOf(':');
         String host = address.substring(0, colon);
@@ -268,7 +265,7 @@ public final class ElectionPort implements AutoCloseable {
         return InetSocketAddress.createUnresolved(bare, Integer.parseInt(address.substring(colon + 1)));
     }
 
-    /// A peer that the configuration does not know is forgotten with its connection.
+    /// Reports the lost connection, and removes the peer if it is not in the configuration.
     void disconnected(ServerId peer) {
         inbox.post(new Event.PeerLost(peer));
         if (!members.containsKey(peer)) {
@@ -276,7 +273,7 @@ public final class ElectionPort implements AutoCloseable {
         }
     }
 
-    /// Stops listening, closes all connections, and returns when the thread has ended.
+    /// Stops listening, closes all connections, and waits until the thread has ended.
     @Override
     public void close() {
         synchronized (this) {

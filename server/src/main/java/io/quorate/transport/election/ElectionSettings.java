@@ -4,17 +4,15 @@ import io.quorate.model.ServerId;
 import java.net.InetSocketAddress;
 import java.util.List;
 
-/// How this server takes part in the talk about elections.
+/// The settings of the election port.
 ///
-/// @param listen where peers may dial this server, one or more addresses; port 0 for any
-/// @param advertised what this server says of itself when it dials: `host:port`, IPv6 literals in
-/// brackets; empty for the address that `listen` turns out to be
-/// @param bindTries how often the port is tried, a second apart (`electionPortBindRetry`); 0:
-/// without end
-/// @param connectTimeoutMillis how long one try to reach a peer may take (`cnxTimeout`)
-/// @param helloTimeoutMillis how long a peer that has dialled may take to say who it is
-/// @param keepAlive whether the system asks now and then whether a silent peer is still there
-/// (`tcpKeepAlive`)
+/// @param listen one or more addresses to bind; port 0 for any
+/// @param advertised the addresses for this server's hello: `host:port`, with IPv6 literals in brackets; empty
+///     for the bound addresses
+/// @param bindTries how often the bind is tried, a second apart (`electionPortBindRetry`); 0: no limit
+/// @param connectTimeoutMillis the timeout of one attempt to connect to a peer (`cnxTimeout`)
+/// @param helloTimeoutMillis how long an accepted peer may take to send its hello
+/// @param keepAlive whether TCP keep-alive is enabled (`tcpKeepAlive`)
 public record ElectionSettings(
         ServerId self,
         List<InetSocketAddress> listen,
@@ -28,7 +26,7 @@ public record ElectionSettings(
         advertised = List.copyOf(advertised);
     }
 
-    /// With ZooKeeper's defaults, and a hello awaited for 10 s.
+    /// ZooKeeper's defaults, and a hello timeout of 10 s.
     public static ElectionSettings of(ServerId self, InetSocketAddress listen, String advertised) {
         return new ElectionSettings(
                 self, List.of(listen), advertised.isEmpty() ? List.of() : List.of(advertised), 3, 5_000, 10_000, false);

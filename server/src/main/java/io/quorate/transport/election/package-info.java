@@ -1,4 +1,4 @@
-/// The port on which servers tell one another their states and votes.
+/// The port on which servers exchange election notifications.
 @NullMarked
 package io.quorate.transport.election;
 

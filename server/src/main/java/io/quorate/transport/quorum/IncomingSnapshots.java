@@ -10,8 +10,8 @@ import io.quorate.replica.LinkId;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/// The snapshots that a learner receives. One that breaks off is kept, as far as it was decoded, and offered to the
-/// next leader, which may send the rest. Belongs to the event loop of the links.
+/// The snapshots that a learner receives. The decoded part of an interrupted snapshot is kept and offered to
+/// the next leader, which may send the rest. Owned by the event loop of the links.
 public final class IncomingSnapshots {
     private final SnapshotReceiver.Reception reception;
     private final int maxBufferBytes;
@@ -23,17 +23,17 @@ public final class IncomingSnapshots {
         this.maxBufferBytes = maxBufferBytes;
     }
 
-    /// What is to be sent for `message`: ACKEPOCH names the part that is kept. From any thread.
+    /// Adds the kept part of a snapshot to an ACKEPOCH; returns other messages unchanged. Thread-safe.
     public PeerMessage offering(PeerMessage message) {
         return message instanceof PeerMessage.AckEpoch ack
                 ? new PeerMessage.AckEpoch(ack.lastZxid(), ack.currentEpoch(), held)
                 : message;
     }
 
-    /// Must hear all that leaders say: after other history, the kept snapshot might be older than what this server has
-    /// acknowledged.
+    /// Must be called for every message from a leader. After a DIFF or TRUNC, the kept snapshot might be older
+    /// than txns that this server has acknowledged, so it is discarded.
     ///
-    /// @return what takes the stream that follows `message`; null if none does
+    /// @return the receiver of the stream that follows `message`; null if no stream follows
     /// @throws MalformedException if the leader resumes a snapshot that is not kept here
     public @Nullable Transfer heard(PeerMessage.FromLeader message) {
         if (message instanceof PeerMessage.Diff || message instanceof PeerMessage.Trunc) {
@@ -49,19 +49,19 @@ public final class IncomingSnapshots {
             return new Transfer(snap.zxid());
         }
         if (kept == null || !fits) {
-            throw new MalformedException(
-                    "the leader resumes a snapshot at " + snap.zxid() + " whose beginning this server does not have");
+            throw new MalformedException("the leader resumes a snapshot at " + snap.zxid()
+                    + ", but this server does not have its first part");
         }
         return kept;
     }
 
-    /// Gives back the memory of what is kept.
+    /// Discards the kept part and frees its memory.
     void forget() {
         interrupted = null;
         held = SnapshotPart.NONE;
     }
 
-    /// One snapshot, over one link or several.
+    /// The transfer of one snapshot, which may span several links.
     public final class Transfer {
         private final Zxid zxid;
         private final SnapshotReceiver receiver;
@@ -69,8 +69,8 @@ public final class IncomingSnapshots {
         private final CRC32C checksum = new CRC32C();
         private long receivedBytes;
 
-        /// Not after damage, and not if the last link brought nothing: a leader whose stream begins differently would
-        /// be asked for its rest again and again.
+        /// False after damage, or if the last link delivered nothing. Otherwise a leader whose stream starts
+        /// with different bytes would be asked for the rest again and again.
         private boolean resumable;
 
         private Transfer(Zxid zxid) {
@@ -79,7 +79,7 @@ public final class IncomingSnapshots {
             decoder = SnapshotDecoder.stream(receiver.sink(), maxBufferBytes);
         }
 
-        /// As {@link SnapshotDecoder#feed}.
+        /// See {@link SnapshotDecoder#feed}.
         public int feed(byte[] bytes, int offset, int length) {
             resumable = false;
             int taken = decoder.feed(bytes, offset, length);
@@ -97,7 +97,7 @@ public final class IncomingSnapshots {
             return receiver.complete(link);
         }
 
-        /// The link has ended before the stream.
+        /// The link has closed before the end of the snapshot.
         public void interrupt() {
             if (resumable) {
                 resumable = false;

@@ -2,13 +2,14 @@ package io.quorate.transport.quorum;
 
 import java.net.SocketAddress;
 
-/// A learner's connection, for people and monitors.
+/// The statistics of a learner's connection, for operators and monitoring.
 ///
-/// @param establishedMillis when it came, since 1970
-/// @param received packets, likewise `sent`
-/// @param requests how many of those received were clients' requests
-/// @param lastZxid the last one it was told of; -1 before there was any
-/// @param queued how many pieces wait to be sent, with some packets each
+/// @param establishedMillis when it was accepted, in milliseconds since 1970
+/// @param received the number of packets received
+/// @param sent the number of packets sent
+/// @param requests how many of the received packets were forwarded client requests
+/// @param lastZxid the last zxid sent to the learner; -1 before the first
+/// @param queued the number of buffers waiting to be sent, each with several packets
 public record LearnerConnection(
         SocketAddress remote,
         long establishedMillis,

@@ -20,15 +20,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One connection between a leader and a learner, from the wish for it to its end. All of it runs
-/// on one event loop, except where it says otherwise.
+/// One connection between a leader and a learner, from dialing to close. All methods run on one event loop,
+/// unless noted otherwise.
 ///
-/// Both directions carry packets one after the other; in the direction to the learner a snapshot, or a part of the
-/// log, may stand between two packets.
+/// Both directions carry a sequence of packets. Towards the learner, a snapshot or a part of the log may be
+/// streamed between two packets.
 final class Link extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger(Link.class);
 
-    /// ZooKeeper's five, and those that come with short pauses.
+    /// ZooKeeper's five attempts, plus four early ones with short pauses.
     private static final int TRIES = 9;
 
     private static final int KEPT_BYTES = 256 << 10;
@@ -48,12 +48,12 @@ final class Link extends ChannelInboundHandlerAdapter {
     private final LinkReader reader;
     private final LinkWriter writer;
 
-    /// These belong to the thread that carries out effects.
+    /// These two fields are owned by the replica thread.
     private JuteWriter loose = new JuteWriter();
 
     private PacketBatch packets = new PacketBatch(loose);
 
-    /// @param toLeader whether this side is the learner and has dialled
+    /// @param toLeader whether this side is the learner, which dials
     Link(QuorumPort port, LinkId id, EventLoop loop, boolean toLeader) {
         this.port = port;
         this.id = id;
@@ -64,9 +64,9 @@ final class Link extends ChannelInboundHandlerAdapter {
         this.writer = new LinkWriter(loop, port::isTooMuch, activity, traffic, port.inbox(), this::lose);
     }
 
-    // ---- the side of the thread that carries out effects
+    // ---- on the replica thread
 
-    /// What the present batch sends here.
+    /// The packets of the current batch for this link.
     PacketBatch packets() {
         if (packets.isEmpty()) {
             port.touched(this);
@@ -74,7 +74,7 @@ final class Link extends ChannelInboundHandlerAdapter {
         return packets;
     }
 
-    /// The caller sees to it that it is delivered or released.
+    /// The caller must deliver or release the batch.
     PacketBatch takePackets() {
         PacketBatch taken = packets;
         taken.pack();
@@ -85,7 +85,7 @@ final class Link extends ChannelInboundHandlerAdapter {
         return taken;
     }
 
-    // ---- coming up
+    // ---- connecting
 
     void dial(List<InetSocketAddress> addresses, long timeoutMillis) {
         if (over) {
@@ -125,9 +125,9 @@ final class Link extends ChannelInboundHandlerAdapter {
         var unused = connected.closeFuture().addListener(ignored -> lose());
     }
 
-    // ---- going down
+    // ---- closing
 
-    /// The one door out; what happens here happens once.
+    /// The only cleanup path. Calls after the first do nothing.
     void lose() {
         if (over) {
             return;
@@ -149,7 +149,7 @@ final class Link extends ChannelInboundHandlerAdapter {
             port.warnings()
                     .warn(
                             "Dropping the link to {}: {}",
-                            String.valueOf(channel == null ? "nobody" : channel.remoteAddress()),
+                            String.valueOf(channel == null ? "an unconnected peer" : channel.remoteAddress()),
                             why);
             lose();
         }
@@ -198,7 +198,7 @@ final class Link extends ChannelInboundHandlerAdapter {
 
     // ---- sending
 
-    /// Sends what the batch held so far, as far as the socket takes it at once, and ends the link.
+    /// Sends the last batch, as far as the socket accepts it immediately, and closes the link.
     void deliverAndLose(PacketBatch last) {
         deliver(last);
         if (channel != null) {
@@ -207,7 +207,7 @@ final class Link extends ChannelInboundHandlerAdapter {
         lose();
     }
 
-    /// Sends a batch with one flush; at once, if somebody waits for it.
+    /// Sends a batch with one flush, which is immediate if the batch is urgent or the learner has clients.
     void deliver(PacketBatch delivered) {
         Channel to = channel;
         if (over || to == null || delivered.isEmpty()) {
@@ -231,7 +231,7 @@ final class Link extends ChannelInboundHandlerAdapter {
         return !toLeader;
     }
 
-    /// Only on the event loop.
+    /// Must run on the event loop.
     long waitingBytes() {
         return channel == null ? 0 : writer.waitingBytes(channel);
     }
@@ -240,7 +240,7 @@ final class Link extends ChannelInboundHandlerAdapter {
         return traffic;
     }
 
-    /// From any thread; null if there is no connection.
+    /// Returns null if the link is not connected. Thread-safe.
     @Nullable
     LearnerConnection connection() {
         Channel to = channel;

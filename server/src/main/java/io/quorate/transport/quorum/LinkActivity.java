@@ -8,15 +8,15 @@ import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import java.util.concurrent.TimeUnit;
 
-/// Notices that bytes move on a link while no message ends: a slow peer is not a silent one. Belongs to the link's
-/// event loop.
+/// Detects progress on a link during a long message, so that a slow peer is not taken for a dead one. Owned by
+/// the link's event loop.
 ///
-/// What the socket takes at once is no sign of life, since the system would take some megabytes for a process that has
-/// stopped. What it takes late is: the other side has made room by reading.
+/// A write that completes immediately is no sign of life: the OS buffers megabytes even for a stopped process.
+/// A write that completes later is one, because the peer has freed space by reading.
 final class LinkActivity extends ChannelOutboundHandlerAdapter {
     private static final long BETWEEN_BEATS_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-    /// What is longer is written in pieces, since only the end of a write is noticed.
+    /// Longer buffers are written in pieces, since only the completion of a write can be observed.
     private static final int PIECE_BYTES = 16 << 10;
 
     private final Runnable beat;
@@ -25,17 +25,17 @@ final class LinkActivity extends ChannelOutboundHandlerAdapter {
     private boolean flushing;
     private boolean streaming;
 
-    /// @param beat called when bytes have moved, now and then
+    /// @param beat called when bytes have moved, at a limited rate
     LinkActivity(Runnable beat) {
         this.beat = beat;
     }
 
-    /// While a snapshot is on its way whatever the socket takes counts: making the snapshot may be what takes long.
+    /// While a snapshot is streamed, every completed write counts, since encoding it may be the slow part.
     void streams(boolean snapshot) {
         streaming = snapshot;
     }
 
-    /// A part of something has come or gone.
+    /// Reports that a part of a message was received or sent.
     void moved() {
         long now = System.nanoTime();
         if (now - lastNanos >= BETWEEN_BEATS_NANOS) {

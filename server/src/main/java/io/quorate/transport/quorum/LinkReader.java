@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// What arrives on a link: packets one after the other, and at a learner a snapshot between two of them. While one is
-/// being received, bytes go to its decoder until that has seen the end. Belongs to the event loop of the link.
+/// Decodes the input of a link: a sequence of packets and, on a learner, a snapshot between two of them. The
+/// snapshot's decoder gets all bytes until the snapshot ends. Owned by the link's event loop.
 final class LinkReader {
-    /// Clients say something several times within their timeout, and that is seldom longer.
+    /// Clients ping several times per session timeout, which is rarely longer than this.
     private static final long CLIENTS_REMEMBERED_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    /// A packet may be this much longer than its data: header and identities.
+    /// The allowance for the header and the auth ids of a packet, in addition to its data.
     private static final int MAX_BESIDE_DATA_BYTES = 1 << 20;
 
     private final QuorumPort port;
@@ -29,17 +29,17 @@ final class LinkReader {
     private final ReceiveBuffer unread = new ReceiveBuffer();
     private IncomingSnapshots.@Nullable Transfer incoming;
 
-    /// The last acknowledgement that was read, until something else follows. A learner acknowledges in order, so of
-    /// many that come together one says it all.
+    /// The last ACK that has not been posted yet. ACKs are cumulative, so only the last of a consecutive run is
+    /// posted.
     private PeerMessage.@Nullable Ack acknowledged;
 
-    /// Until when the learner is taken to have clients. Some may read, or watch for what is committed.
+    /// Until when the learner is assumed to have clients, which may be waiting to see a commit.
     private long hasClientsUntilNanos = System.nanoTime();
 
-    /// What was read and has not been passed on yet: many packets come with one read, and go on together.
+    /// The decoded events of the current read, which are posted together.
     private final List<Event> heard = new ArrayList<>();
 
-    /// @param toLeader whether this side is the learner and has dialled
+    /// @param toLeader whether this side is the learner, which dials
     LinkReader(QuorumPort port, LinkId id, boolean toLeader, LinkTraffic traffic) {
         this.port = port;
         this.id = id;
@@ -47,7 +47,7 @@ final class LinkReader {
         this.traffic = traffic;
     }
 
-    /// Takes in what was read from the socket, and passes on what is whole.
+    /// Consumes bytes from the socket, and posts the complete messages.
     void read(ByteBuf bytes) {
         unread.add(bytes);
         boolean more = true;
@@ -58,12 +58,12 @@ final class LinkReader {
         passOn();
     }
 
-    /// Whether more has to come before something is whole.
+    /// Whether a packet or a snapshot is only partly received.
     boolean isInTheMiddle() {
         return incoming != null || unread.length() > 0;
     }
 
-    /// The link is gone.
+    /// Reports that the link has closed.
     void end() {
         if (incoming != null) {
             port.keep(incoming);
@@ -91,7 +91,7 @@ final class LinkReader {
         }
     }
 
-    /// Whether there was a whole packet.
+    /// Returns whether a complete packet was consumed.
     private boolean understandPacket() {
         int size = PeerCodec.sizeOfPacket(
                 unread.array(),
@@ -101,7 +101,7 @@ final class LinkReader {
         int max = port.settings().maxBufferBytes() + MAX_BESIDE_DATA_BYTES;
         int atLeast = size < 0 ? unread.length() : size;
         if (atLeast > max) {
-            throw new MalformedException("packet of more than " + max + " bytes, the most that is accepted");
+            throw new MalformedException("packet of more than " + max + " bytes, which is the limit");
         }
         if (size < 0 || size > unread.length()) {
             return false;
@@ -128,7 +128,7 @@ final class LinkReader {
     }
 
     private void noteClients(PeerMessage.FromLearner message) {
-        // A ping says which sessions were heard of: mostly none.
+        // A ping lists the learner's active sessions, and is usually empty.
         boolean isIdle = message instanceof PeerMessage.LearnerPing ping
                 && ping.touched().isEmpty();
         if (message instanceof PeerMessage.OfSessions && !isIdle) {
@@ -136,7 +136,7 @@ final class LinkReader {
         }
     }
 
-    /// Whether the snapshot has ended, so that a packet may follow.
+    /// Returns whether the snapshot has ended, so that a packet may follow.
     private boolean understandSnapshot(IncomingSnapshots.Transfer from) {
         unread.take(from.feed(unread.array(), unread.offset(), unread.length()));
         if (!from.isFinished()) {

@@ -6,10 +6,10 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.PeerMessage;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// What has passed over the link to one learner, in packets, and how long some of it took: one batch and one proposal
-/// at a time are followed. Anybody may ask.
+/// Packet counts and latencies of the link to one learner. Latency is sampled: one batch and one proposal are
+/// timed at a time. Any thread may read the counts.
 final class LinkTraffic {
-    /// What ZooKeeper says before there was any.
+    /// ZooKeeper's value before the first zxid.
     private static final long NO_ZXID = -1;
 
     private final long establishedMillis = System.currentTimeMillis();
@@ -20,13 +20,13 @@ final class LinkTraffic {
 
     private final LearnerTimes times;
 
-    /// Who learns here; these three belong to the link's event loop.
+    /// The learner's id. These three fields are owned by the link's event loop.
     private long server;
 
     private boolean hasSaidWho;
     private boolean followsBatch;
 
-    /// The proposal that is timed, 0 for none; set after the time, and read before it.
+    /// The zxid of the proposal being timed; 0 for none. Written after `timedSinceNanos`, and read before it.
     private volatile long timed;
 
     private long timedSinceNanos;
@@ -56,7 +56,7 @@ final class LinkTraffic {
         }
     }
 
-    /// A batch was handed to the socket; it is `done` when that has taken it.
+    /// Times the write of a batch, which ends when `done` completes.
     void writes(ChannelFuture done) {
         if (hasSaidWho && !followsBatch) {
             followsBatch = true;

@@ -15,10 +15,10 @@ import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
-/// What leaves on a link: packets one after the other, and to a learner long messages between two of them. While one is
-/// being sent, what is to follow waits in a queue. Belongs to the event loop of the link.
+/// Writes the output of a link: a sequence of packets and, towards a learner, long messages between them.
+/// Output after a long message is queued until that message is sent. Owned by the link's event loop.
 final class LinkWriter {
-    /// How long a commit may wait for a proposal to go with, where nobody is known to wait for it.
+    /// How long a COMMIT may wait to share a flush with the next proposal, if no client is known to wait for it.
     private static final long PATIENCE_MILLIS = 1;
 
     private final EventLoop loop;
@@ -28,18 +28,18 @@ final class LinkWriter {
     private final Inbox inbox;
     private final Consumer<String> lose;
 
-    /// What waits behind the long message that is being sent, encoded ({@link ByteBuf}) or a further one.
+    /// The output that waits for the current long message: {@link ByteBuf}s and further {@link LongMessage}s.
     private final Deque<Object> waiting = new ArrayDeque<>();
 
     private @Nullable LongMessageSender sender;
     private long waitingBytes;
     private boolean over;
 
-    /// Set while something has been written and may wait.
+    /// The scheduled flush of delayed output; null if there is none.
     private @Nullable Future<?> nextFlush;
 
-    /// @param isTooMuch whether no more than so many bytes may wait here
-    /// @param lose ends the link, with the reason
+    /// @param isTooMuch whether a given number of unsent bytes is too much for this link
+    /// @param lose closes the link, with a reason
     LinkWriter(
             EventLoop loop,
             LongPredicate isTooMuch,
@@ -55,7 +55,7 @@ final class LinkWriter {
         this.lose = lose;
     }
 
-    /// The link is gone.
+    /// Releases all output of the closed link.
     void end() {
         over = true;
         if (nextFlush != null) {
@@ -70,7 +70,7 @@ final class LinkWriter {
 
     /// Sends a batch with one flush.
     ///
-    /// @param atOnce whether somebody waits for it
+    /// @param atOnce whether to flush immediately
     void deliver(PacketBatch delivered, Channel to, boolean atOnce) {
         delivered.pieces().forEach(bytesOrLong -> enqueue(to, bytesOrLong));
         if (atOnce) {
@@ -88,7 +88,7 @@ final class LinkWriter {
         to.flush();
     }
 
-    /// Writes, begins a long message, or lets it wait behind the one that is being sent.
+    /// Writes a buffer or starts a long message, or queues it while another long message is being sent.
     private void enqueue(Channel to, Object bytesOrLong) {
         if (over) {
             ReferenceCountUtil.release(bytesOrLong);
@@ -100,11 +100,11 @@ final class LinkWriter {
         }
         long bytes = waitingBytes(to);
         if (isTooMuch.test(bytes)) {
-            lose.accept(bytes + " bytes wait to be read by the other side, and there is no memory for more");
+            lose.accept(bytes + " bytes wait to be read by the peer, which exceeds the memory limit");
         }
     }
 
-    /// What the system has not taken yet.
+    /// The bytes that have not been passed to the OS yet.
     long waitingBytes(Channel to) {
         ChannelOutboundBuffer buffer = to.unsafe().outboundBuffer();
         return waitingBytes + (buffer == null ? 0 : buffer.totalPendingWriteBytes());
@@ -134,7 +134,7 @@ final class LinkWriter {
 
     private void failed(LongMessage message, String why) {
         tell(message.failed(why));
-        lose.accept("the history cannot be sent to its end: " + why);
+        lose.accept("the history could not be sent completely: " + why);
     }
 
     private void tell(@Nullable Event event) {

@@ -5,23 +5,23 @@ import java.io.Closeable;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/// Something that goes out between two packets of a link and is too long to be held in memory: one thread makes
-/// it piece by piece, while the other side takes it in.
+/// A stream between two packets of a link that is too long to hold in memory. One thread produces it piece by
+/// piece, as fast as the peer reads it.
 public interface LongMessage extends Closeable {
     /// The next piece; null after the last one.
     ///
-    /// @throws IOException if the rest cannot be made; the link is lost then
+    /// @throws IOException if the rest cannot be produced; the link is then closed
     byte @Nullable [] next() throws IOException;
 
-    /// What the inbox hears once the socket has been given all of it; null for nothing.
+    /// The event to post once the whole message has been written to the socket; null for none.
     @Nullable
     Event sent();
 
-    /// What the inbox hears before the link is lost, since the rest cannot be made; null for nothing.
+    /// The event to post if the rest cannot be produced, before the link closes; null for none.
     @Nullable
     Event failed(String why);
 
-    /// From the thread that has made the pieces, after the last of them.
+    /// Called by the producing thread, after the last piece.
     @Override
     void close() throws IOException;
 }

@@ -9,12 +9,12 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A long message on its way to a learner. A thread of its own makes it, since that takes long and the event loop has
-/// other links to serve; it is never more than some pieces ahead of what the learner has read.
+/// Sends a long message to a learner. It is produced on its own thread, since that is slow and the event loop
+/// serves other links too. The thread stays at most a few pieces ahead of the learner.
 final class LongMessageSender implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(LongMessageSender.class);
 
-    /// A piece may be as large as a znode. One that is larger than this goes alone.
+    /// A piece may be as large as a znode. A piece above this limit is sent alone.
     private static final int BYTES_IN_FLIGHT = 2 << 20;
 
     private final LongMessage message;
@@ -24,8 +24,8 @@ final class LongMessageSender implements Runnable {
     private final Semaphore room = new Semaphore(BYTES_IN_FLIGHT);
     private volatile boolean stopped;
 
-    /// @param sent called on the event loop when the last piece has been given to the channel
-    /// @param failed called on the event loop when the message cannot be made to its end, with the reason
+    /// @param sent called on the event loop when the last piece has been passed to the channel
+    /// @param failed called on the event loop, with the reason, if the message cannot be completed
     LongMessageSender(LongMessage message, Channel channel, Runnable sent, Consumer<String> failed) {
         this.message = message;
         this.channel = channel;
@@ -40,7 +40,7 @@ final class LongMessageSender implements Runnable {
                 .start(this);
     }
 
-    /// The channel is gone; from any thread.
+    /// Stops producing, because the channel has closed. Thread-safe.
     void stop() {
         stopped = true;
         room.release(BYTES_IN_FLIGHT);
@@ -48,7 +48,7 @@ final class LongMessageSender implements Runnable {
 
     @Override
     public void run() {
-        Runnable end = () -> failed.accept("it is defective");
+        Runnable end = () -> failed.accept("an unexpected error occurred");
         try {
             for (byte[] piece = message.next(); piece != null && !stopped; piece = message.next()) {
                 send(piece);
@@ -57,7 +57,7 @@ final class LongMessageSender implements Runnable {
         } catch (IOException e) {
             end = () -> failed.accept(String.valueOf(e.getMessage()));
         } catch (RejectedExecutionException ignored) {
-            // The port was closed, and the channel with it.
+            // The port has been closed, and with it the channel.
             end = sent;
         } finally {
             close();
@@ -78,7 +78,7 @@ final class LongMessageSender implements Runnable {
         try {
             message.close();
         } catch (IOException e) {
-            LOG.warn("Cannot close what was sent to {}", channel.remoteAddress(), e);
+            LOG.warn("Cannot close the source of the history that was sent to {}", channel.remoteAddress(), e);
         }
     }
 
@@ -86,7 +86,7 @@ final class LongMessageSender implements Runnable {
         try {
             channel.eventLoop().execute(end);
         } catch (RejectedExecutionException ignored) {
-            // Nobody is left to be told.
+            // The event loop has shut down.
         }
     }
 }

@@ -7,27 +7,28 @@ import io.quorate.protocol.JuteWriter;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What one batch of effects sends on one link. It is packed by the thread that carries out effects; whoever takes it
-/// over then delivers it or releases it.
+/// The output of one batch of effects on one link. The replica thread fills it; the next owner must deliver or
+/// release it.
 final class PacketBatch {
     private static final int PIECE_BYTES = 64 << 10;
 
-    /// Packets, encoded ({@link ByteBuf}), and long messages ({@link LongMessage}) in their places among them.
+    /// Encoded packets ({@link ByteBuf}) and {@link LongMessage}s, in the order of sending.
     private final List<Object> pieces = new ArrayList<>(1);
 
-    /// The packets that are in no piece yet: thousands of small ones cost less in an array than in a buffer.
+    /// The packets that are not in a piece yet. Thousands of small writes are cheaper to an array than to a
+    /// `ByteBuf`.
     private final JuteWriter loose;
 
     private boolean urgent;
 
-    /// @param loose is used for the next batch again
+    /// @param loose a buffer that the next batch reuses
     PacketBatch(JuteWriter loose) {
         this.loose = loose;
     }
 
-    /// A packet, copied from the beginning of the array.
+    /// Copies a packet from the first `length` bytes of the array.
     ///
-    /// @param urgent whether somebody waits for it
+    /// @param urgent whether it must be flushed immediately
     void add(byte[] packet, int length, boolean urgent) {
         this.urgent |= urgent;
         loose.writeBytes(packet, 0, length);
@@ -42,7 +43,7 @@ final class PacketBatch {
         pieces.add(message);
     }
 
-    /// Nothing more will be added.
+    /// Moves the packets from the scratch buffer into a piece.
     void pack() {
         if (loose.size() > 0) {
             pieces.add(ByteBufAllocator.DEFAULT.buffer(loose.size()).writeBytes(loose.buffer(), 0, loose.size()));
@@ -62,7 +63,7 @@ final class PacketBatch {
         return pieces;
     }
 
-    /// Nobody will read it.
+    /// Discards the batch without sending it.
     void release() {
         pieces.forEach(ReferenceCountUtil::release);
     }

@@ -28,12 +28,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The port between a leader and its learners, both sides of it; and the one between a follower and the observers that
-/// it serves, which speak in the same way. A server opens one of them at a time.
+/// Both sides of the port between a leader and its learners. A follower serves observers with the same protocol
+/// on another port. A server opens only one of the two at a time.
 ///
-/// The methods belong to the one thread that carries out effects; none of them waits for a peer or
-/// for the inbox. What is sent leaves with the next `flush`. How long a link may be silent is not
-/// decided here: whoever counts time drops the link.
+/// The methods are for the replica thread only, and never wait for a peer or the inbox. Messages are sent at
+/// the next `flush`. The port has no read timeout: the replica drops silent links.
 public final class QuorumPort implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(QuorumPort.class);
 
@@ -52,7 +51,7 @@ public final class QuorumPort implements AutoCloseable {
     private final AtomicLong lastAccepted = new AtomicLong();
     private final List<Link> touched = new ArrayList<>();
 
-    /// The last message that was sent since the last flush, and its bytes.
+    /// The last message since the last flush; `jute` holds its encoding.
     private @Nullable PeerMessage encoded;
 
     private JuteWriter jute = new JuteWriter(4096);
@@ -60,15 +59,15 @@ public final class QuorumPort implements AutoCloseable {
     private List<PeerListener> doorsForLearners;
     private List<PeerListener> doorsForObservers;
 
-    /// Belongs to the event loop.
+    /// Owned by the event loop.
     private @Nullable Future<?> snapshotExpiry;
 
     private volatile boolean readingPaused;
 
-    /// Those that are open; none if nobody is accepted.
+    /// The open listeners; empty while no connections are accepted.
     private volatile List<PeerListener> open = List.of();
 
-    /// @param loops must live longer than the port
+    /// @param loops must outlive the port
     public QuorumPort(SocketLoops loops, QuorumSettings settings, Inbox inbox, SnapshotReceiver.Reception reception) {
         this(loops, settings, PeerSecurity.NONE, inbox, reception);
     }
@@ -94,30 +93,31 @@ public final class QuorumPort implements AutoCloseable {
 
     // ---- links
 
-    /// Connects to a leader: five tries for each address, all addresses at a time, all names
-    /// resolved again. Either {@link io.quorate.replica.Event.LeaderDialled} follows, or within the
-    /// limit {@link io.quorate.replica.Event.LinkLost}.
+    /// Connects to a leader. All addresses are tried in parallel, several times each, and resolved again each
+    /// time. The result is {@link io.quorate.replica.Event.LeaderDialled}, or
+    /// {@link io.quorate.replica.Event.LinkLost} within the timeout.
     ///
-    /// @param link negative, and not used before
+    /// @param link a negative id that has not been used before
     public void dial(LinkId link, List<InetSocketAddress> addresses, long timeoutMillis) {
         Link dialled = new Link(this, link, loop, true);
         links.put(link, dialled);
         execute(dialled, () -> dialled.dial(addresses, timeoutMillis));
     }
 
-    /// Sends `message` after everything sent before on this link; nothing if the link is gone.
+    /// Sends `message` after all earlier messages on this link. Does nothing if the link is closed.
     public void send(LinkId link, PeerMessage message) {
         Link known = links.get(link);
         if (known != null) {
             encode(incomingSnapshots.offering(message));
-            // Who has logged a proposal gains nothing by learning at once that it is committed, unless a client waits.
+            // A COMMIT is not urgent for a learner that has logged the proposal, unless one of its clients is
+            // waiting.
             known.packets().add(jute.buffer(), jute.size(), !(message instanceof PeerMessage.Commit));
             known.traffic().said(message);
         }
     }
 
-    /// What goes to several learners is said to one after the other, and encoded once.
-    @SuppressWarnings("ReferenceEquality") // an equal one is merely encoded again
+    /// A broadcast sends the same object to each learner in turn, so it is encoded only once.
+    @SuppressWarnings("ReferenceEquality") // an equal message is just encoded again
     private void encode(PeerMessage message) {
         if (message != encoded) {
             jute.reset();
@@ -126,15 +126,15 @@ public final class QuorumPort implements AutoCloseable {
         }
     }
 
-    /// Streams `source` after everything sent before and before everything sent later. It is read
-    /// by another thread for as long as the learner takes, so it must not change.
+    /// Streams `source`, in order with the other messages. Another thread reads `source` for the whole
+    /// transfer, so it must be immutable.
     ///
-    /// @param held what the learner has of it already
+    /// @param held the part of the snapshot that the learner already has
     public void sendSnapshot(LinkId link, SnapshotSource source, SnapshotPart held) {
         send(link, new SnapshotMessage(readings, source, held));
     }
 
-    /// Streams `message` after everything sent before and before everything sent later.
+    /// Streams `message`, in order with the other messages.
     public void send(LinkId link, LongMessage message) {
         Link known = links.get(link);
         if (known != null) {
@@ -142,12 +142,12 @@ public final class QuorumPort implements AutoCloseable {
         }
     }
 
-    /// Whether the link is there. From any thread.
+    /// Whether the link exists. Thread-safe.
     public boolean has(LinkId link) {
         return links.containsKey(link);
     }
 
-    /// Hands what was sent since the last flush to the event loops.
+    /// Hands all messages since the last flush to the event loop.
     public void flush() {
         for (Link link : touched) {
             deliver(link, link.takePackets());
@@ -159,7 +159,7 @@ public final class QuorumPort implements AutoCloseable {
         }
     }
 
-    /// While paused, a link stops reading after its next read, and TCP slows the other side down.
+    /// While paused, each link stops reading after its next read, so TCP applies back-pressure to the peer.
     public void pauseReading(boolean paused) {
         if (paused != readingPaused) {
             readingPaused = paused;
@@ -169,8 +169,8 @@ public final class QuorumPort implements AutoCloseable {
         }
     }
 
-    /// Ends the link at once; what was sent and the socket does not take is lost. LinkLost follows,
-    /// as for every end of a link.
+    /// Closes the link immediately. Output that the socket does not accept at once is lost. `LinkLost` follows,
+    /// as for every close.
     public void drop(LinkId link) {
         Link known = links.get(link);
         if (known != null) {
@@ -187,7 +187,7 @@ public final class QuorumPort implements AutoCloseable {
         }
     }
 
-    /// Whether it will be done. If not, the port is closed, and every link was told to be lost.
+    /// Returns false if the event loop has shut down. All links have already been told to close then.
     private static boolean execute(Link link, Runnable task) {
         try {
             link.loop().execute(task);
@@ -199,18 +199,18 @@ public final class QuorumPort implements AutoCloseable {
 
     // ---- learners
 
-    /// Opens the port for learners, or closes it and drops the learners that came in through it. If
-    /// the port is taken it is tried again until it is free or no longer wanted.
+    /// Opens the port for learners, or closes it and drops the learners that it has accepted. If the port is in
+    /// use, the bind is retried until it succeeds or the port is closed.
     public void acceptLearners(boolean wanted) {
         accept(wanted ? doorsForLearners : List.of());
     }
 
-    /// The same for observers, where a follower serves them.
+    /// Like {@link #acceptLearners}, for the port on which a follower serves observers.
     public void acceptObservers(boolean wanted) {
         accept(wanted ? doorsForObservers : List.of());
     }
 
-    /// From now on learners and observers are let in at these addresses, and no longer where they were. Links stay.
+    /// Moves the ports for learners and observers to these addresses. Existing links stay open.
     public void listenAt(List<InetSocketAddress> learners, List<InetSocketAddress> observers) {
         List<PeerListener> before = open;
         List<PeerListener> nextForLearners = listeners(learners, doorsForLearners);
@@ -238,24 +238,24 @@ public final class QuorumPort implements AutoCloseable {
         wanted.forEach(PeerListener::open);
     }
 
-    /// The first of the ports on which learners are accepted at this moment.
+    /// The bound port of the first address for learners; empty if it is not open.
     public OptionalInt learnersPort() {
         InetSocketAddress address = doorsForLearners.getFirst().openAt();
         return address == null ? OptionalInt.empty() : OptionalInt.of(address.getPort());
     }
 
-    /// From any thread; null if the link is gone.
+    /// Returns null if the link is closed. Thread-safe.
     public @Nullable LearnerConnection connection(LinkId link) {
         Link known = links.get(link);
         return known == null ? null : known.connection();
     }
 
-    /// How long learners take, also those that are gone.
+    /// The latencies of learners, including disconnected ones.
     public LearnerTimes learnerTimes() {
         return learnerTimes;
     }
 
-    /// Forgets what has passed over `link`. From any thread.
+    /// Resets the statistics of `link`. Thread-safe.
     public void resetTraffic(LinkId link) {
         Link known = links.get(link);
         if (known != null) {
@@ -266,7 +266,7 @@ public final class QuorumPort implements AutoCloseable {
     private void admit(SocketChannel channel) {
         Link link = new Link(this, new LinkId(lastAccepted.incrementAndGet()), channel.eventLoop(), false);
         links.put(link.id(), link);
-        // Entered first, looked at second: closing the port does it the other way round, so none slips through.
+        // Register first, then check. Closing the port uses the opposite order, so no link is missed.
         boolean accepting = !open.isEmpty();
         if (accepting && links.size() <= settings.maxLearners()) {
             link.accepted(channel);
@@ -274,13 +274,13 @@ public final class QuorumPort implements AutoCloseable {
             warnings.warn(
                     "Refused a learner at {}: {}",
                     channel.remoteAddress(),
-                    accepting ? "too many" : "neither leading nor in step");
+                    accepting ? "too many learners" : "this server is not accepting learners");
             links.remove(link.id());
             var unused = channel.close();
         }
     }
 
-    /// Drops all links and returns when nobody is let in any more.
+    /// Drops all links, and returns once no more connections are accepted.
     @Override
     public void close() {
         accept(List.of());
@@ -301,8 +301,8 @@ public final class QuorumPort implements AutoCloseable {
         links.remove(link.id());
     }
 
-    /// Whether a link must go for which so many bytes wait: all together have too many, and it has more than its share.
-    /// So one that is slow costs the others nothing. All links belong to one event loop.
+    /// Whether a link with this much unsent output must be dropped: the total exceeds the limit, and the link
+    /// exceeds its equal share. So a slow learner does not affect the others. All links run on one event loop.
     boolean isTooMuch(long bytes) {
         long most = settings.maxOutboundBytes();
         return bytes > most / Math.max(1, links.size())
@@ -329,7 +329,7 @@ public final class QuorumPort implements AutoCloseable {
         return incomingSnapshots;
     }
 
-    /// Keeps a snapshot that has broken off, for as long as a leader might resume it.
+    /// Keeps an interrupted snapshot for as long as a leader might resume it.
     void keep(IncomingSnapshots.Transfer transfer) {
         transfer.interrupt();
         if (snapshotExpiry != null) {

@@ -3,17 +3,15 @@ package io.quorate.transport.quorum;
 import java.net.InetSocketAddress;
 import java.util.List;
 
-/// How this server listens for learners, and what bounds what others send and do not read.
+/// The addresses and limits of the quorum port.
 ///
-/// @param listen where, at all of these, learners are accepted while this server leads; port 0 for
-/// any
-/// @param listenForObservers where observers are accepted while this server is the master of some; empty for nowhere
-/// @param maxBufferBytes the longest buffer in a packet or a snapshot that is accepted
-/// @param maxOutboundBytes what may wait for all peers beside snapshot streams; above it, those further behind than
-/// others are dropped
-/// @param maxLearners links accepted at a time
-/// @param betweenDialsMillis between two tries to reach a leader
-/// (`leaderConnectDelayDuringRetryMs`)
+/// @param listen the addresses at which a leader accepts learners; port 0 for any
+/// @param listenForObservers the addresses at which an observer master accepts observers; empty for none
+/// @param maxBufferBytes the longest buffer that is accepted in a packet or a snapshot
+/// @param maxOutboundBytes the maximum unsent output of all links, not counting snapshot streams; above it, the
+///     slowest links are dropped
+/// @param maxLearners the maximum number of accepted links
+/// @param betweenDialsMillis the pause between attempts to connect to a leader (`leaderConnectDelayDuringRetryMs`)
 public record QuorumSettings(
         List<InetSocketAddress> listen,
         List<InetSocketAddress> listenForObservers,
@@ -26,10 +24,11 @@ public record QuorumSettings(
         listenForObservers = List.copyOf(listenForObservers);
     }
 
-    /// Of the heap, which is also as large as the memory outside of it in which bytes wait. Clients have the same.
+    /// Unsent output may use a quarter of the direct memory, which is as large as the heap. Clients get the
+    /// same share.
     private static final int OUTBOUND_SHARE = 4;
 
-    /// With the limits of ZooKeeper where it has them.
+    /// Uses ZooKeeper's limits where they exist.
     public static QuorumSettings listeningOn(InetSocketAddress listen) {
         long outboundBytes = Runtime.getRuntime().maxMemory() / OUTBOUND_SHARE;
         return new QuorumSettings(List.of(listen), List.of(), 2 * 0xfffff, outboundBytes, 1000, 100);

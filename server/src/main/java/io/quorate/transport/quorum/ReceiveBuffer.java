@@ -3,8 +3,8 @@ package io.quorate.transport.quorum;
 import io.netty.buffer.ByteBuf;
 import java.util.Arrays;
 
-/// Bytes of a peer that have arrived and have not been understood yet, in one array. What cannot be complete in any
-/// case is refused by whoever takes from it, so it grows to the longest message and one read.
+/// A peer's received bytes that have not been decoded yet, in one array. The decoder rejects oversized
+/// messages, so the array grows to at most the longest message plus one read.
 public final class ReceiveBuffer {
     private static final int KEPT_BYTES = 64 << 10;
 
@@ -12,7 +12,7 @@ public final class ReceiveBuffer {
     private int start;
     private int end;
 
-    /// Copies what is readable and leaves `in` to its owner.
+    /// Copies the readable bytes. The caller still owns `in`.
     public void add(ByteBuf in) {
         int more = in.readableBytes();
         if (bytes.length - end < more) {
@@ -46,7 +46,7 @@ public final class ReceiveBuffer {
                 | (bytes[at + 3] & 0xff);
     }
 
-    /// The first `count` bytes have been understood.
+    /// Consumes the first `count` bytes.
     public void take(int count) {
         start += count;
         if (start == end) {

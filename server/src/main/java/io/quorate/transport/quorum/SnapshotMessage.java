@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/// A snapshot on its way to a learner, without the part that the learner holds.
+/// Streams a snapshot to a learner, skipping the part that the learner already has.
 public final class SnapshotMessage implements LongMessage {
     private final SnapshotReadings readings;
     private final SnapshotSource source;
@@ -30,7 +30,7 @@ public final class SnapshotMessage implements LongMessage {
         return firstAfterHeld(reader);
     }
 
-    /// The learner may have its part from another server, whose tree has the same zxid and other bytes.
+    /// Verifies the learner's part, which may come from another server whose tree has the same zxid but other bytes.
     private byte[] firstAfterHeld(SnapshotReadings.Reading.Reader chunks) throws IOException {
         var checksum = new CRC32C();
         long left = held.bytes();

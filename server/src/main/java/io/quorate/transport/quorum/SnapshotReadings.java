@@ -13,19 +13,19 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Lets learners that get the same tree at the same time share one encoding of it. The reader that is ahead encodes
-/// the next chunk and queues it for the others. One that falls too far behind continues with an encoding of its own, so
-/// a slow learner costs the others little time and a bounded amount of memory.
+/// Lets learners that receive the same tree at the same time share one encoding. The fastest reader encodes the
+/// next chunk and queues it for the others. A reader that falls too far behind continues with its own encoder,
+/// so a slow learner costs the others little time and bounded memory.
 public final class SnapshotReadings {
     private static final int WINDOW_BYTES = 16 << 20;
 
-    /// In all, per reading. Learners of equal speed drift apart with each pause of their collectors.
+    /// The total wait for slow readers, per encoding. Even learners of equal speed drift apart at each GC pause.
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final int windowBytes;
     private final long patienceNanos;
 
-    /// The newest reading of each tree.
+    /// The newest encoding of each tree.
     private final Map<SnapshotSource, Reading> readings = Collections.synchronizedMap(new IdentityHashMap<>());
 
     public SnapshotReadings() {
@@ -37,7 +37,7 @@ public final class SnapshotReadings {
         this.patienceNanos = patienceNanos;
     }
 
-    /// From any thread that may wait.
+    /// Thread-safe; may block.
     Reading.Reader open(SnapshotSource source) {
         while (true) {
             Reading reading = readings.computeIfAbsent(source, Reading::new);
@@ -54,7 +54,7 @@ public final class SnapshotReadings {
         private final SnapshotEncoder encoder;
         private final List<Reader> readers = new ArrayList<>();
 
-        /// For readers that join later; empty once it no longer fits into the window.
+        /// The first chunks, for readers that join later. Cleared once they exceed the window.
         private final List<byte[]> beginning = new ArrayList<>();
 
         private long encodedBytes;
@@ -65,7 +65,7 @@ public final class SnapshotReadings {
             encoder = SnapshotEncoder.stream(source);
         }
 
-        /// Null if it is too late.
+        /// Returns null if the first chunks are no longer available.
         private synchronized @Nullable Reader join() {
             if (encodedBytes > windowBytes) {
                 return null;
@@ -84,7 +84,7 @@ public final class SnapshotReadings {
             notifyAll();
         }
 
-        /// Null at the end, and when a reader that was left behind has had all that was queued for it.
+        /// Returns null at the end, or when a reader that was left behind has drained its queue.
         private synchronized byte @Nullable [] next(Reader reader) throws InterruptedException {
             while (reader.queue.isEmpty() && !reader.leftBehind && encoder.hasNext()) {
                 if (waitedNanos < patienceNanos && readers.stream().anyMatch(this::lags)) {
@@ -117,14 +117,14 @@ public final class SnapshotReadings {
             }
         }
 
-        /// For one thread.
+        /// Not thread-safe.
         final class Reader {
             private final Deque<byte[]> queue = new ArrayDeque<>();
             private long takenBytes;
             private boolean leftBehind;
             private @Nullable SnapshotEncoder own;
 
-            /// The next chunk, which must not be changed; null after the last one.
+            /// The next chunk, which must not be modified; null after the last one.
             byte @Nullable [] next() throws InterruptedIOException {
                 if (own == null) {
                     byte[] shared = nextShared();

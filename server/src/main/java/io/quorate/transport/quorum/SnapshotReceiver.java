@@ -5,17 +5,17 @@ import io.quorate.protocol.snapshot.SnapshotSink;
 import io.quorate.replica.Event;
 import io.quorate.replica.LinkId;
 
-/// Takes in the snapshot stream behind a SNAP packet. Used for one stream, on the event loop of the links.
+/// Receives the snapshot stream after a SNAP packet. Used for one stream, on the event loop of the links.
 public interface SnapshotReceiver {
-    /// Hears all that is in the snapshot.
+    /// Receives the content of the snapshot.
     SnapshotSink sink();
 
-    /// The stream has ended as it should, on `link`: what the inbox is to hear.
+    /// Returns the event to post, now that the stream on `link` is complete.
     Event complete(LinkId link);
 
-    /// Begins the arrivals; called on event loops.
+    /// Creates a receiver for each snapshot. Called on the event loop.
     interface Reception {
-        /// @param zxid of the SNAP packet: the state that the snapshot stands for
+        /// @param zxid the zxid of the snapshot, from the SNAP packet
         SnapshotReceiver begin(Zxid zxid);
     }
 }

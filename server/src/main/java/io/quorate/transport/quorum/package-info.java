@@ -1,5 +1,5 @@
-/// The port between a leader and its learners, both sides of it, snapshots included; and the one between a
-/// follower and the observers that learn from it.
+/// Both sides of the port between a leader and its learners, including the transfer of snapshots. A follower
+/// serves observers in the same way.
 @NullMarked
 package io.quorate.transport.quorum;
 

@@ -10,7 +10,8 @@ import java.util.List;
 import javax.security.sasl.SaslException;
 import org.jspecify.annotations.Nullable;
 
-/// The side of whoever has dialled. Done when the other side says so; what that says then is for those who come after.
+/// The dialing side of SASL between servers. It completes when the peer reports success, and passes later input
+/// to the next handlers.
 final class GivenProof extends ByteToMessageDecoder {
     private final Step.Turn<ClientExchange> beginning;
     private final Promise<Channel> proved;
@@ -23,7 +24,7 @@ final class GivenProof extends ByteToMessageDecoder {
         this.proved = proved;
     }
 
-    /// What this side says next.
+    /// The result of a step: the token to send next.
     private record Outcome(ClientExchange exchange, byte @Nullable [] token) {}
 
     @Override
@@ -45,7 +46,7 @@ final class GivenProof extends ByteToMessageDecoder {
         busy = false;
         var unused = context.writeAndFlush(
                 ProofPacket.of(ProofPacket.Status.IN_PROGRESS, token).written(context.alloc()));
-        // A connection that was dialled is not read from until somebody wants to.
+        // Auto-read is off on a dialed connection, so request the reply explicitly.
         context.read();
     }
 
@@ -59,7 +60,10 @@ final class GivenProof extends ByteToMessageDecoder {
             return;
         }
         switch (packet.status()) {
-            case ERROR -> fail(context, new SaslException("the other side does not believe who this server is"));
+            case ERROR ->
+                fail(
+                        context,
+                        new SaslException("SASL authentication failed: the peer rejected this server's credentials"));
             case SUCCESS -> succeed(context, packet.token());
             case IN_PROGRESS -> {
                 busy = true;
@@ -85,7 +89,9 @@ final class GivenProof extends ByteToMessageDecoder {
                     if (exchange.isComplete()) {
                         finish(context);
                     } else {
-                        fail(context, new SaslException("the other side is content too early"));
+                        fail(
+                                context,
+                                new SaslException("SASL authentication failed: the peer reported success too early"));
                     }
                 },
                 failure -> fail(context, failure));
@@ -93,7 +99,7 @@ final class GivenProof extends ByteToMessageDecoder {
 
     private void finish(ChannelHandlerContext context) {
         exchange.close();
-        // Whoever reads from here on comes into the pipeline first, and then gets what has come already.
+        // Completing the promise adds the next handler. Removing this one then passes it the buffered input.
         proved.trySuccess(context.channel());
         context.pipeline().remove(this);
     }
@@ -105,7 +111,7 @@ final class GivenProof extends ByteToMessageDecoder {
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        proved.tryFailure(new SaslException("the other side has hung up instead of believing who this server is"));
+        proved.tryFailure(new SaslException("SASL authentication failed: the peer closed the connection"));
         context.fireChannelInactive();
     }
 

@@ -2,10 +2,10 @@ package io.quorate.transport.sasl;
 
 import io.netty.buffer.ByteBuf;
 
-/// What whoever dials says before the proof of who it is.
+/// Finds the end of the bytes that a dialing server sends before SASL starts.
 public interface Greeting {
     Greeting NONE = ignored -> 0;
 
-    /// How long it is at the beginning of `in`; -1 if too little has come to tell.
+    /// The length of the preamble at the start of `in`; -1 if more bytes are needed.
     int bytes(ByteBuf in);
 }

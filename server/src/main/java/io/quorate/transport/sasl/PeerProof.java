@@ -14,20 +14,20 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Whether the servers of an ensemble prove to one another who they are.
+/// SASL authentication between the servers of an ensemble.
 ///
-/// @param own what this server proves when it dials; null: nothing
-/// @param others what it takes as a proof from those who dial; null: nothing is looked for
-/// @param required whether those who prove nothing are turned away
-/// @param principal of the others, for Kerberos; `_HOST` stands for the name of the host that is dialled
-/// @param naming turns away who is no server of this ensemble
+/// @param own the login for dialed connections; null: this server does not authenticate
+/// @param others the login for accepted connections; null: peers are not authenticated
+/// @param required whether peers that do not authenticate are rejected
+/// @param principal the Kerberos principal of the peers; `_HOST` stands for the name of the dialed host
+/// @param naming rejects principals that are not servers of this ensemble
 public record PeerProof(
         @Nullable Login own, @Nullable Login others, boolean required, String principal, Naming naming) {
     public static final PeerProof NONE = new PeerProof(null, null, false, "", name -> name);
 
     private static final String HOST = "_HOST";
 
-    /// No ticket is renewed any more.
+    /// Stops the renewal of Kerberos tickets.
     public void close() {
         if (own != null) {
             own.close();
@@ -37,9 +37,9 @@ public record PeerProof(
         }
     }
 
-    /// Looks at a connection that was accepted before anybody else does.
+    /// Authenticates an accepted connection before any later handler sees its input.
     ///
-    /// @param greeting what comes before the proof
+    /// @param greeting finds the end of the bytes that precede SASL
     public void accept(Channel channel, Greeting greeting, Consumer<String> complaint) {
         Login login = others;
         if (login != null) {
@@ -52,9 +52,9 @@ public record PeerProof(
         }
     }
 
-    /// Proves who this server is on a connection that it has dialled.
+    /// Authenticates this server on a connection that it has dialed.
     ///
-    /// @return done when the other side believes it; null if nothing is to be proved
+    /// @return completes when the peer has accepted this server; null if SASL is disabled
     public @Nullable Future<Channel> dialled(Channel channel) {
         Login login = own;
         if (login == null) {

@@ -5,7 +5,7 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.codec.CorruptedFrameException;
 import org.jspecify.annotations.Nullable;
 
-/// What two servers say while one proves who it is (ZooKeeper's `QuorumAuthPacket`):
+/// A packet of the SASL exchange between two servers (ZooKeeper's `QuorumAuthPacket`):
 ///
 /// ```
 /// long    magic number
@@ -18,7 +18,7 @@ record ProofPacket(Status status, byte[] token) {
     private static final int LENGTH_AT = STATUS_AT + Integer.BYTES;
     private static final int TOKEN_AT = LENGTH_AT + Integer.BYTES;
 
-    /// Kerberos tickets have some kilobytes.
+    /// Kerberos tickets have only a few kilobytes.
     private static final int MOST_TOKEN_BYTES = 1 << 20;
 
     private static final byte[] NOTHING = {};
@@ -43,12 +43,12 @@ record ProofPacket(Status status, byte[] token) {
         return new ProofPacket(status, token == null ? NOTHING : token);
     }
 
-    /// Whether this is how a packet begins; null if too little has come to tell.
+    /// Whether a packet starts at offset `at`; null if more bytes are needed.
     static @Nullable Boolean begins(ByteBuf in, int at) {
         return in.writerIndex() - at < Long.BYTES ? null : in.getLong(at) == MAGIC;
     }
 
-    /// Takes the next packet; null if it has not come as a whole.
+    /// Consumes the next packet; null if it is incomplete.
     static @Nullable ProofPacket read(ByteBuf in) {
         if (in.readableBytes() < TOKEN_AT) {
             return null;
@@ -56,7 +56,7 @@ record ProofPacket(Status status, byte[] token) {
         int at = in.readerIndex();
         int length = Math.max(0, in.getInt(at + LENGTH_AT));
         if (in.getLong(at) != MAGIC || length > MOST_TOKEN_BYTES) {
-            throw new CorruptedFrameException("something else than a proof of who it is");
+            throw new CorruptedFrameException("expected a SASL packet, but its magic number or length is invalid");
         }
         if (in.readableBytes() < TOKEN_AT + length) {
             return null;
@@ -67,7 +67,7 @@ record ProofPacket(Status status, byte[] token) {
         return new ProofPacket(status, token);
     }
 
-    /// As long as it is on the wire.
+    /// The encoded size.
     int bytes() {
         return TOKEN_AT + token.length;
     }

@@ -4,7 +4,7 @@ import io.netty.channel.Channel;
 import java.util.function.Consumer;
 import javax.security.sasl.SaslException;
 
-/// One turn of an exchange, beside the event loop: it may take a while.
+/// Runs one step of a SASL exchange outside the event loop, since it may be slow.
 final class Step {
     private Step() {}
 
@@ -12,7 +12,7 @@ final class Step {
         T take() throws SaslException;
     }
 
-    /// Exactly one of the two is called, on the event loop of `channel`.
+    /// Calls exactly one of the two callbacks, on the event loop of `channel`.
     static <T> void take(Channel channel, Turn<T> turn, Consumer<T> then, Consumer<SaslException> otherwise) {
         Thread.ofVirtual().name("proof").start(() -> {
             try {

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// The side of whoever has been dialled. Those who read the connection get nothing before the proof is there;
-/// what a port lets others say first they get then.
+/// The accepting side of SASL between servers. Later handlers get no input until the peer has authenticated.
+/// Then they also get the preamble.
 final class WantedProof extends ByteToMessageDecoder {
     private static final int MOST_ROUNDS = 5;
 
@@ -22,8 +22,8 @@ final class WantedProof extends ByteToMessageDecoder {
     private boolean busy;
     private boolean over;
 
-    /// @param required whether those who prove nothing are turned away
-    /// @param complaint about who was turned away
+    /// @param required whether peers that do not authenticate are rejected
+    /// @param complaint receives the reason for a rejection
     WantedProof(Step.Turn<ServerExchange> beginning, boolean required, Greeting greeting, Consumer<String> complaint) {
         this.beginning = beginning;
         this.required = required;
@@ -31,7 +31,7 @@ final class WantedProof extends ByteToMessageDecoder {
         this.complaint = complaint;
     }
 
-    /// What both sides of a step need.
+    /// The result of a step: the token to send next.
     private record Outcome(ServerExchange exchange, byte @Nullable [] token) {}
 
     @Override
@@ -55,7 +55,7 @@ final class WantedProof extends ByteToMessageDecoder {
         }
     }
 
-    /// Takes the packet out from behind the greeting, which stays.
+    /// Removes the packet from `in`, but keeps the preamble before it.
     private static void forget(ByteBuf in, int first, ProofPacket packet) {
         int bytes = packet.bytes();
         int from = in.readerIndex();
@@ -67,10 +67,10 @@ final class WantedProof extends ByteToMessageDecoder {
         in.skipBytes(bytes);
     }
 
-    /// Nothing is proved. For the time of a change that may be right.
+    /// The peer does not authenticate. That may be allowed, for enabling SASL in a rolling restart.
     private void passBy(ChannelHandlerContext context) {
         if (required) {
-            refuse(context, "it has not said who it is");
+            refuse(context, "SASL authentication is required, but the peer did not start it");
         } else {
             over = true;
             context.pipeline().remove(this);
@@ -98,7 +98,7 @@ final class WantedProof extends ByteToMessageDecoder {
             outcome.exchange().close();
             context.pipeline().remove(this);
         } else if (++rounds > MOST_ROUNDS) {
-            fail(context, "it has not come to an end within " + MOST_ROUNDS + " rounds");
+            fail(context, "SASL authentication did not complete within " + MOST_ROUNDS + " rounds");
         } else {
             say(context, ProofPacket.Status.IN_PROGRESS, outcome.token());
         }

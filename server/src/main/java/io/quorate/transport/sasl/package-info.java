@@ -1,9 +1,9 @@
-/// Proofs between the servers of an ensemble: whoever dials says who it is by SASL before anything else counts.
-/// As {@link io.quorate.transport.tls}, this stands in a channel's pipeline before those who read and write
-/// there, and is gone when it is done. The exchanges themselves are {@link io.quorate.sasl}'s; they run beside
-/// the event loop.
+/// SASL between the servers of an ensemble: the dialing server authenticates before any of its messages is
+/// handled. Like {@link io.quorate.transport.tls}, the handlers come before the protocol handlers in a
+/// channel's pipeline. They remove themselves when they are done. {@link io.quorate.sasl} implements the
+/// exchanges, which run outside the event loop.
 ///
-/// Clients are another matter: their tokens are ordinary requests.
+/// Clients do not use this package: their SASL tokens are ordinary requests.
 @NullMarked
 package io.quorate.transport.sasl;
 

@@ -15,18 +15,18 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The keys of {@link TlsSettings}, as their files hold them now. A new connection gets the last
-/// state of the files that was usable; open connections keep the one that they began with.
+/// The current keys and certificates of {@link TlsSettings}. A new connection uses the last usable version of
+/// the files; open connections keep the version that they started with.
 public final class Certificates {
-    /// How long a new connection waits for the files to be checked. Only a hanging disk takes so long.
+    /// How long a new connection waits for the files to be checked. Only a hanging disk takes that long.
     static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private static final Logger LOG = LoggerFactory.getLogger(Certificates.class);
     private static final String REJECTS_RENEGOTIATION = "jdk.tls.rejectClientInitiatedRenegotiation";
 
     static {
-        // Up to TLS 1.2 a client may begin a new handshake at any time, which costs the server far more
-        // than the client. As in ZooKeeper, the operator's setting wins. Java reads it at the first handshake.
+        // Up to TLS 1.2, a client may renegotiate at any time, which costs the server far more than the client.
+        // As in ZooKeeper, the operator's setting wins. Java reads it at the first handshake.
         if (System.getProperty(REJECTS_RENEGOTIATION) == null) {
             System.setProperty(REJECTS_RENEGOTIATION, "true");
         }
@@ -40,7 +40,7 @@ public final class Certificates {
     private boolean checking;
     private long checkBeganNanos;
 
-    // These belong to the thread that checks. Unchanged files are not loaded again, usable or not.
+    // Owned by the checking thread. Unchanged files are not loaded again, whether or not they were usable.
     private Map<KeyFile, StoreContent> lastRead;
     private @Nullable Contexts lastLoaded;
     private @Nullable String lastWarning;
@@ -69,7 +69,7 @@ public final class Certificates {
         return engine;
     }
 
-    /// If the settings ask for that.
+    /// Enables host name verification of the client, if it is configured.
     void checkNameOfClient(SSLEngine engine) {
         if (settings.names().ofClients()) {
             SSLParameters parameters = engine.getSSLParameters();
@@ -86,10 +86,10 @@ public final class Certificates {
         return current.connecting();
     }
 
-    /// Checks the files for changes, without blocking. Calls that arrive during a check share the next
-    /// one, since the running one may have read the files before they changed.
+    /// Checks the files for changes, without blocking. Calls during a check share the next check, since the
+    /// running one may have read the files before they changed.
     ///
-    /// @return done when the contexts are as new as the files were at this call; at once if a check hangs
+    /// @return completes when the contexts reflect the files as of this call; immediately if a check hangs
     synchronized CompletableFuture<Void> refresh() {
         if (!checking) {
             // Not a virtual thread: a hanging file would block a carrier, which handshakes need.
@@ -144,7 +144,7 @@ public final class Certificates {
         }
     }
 
-    /// Runs at each check: a certificate that is not valid yet is adopted as soon as it is.
+    /// Runs at each check, so a certificate that is not valid yet is adopted once it becomes valid.
     private void adoptIfValid(Contexts renewed) {
         Instant now = Instant.now();
         String invalidity = renewed.invalidity(now);

@@ -26,17 +26,17 @@ import javax.net.ssl.SSLSession;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
-/// The TLS contexts for one state of the stores. Each key has passed a handshake.
+/// The TLS contexts for one version of the stores. Each key has passed a trial handshake.
 final class Contexts {
     private final TlsSettings settings;
     private final Map<KeyFile, StoreContent> contents;
     private final SslContext accepting;
     private final SslContext connecting;
 
-    /// The certificate that each key store showed in its trial handshake.
+    /// The certificate that each key store presented in its trial handshake.
     private final Map<KeyFile, X509Certificate> shown = new LinkedHashMap<>();
 
-    /// @param contents of all files of `settings`
+    /// @param contents the contents of all files in `settings`
     Contexts(TlsSettings settings, Map<KeyFile, StoreContent> contents) throws UnusableKeysException {
         this.settings = settings;
         this.contents = contents;
@@ -71,7 +71,7 @@ final class Contexts {
         return connecting;
     }
 
-    /// A sentence about a certificate of this server that is not valid now; null if all are.
+    /// Describes a certificate of this server that is not valid now; null if all are valid.
     @Nullable
     String invalidity(Instant now) {
         for (Map.Entry<KeyFile, X509Certificate> entry : shown.entrySet()) {
@@ -87,10 +87,10 @@ final class Contexts {
         return Objects.requireNonNull(contents.get(file));
     }
 
-    /// Both sides of the trial trust any certificate: the own trust store is for the certificates of
-    /// others, which may have another authority. These contexts never reach a socket.
+    /// Runs a trial handshake. Both sides trust any certificate, because the trust store is for peers, which
+    /// may have a different CA. These contexts are never used on a socket.
     ///
-    /// @param clientKeys the keys to prove; null to prove `serverKeys`
+    /// @param clientKeys the keys to test; null to test `serverKeys`
     private X509Certificate prove(KeyFile file, KeyManagerFactory serverKeys, @Nullable KeyManagerFactory clientKeys)
             throws UnusableKeysException {
         TrustManagerFactory any = InsecureTrustManagerFactory.INSTANCE;
@@ -145,7 +145,7 @@ final class Contexts {
         return builder.trustManager(trust).build();
     }
 
-    /// Null for the authorities that this Java knows.
+    /// Returns null for the JVM's default CAs.
     private @Nullable TrustManagerFactory trust(@Nullable KeyFile file) throws UnusableKeysException {
         if (file == null) {
             return null;
@@ -164,8 +164,8 @@ final class Contexts {
         }
     }
 
-    /// Some authorities publish only lists, others run only OCSP. The method that the operator prefers
-    /// comes first, the other is the fallback, and a certificate that neither knows is rejected.
+    /// Some CAs publish only CRLs, others support only OCSP. The configured method is tried first and the other
+    /// is the fallback. A certificate whose status neither can determine is rejected.
     private CertPathTrustManagerParameters withRevocation(KeyStore store) throws GeneralSecurityException {
         PKIXRevocationChecker checker =
                 (PKIXRevocationChecker) CertPathValidator.getInstance("PKIX").getRevocationChecker();

@@ -18,17 +18,16 @@ import java.util.concurrent.Executor;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
-/// Whether what is said on a port's connections is encrypted. What reads and writes there comes behind this in a
-/// channel's pipeline, and knows nothing of it.
+/// The TLS mode of a port. It adds TLS at the front of a channel's pipeline, so the protocol handlers see only
+/// plain bytes.
 public final class Encryption {
     public static final Encryption NONE = new Encryption(null, false, false);
 
-    /// A TLS record of the kind that begins a handshake. No frame and no four-letter word begins so.
+    /// The type of a TLS handshake record. No frame and no four-letter word starts with this byte.
     private static final int HANDSHAKE = 0x16;
 
-    /// Proving who one is takes a thousand times as long as a request, and asks others over the network where
-    /// certificates may have been withdrawn. The event loop, on which the replica may live, has others to serve
-    /// meanwhile.
+    /// Runs the expensive steps of handshakes. One takes a thousand times as long as a request, and a
+    /// revocation check uses the network. That must not block the event loop, which may also run the replica.
     private static final Executor PROOFS =
             work -> Thread.ofVirtual().name("handshake").start(work);
 
@@ -46,14 +45,14 @@ public final class Encryption {
         return new Encryption(certificates, false, false);
     }
 
-    /// The same, but that others may begin with TLS or without: for the time of a change, or for all kinds of clients.
+    /// Also accepts plain connections (port unification): for a rolling switch to TLS, or for mixed clients.
     ///
-    /// @param dialling whether this side begins without when it dials
+    /// @param dialling whether this server dials without TLS
     public Encryption orPlain(boolean dialling) {
         return new Encryption(certificates, true, dialling);
     }
 
-    /// Prepares a connection that was accepted.
+    /// Sets up TLS on an accepted connection.
     public void accept(Channel channel) {
         Certificates shown = certificates;
         if (shown != null && alsoPlain) {
@@ -63,10 +62,10 @@ public final class Encryption {
         }
     }
 
-    /// Prepares a connection that this side has dialled.
+    /// Sets up TLS on a connection that this server has dialed.
     ///
-    /// @param host as it was dialled: the name that its certificate must be for
-    /// @return done when the other side has proved who it is; null if it need not
+    /// @param host the dialed address, whose name the peer's certificate must match
+    /// @return completes with the handshake; null if the connection is plain
     public @Nullable Future<Channel> dialled(Channel channel, InetSocketAddress host) {
         Certificates shown = certificates;
         if (shown == null || dialsPlain) {
@@ -79,13 +78,13 @@ public final class Encryption {
             var unused = PromiseNotifier.cascade(handler.handshakeFuture(), proved);
             return handler;
         }));
-        // A connection that was dialled is not read from until somebody wants to; the proof must be.
+        // Auto-read is off on a dialed connection, but the handshake needs input.
         channel.read();
         return proved;
     }
 
     private static PendingTls accepting(Certificates shown, Channel channel) {
-        // A channel that has closed during the wait may no longer know this.
+        // Read the address now: it may be unavailable if the channel closes during the wait.
         SocketAddress remote = channel.remoteAddress();
         return new PendingTls(shown, () -> handler(shown, channel, remote));
     }
@@ -105,7 +104,7 @@ public final class Encryption {
                 || channel.pipeline().get(PendingTls.class) != null;
     }
 
-    /// The subject of the certificate that the other side has shown, as RFC 2253 writes it; null if it has shown none.
+    /// The subject of the peer's certificate, in RFC 2253 format; null if the peer presented none.
     public static @Nullable String subject(Channel channel) {
         SslHandler handler = channel.pipeline().get(SslHandler.class);
         if (handler == null) {
@@ -121,21 +120,20 @@ public final class Encryption {
         }
     }
 
-    /// Says that nothing follows, if the connection is encrypted: without it, the other side must take the end for an
-    /// attack.
+    /// Sends `close_notify` on an encrypted connection. Without it, the peer must assume a truncation attack.
     ///
-    /// @return done when that has been written; null if it need not be said
+    /// @return completes when it has been written; null if the connection is plain
     public static @Nullable ChannelFuture end(Channel channel) {
         SslHandler handler = channel.pipeline().get(SslHandler.class);
         if (handler == null) {
             return null;
         }
-        // What has been written and not flushed would be lost.
+        // Unflushed output would be lost.
         channel.flush();
         return handler.closeOutbound();
     }
 
-    /// Looks at how a connection begins, and makes place for TLS or for nothing.
+    /// Adds the TLS handler if the first byte of the connection starts a handshake.
     private static final class FirstByte extends ChannelInboundHandlerAdapter {
         private final Certificates shown;
 

@@ -4,9 +4,9 @@ import java.nio.file.Path;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// A key store or a trust store: a file with certificates, and with a private key if it is a key store.
+/// A key store or a trust store: a file with certificates and, in a key store, a private key.
 ///
-/// @param password of the file and of the key in it; null if there is none
+/// @param password the password of the file and of its key; null if there is none
 /// @param passwordPath a file with the password, which is read with the store and overrides `password`
 public record KeyFile(
         Path path,
@@ -20,7 +20,7 @@ public record KeyFile(
         PKCS12,
         BCFKS;
 
-        /// @param word a type or the ending of a file, in any case
+        /// @param word a store type or a file extension, in any case
         /// @return null if it is unknown
         public static @Nullable Form named(String word) {
             return switch (word.toLowerCase(Locale.ROOT)) {
@@ -38,7 +38,7 @@ public record KeyFile(
         this(path, form, password, null);
     }
 
-    /// Without the password.
+    /// Omits the password.
     @Override
     public String toString() {
         return path + " (" + form + ")";

@@ -24,7 +24,7 @@ public final class KeyMaterial {
         return keys(StoreContent.read(file)).getKeyManagers();
     }
 
-    /// The authorities of a trust store, for `SSLContext.init`.
+    /// The CAs of a trust store, for `SSLContext.init`.
     public static TrustManager[] trustManagers(KeyFile file) throws UnusableKeysException {
         KeyStore store = trusted(StoreContent.read(file));
         try {
@@ -61,14 +61,14 @@ public final class KeyMaterial {
         if (keys == 0) {
             throw new KeyStoreException("it has no private key; expected a key and its certificate");
         }
-        // Of several keys, PKIX prefers one whose certificate is valid, as in ZooKeeper. It decrypts
-        // the key for each handshake, so it is not used where there is no choice.
+        // As in ZooKeeper, PKIX selects a key with a valid certificate. It decrypts the key for each handshake,
+        // so it is used only if there are several keys.
         KeyManagerFactory factory =
                 KeyManagerFactory.getInstance(keys > 1 ? "PKIX" : KeyManagerFactory.getDefaultAlgorithm());
         try {
             factory.init(store, password);
         } catch (UnrecoverableKeyException e) {
-            throw new KeyStoreException("its key has another password than the store; expected the same", e);
+            throw new KeyStoreException("the passwords of the key and the store differ; expected the same", e);
         }
         return factory;
     }
@@ -122,7 +122,7 @@ public final class KeyMaterial {
         return false;
     }
 
-    /// @param password null skips what is encrypted, whereas an empty one decrypts it
+    /// @param password null skips encrypted entries; an empty password tries to decrypt them
     private static KeyStore load(StoreContent content, char @Nullable [] password) throws GeneralSecurityException {
         KeyFile.Form form = content.file().form();
         KeyStore store = KeyStore.getInstance(form.name());
@@ -138,7 +138,7 @@ public final class KeyMaterial {
         }
     }
 
-    /// JKS, since PKCS12 would spend thousands of hashes on a key that stays in memory.
+    /// Uses JKS, since PKCS12 would compute thousands of hashes for a key that stays in memory.
     private static KeyStore emptyStore() throws IOException, GeneralSecurityException {
         KeyStore store = KeyStore.getInstance(KeyFile.Form.JKS.name());
         store.load(null, null);
@@ -149,7 +149,7 @@ public final class KeyMaterial {
         T open(char[] password) throws IOException, GeneralSecurityException;
     }
 
-    /// Editors leave a carriage return or an empty line at the end of a password file.
+    /// Retries without trailing whitespace, since editors add a carriage return or an empty line to a password file.
     private static <T> T withPassword(StoreContent content, Opening<T> opening)
             throws IOException, GeneralSecurityException {
         try {

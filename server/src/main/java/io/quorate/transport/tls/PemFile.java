@@ -20,11 +20,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// The keys and certificates of a PEM file, in any order and with any text between them. Java 21
-/// reads neither PEM keys nor certificates that stand beside one; Netty needs Bouncy Castle for
-/// PKCS #1 and SEC1, and takes the first certificate for the key's.
+/// The keys and certificates of a PEM file, in any order and with any text between them. Java 21 reads neither
+/// PEM keys nor certificates in the same file as a key. Netty needs Bouncy Castle for PKCS #1 and SEC1, and
+/// assumes that the first certificate belongs to the key.
 record PemFile(List<PemKey> keys, List<X509Certificate> certificates) {
-    /// `cat` puts two of these on one line if a file has no line end.
+    /// Not anchored to lines: `cat` puts two boundaries on one line if a file lacks its final newline.
     private static final Pattern BOUNDARY = Pattern.compile("(?i)-(BEGIN|END) +([A-Z0-9 ]+)-");
 
     private static final Pattern HEADER = Pattern.compile("(?m)^ *([\\w-]+):(.*)$");
@@ -47,7 +47,7 @@ record PemFile(List<PemKey> keys, List<X509Certificate> certificates) {
             if (label.endsWith("PRIVATE KEY")) {
                 keys.add(new PemKey(decode(body), header(body, "DEK-Info")));
             } else if (label.endsWith("CERTIFICATE")) {
-                // OpenSSL's TRUSTED CERTIFICATE has further bytes, which this form ignores.
+                // OpenSSL's TRUSTED CERTIFICATE has trailing bytes, which this call ignores.
                 certificates.add(
                         (X509Certificate) factory().generateCertificate(new ByteArrayInputStream(decode(body))));
             } else if (label.equals("PKCS7")) {
@@ -108,7 +108,7 @@ record PemFile(List<PemKey> keys, List<X509Certificate> certificates) {
                         + " does not support; expected RSA, EC on P-256, P-384 or P-521, or EdDSA, as PKCS #8, PKCS #1 or SEC1");
     }
 
-    /// Those that the password opens; at least one.
+    /// The keys that the password decrypts. Throws if there are none.
     private List<PemKey> decrypted(char[] password) throws GeneralSecurityException {
         List<PemKey> plain = new ArrayList<>();
         List<GeneralSecurityException> failures = new ArrayList<>();
@@ -132,7 +132,7 @@ record PemFile(List<PemKey> keys, List<X509Certificate> certificates) {
                 .toList();
     }
 
-    /// A cross-signed issuer is preferred to a self-signed one: peers that trust the latter have it.
+    /// Prefers a cross-signed issuer to a self-signed one: peers that trust the self-signed one already have it.
     private Certificate[] chain(X509Certificate own) {
         List<X509Certificate> others = new ArrayList<>(validFirst());
         others.sort(Comparator.comparing(PemFile::isSelfIssued));
@@ -164,7 +164,7 @@ record PemFile(List<PemKey> keys, List<X509Certificate> certificates) {
             certificate.verify(issuer.getPublicKey());
             return true;
         } catch (GeneralSecurityException ignored) {
-            // An authority of the same name with another key.
+            // A CA with the same name, but a different key.
             return false;
         }
     }

@@ -26,8 +26,8 @@ import javax.crypto.spec.PBEKeySpec;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
-/// A private key of a PEM file: PKCS #8, PKCS #1 (`RSA PRIVATE KEY`) or SEC1 (`EC PRIVATE KEY`),
-/// each plain or encrypted. The content decides, not the label, which people edit.
+/// A private key of a PEM file: PKCS #8, PKCS #1 (`RSA PRIVATE KEY`) or SEC1 (`EC PRIVATE KEY`), each plain or
+/// encrypted. The format is detected from the content, since users edit the label.
 ///
 /// ```
 /// PKCS #8            SEQUENCE { INTEGER 0, algorithm, OCTET STRING { PKCS #1 or SEC1 } }
@@ -77,7 +77,7 @@ final class PemKey {
 
     private byte[] decryptPkcs8(char[] password) throws IOException, GeneralSecurityException {
         EncryptedPrivateKeyInfo info = new EncryptedPrivateKeyInfo(der);
-        // Some releases of Java name the scheme only, and its cipher in the parameters.
+        // Some Java releases report only the scheme as the name, and the cipher in the parameters.
         String algorithm =
                 info.getAlgName().equals("PBES2") ? String.valueOf(info.getAlgParameters()) : info.getAlgName();
         Cipher cipher = Cipher.getInstance(algorithm);
@@ -115,7 +115,7 @@ final class PemKey {
         return cipher.doFinal(der);
     }
 
-    /// This key, which is not encrypted; null if it is not the private half of `certified`.
+    /// Returns this decrypted key if it is the private half of `certified`, otherwise null.
     @Nullable
     PrivateKey matching(PublicKey certified) {
         for (byte[] pkcs8 : List.of(der, wrapped(certified))) {
@@ -124,13 +124,13 @@ final class PemKey {
                         .generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
                 return isPair(key, certified) ? key : null;
             } catch (GeneralSecurityException | ProviderException ignored) {
-                // The other encoding, or the key of another certificate.
+                // The key has the other encoding, or belongs to another certificate.
             }
         }
         return null;
     }
 
-    /// PKCS #1 and SEC1 lack the algorithm that PKCS #8 names. The public key has the same.
+    /// Wraps a PKCS #1 or SEC1 key as PKCS #8, taking the algorithm identifier from the public key.
     private byte[] wrapped(PublicKey certified) {
         byte[] info = certified.getEncoded();
         int algorithm = contentAt(info, 0);

@@ -12,13 +12,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Holds the place of the `SslHandler` while the stores are checked for a renewal, so that the first
-/// connection after one gets the new certificate and the event loop never waits for a file.
+/// A placeholder for the `SslHandler` while the stores are checked for a renewal. So the first connection after
+/// a renewal gets the new certificate, and the event loop never waits for a file.
 ///
-/// It keeps what arrives meanwhile. Any other event, a write above all, ends the wait at once: the
-/// `SslHandler` sees everything, in order, and nothing leaves unencrypted.
+/// It buffers incoming bytes. Any other event, especially a write, ends the wait at once. So the `SslHandler`
+/// sees everything in order, and nothing is sent unencrypted.
 final class PendingTls extends ChannelDuplexHandler {
-    /// A peer sends its first handshake message and then waits; that is far smaller.
+    /// A peer sends only its first handshake message and then waits, and that message is far smaller.
     private static final int MAX_HELD_BYTES = 64 * 1024;
 
     private final Certificates certificates;
@@ -60,14 +60,14 @@ final class PendingTls extends ChannelDuplexHandler {
         try {
             tls = handler.get();
         } catch (RuntimeException e) {
-            // The connection must not go on without encryption.
+            // The connection must not continue unencrypted.
             var unused = context.close();
             context.fireExceptionCaught(e);
             return;
         }
         Queue<ByteBuf> arrived = new ArrayDeque<>(held);
         held.clear();
-        // From here on, what this context passes on in either direction goes to the new handler.
+        // From here on, this context forwards events in both directions to the new handler.
         context.pipeline().replace(this, null, tls);
         if (!arrived.isEmpty()) {
             arrived.forEach(context::fireChannelRead);

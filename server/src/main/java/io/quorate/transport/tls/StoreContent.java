@@ -11,10 +11,10 @@ import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// The bytes and the password of a store at one moment. A renewal is detected by these, not by
-/// modification times: Kubernetes exchanges whole directories behind a link.
+/// The bytes and the password of a store at one moment. A renewal is detected by content, not by modification
+/// time, since Kubernetes swaps whole directories behind a symbolic link.
 final class StoreContent {
-    /// Java's own list of authorities has about 200 KB.
+    /// For comparison, the JDK's `cacerts` has about 200 KB.
     private static final int MAX_BYTES = 16 << 20;
 
     private final KeyFile file;
@@ -57,12 +57,12 @@ final class StoreContent {
         return file;
     }
 
-    /// Not a copy: callers only read it.
+    /// Not a copy; callers must not modify it.
     byte[] bytes() {
         return bytes;
     }
 
-    /// Empty if there is none.
+    /// Empty if there is no password.
     String password() {
         return password;
     }

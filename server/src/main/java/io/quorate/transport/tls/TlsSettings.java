@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// What an operator decides about TLS on one kind of port.
+/// The TLS settings of one kind of port.
 ///
-/// @param accepting for connections that others open
-/// @param connecting for connections that this server opens
-/// @param protocols such as `TLSv1.3`; empty for those that this Java thinks safe
-/// @param ciphers empty likewise
-/// @param names whose names are looked at
-/// @param revocation how certificates are found out that have been withdrawn
+/// @param accepting the stores for accepted connections
+/// @param connecting the stores for connections that this server opens
+/// @param protocols such as `TLSv1.3`; empty for the JVM's defaults
+/// @param ciphers the cipher suites; empty for the JVM's defaults
+/// @param names which host names are verified
+/// @param revocation how revoked certificates are detected
 public record TlsSettings(
         Stores accepting,
         Stores connecting,
@@ -38,12 +38,12 @@ public record TlsSettings(
         this(new Stores(keys, trusted), new Stores(keys, trusted), proof, protocols, ciphers, names, revocation);
     }
 
-    /// The file of `keyStore.location`, which this server shows when it accepts a connection.
+    /// The file of `keyStore.location`, whose certificate this server presents on accepted connections.
     public KeyFile keys() {
         return accepting.keys();
     }
 
-    /// The file of `trustStore.location`; null for the authorities that this Java knows.
+    /// The file of `trustStore.location`; null for the JVM's default CAs.
     public @Nullable KeyFile trusted() {
         return connecting.trusted();
     }
@@ -52,7 +52,7 @@ public record TlsSettings(
         return new TlsSettings(accepting, connecting, other, protocols, ciphers, names, revocation);
     }
 
-    /// Each file once.
+    /// All files, without duplicates.
     Set<KeyFile> files() {
         Set<KeyFile> files = new LinkedHashSet<>();
         for (Stores stores : List.of(accepting, connecting)) {
@@ -65,26 +65,26 @@ public record TlsSettings(
     }
 
     /// @param keys this server's certificate and key
-    /// @param trusted the authorities that it trusts; null for those that this Java knows
+    /// @param trusted the CAs that it trusts; null for the JVM's default CAs
     public record Stores(KeyFile keys, @Nullable KeyFile trusted) {}
 
-    /// Whether those who connect must have a certificate, too.
+    /// Client authentication: whether a connecting peer must present a certificate.
     public enum Proof {
         NONE,
         WANT,
         NEED
     }
 
-    /// Whether a certificate must be for the address that it comes from.
+    /// Host name verification: whether a certificate must match the peer's address.
     ///
-    /// @param ofServers when this server has dialled
-    /// @param ofClients when it was dialled
+    /// @param ofServers on connections that this server opens
+    /// @param ofClients on accepted connections
     public record Names(boolean ofServers, boolean ofClients) {}
 
-    /// Where neither is set, nobody is asked.
+    /// Revocation checks. If neither is set, revocation is not checked.
     ///
-    /// @param lists whether the lists are asked that certificates name
-    /// @param services whether the services are asked that they name (OCSP), and before the lists
+    /// @param lists whether to check the CRLs that a certificate names
+    /// @param services whether to use OCSP, which is then tried before the CRLs
     public record Revocation(boolean lists, boolean services) {
         boolean isChecked() {
             return lists || services;

@@ -9,8 +9,8 @@ import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSession;
 
-/// A handshake in memory. Java loads keys, protocols and ciphers that do not fit together without
-/// an error, and then fails each connection.
+/// A TLS handshake in memory. Java loads incompatible keys, protocols and ciphers without an error, and then
+/// fails on each connection.
 final class TrialHandshake {
     private TrialHandshake() {}
 
@@ -33,7 +33,7 @@ final class TrialHandshake {
         return client.getSession();
     }
 
-    /// @return false if this side waits for the other one, or has finished
+    /// @return false if this side is waiting for the other side, or has finished
     private static boolean step(SSLEngine engine, ByteBuffer in, ByteBuffer out) throws SSLException {
         HandshakeStatus before = engine.getHandshakeStatus();
         return switch (before) {

@@ -8,7 +8,7 @@ public final class UnusableKeysException extends Exception {
         super(message, cause);
     }
 
-    /// @param failure the beginning of the sentence, which the message of `cause` ends
+    /// @param failure the start of the sentence, to which the message of `cause` is appended
     static UnusableKeysException of(String failure, Exception cause) {
         String reason = cause.getMessage() == null ? cause.toString() : cause.getMessage();
         return new UnusableKeysException(failure + ": " + reason + (reason.endsWith(".") ? "" : "."), cause);

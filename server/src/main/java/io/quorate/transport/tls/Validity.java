@@ -4,7 +4,7 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// The period in which a certificate is valid.
+/// Checks the validity period of a certificate.
 final class Validity {
     private Validity() {}
 

@@ -1,4 +1,4 @@
-/// TLS: which certificates this server shows and trusts, and how a connection comes to be encrypted.
+/// TLS: the certificates that this server presents and trusts, and the setup of encrypted connections.
 @NullMarked
 package io.quorate.transport.tls;
 

@@ -2,10 +2,10 @@ package io.quorate.transport.web;
 
 import java.io.IOException;
 
-/// Answers what is asked over HTTP.
+/// Handles HTTP requests.
 public interface WebAnswers {
-    /// Called on a thread of its own, so it may wait; the connection waits with it.
+    /// Runs on its own thread, so it may block.
     ///
-    /// @throws IOException if the request's body cannot be read, which ends the connection
+    /// @throws IOException if the request's body cannot be read, which closes the connection
     WebResponse answer(WebRequest request) throws IOException;
 }

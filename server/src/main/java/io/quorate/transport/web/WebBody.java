@@ -15,8 +15,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/// The body of a request. Nothing is read from the socket before somebody wants it, so a body of any length takes the
-/// memory of one piece.
+/// The body of a request. The socket is read only on demand, so a body of any length needs memory for only one chunk.
 final class WebBody extends InputStream {
     private static final int PATIENCE_SECONDS = 30;
 
@@ -61,12 +60,12 @@ final class WebBody extends InputStream {
         arrived.add(new Piece(ByteBufUtil.getBytes(content.content()), after));
     }
 
-    /// From the event loop: the other side has gone.
+    /// The peer has disconnected. Called on the event loop.
     void lose() {
         arrived.add(Piece.empty(After.LOST));
     }
 
-    /// Whether something of it has not been read.
+    /// Whether a part of the body has not been read.
     boolean isLeft() {
         return piece.after != After.NOTHING || position < piece.bytes.length;
     }
@@ -120,7 +119,7 @@ final class WebBody extends InputStream {
         try {
             Piece next = arrived.poll(timeoutSeconds, TimeUnit.SECONDS);
             if (next == null) {
-                throw new IOException("nothing more of the request came for " + timeoutSeconds + " s");
+                throw new IOException("no more bytes of the request arrived for " + timeoutSeconds + " s");
             }
             return next;
         } catch (InterruptedException e) {

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One connection. Its requests are answered one after the other, each on a thread of its own; the next is not even
-/// read before that is done. Everything else belongs to the event loop.
+/// One HTTP connection. Requests are handled one at a time, each on its own thread; the next is not read until
+/// the reply is complete. Everything else runs on the event loop.
 final class WebConnection extends ChannelDuplexHandler {
     private static final Logger LOG = LoggerFactory.getLogger(WebConnection.class);
 
@@ -35,10 +35,10 @@ final class WebConnection extends ChannelDuplexHandler {
 
     private final WebAnswers answers;
 
-    /// Of the request that is being answered.
+    /// The body of the current request; null between requests.
     private @Nullable WebBody body;
 
-    /// Whether a piece has been asked for and has not come.
+    /// Whether a read has been requested and has not delivered a message yet.
     private boolean isWaiting;
 
     private int pendingWrites;
@@ -76,7 +76,7 @@ final class WebConnection extends ChannelDuplexHandler {
         context.read();
     }
 
-    /// What came may have been less than a piece.
+    /// The last read may have been too short to decode a message.
     @Override
     public void channelReadComplete(ChannelHandlerContext context) {
         if (isWaiting) {
@@ -93,7 +93,7 @@ final class WebConnection extends ChannelDuplexHandler {
                 begin(context.channel(), request);
             } else if (message instanceof HttpContent content) {
                 if (body == null) {
-                    // The end of a request that has been answered.
+                    // The end of a request that has already been answered.
                     read(context);
                 } else {
                     body.add(content);
@@ -132,7 +132,7 @@ final class WebConnection extends ChannelDuplexHandler {
             try {
                 channel.eventLoop().execute(() -> answered(channel, goesOn));
             } catch (RejectedExecutionException ignored) {
-                // The port was closed meanwhile, and the connection with it.
+                // The port has been closed, and with it this connection.
             }
         });
     }
@@ -146,7 +146,7 @@ final class WebConnection extends ChannelDuplexHandler {
         }
     }
 
-    /// Whether another request may follow.
+    /// Returns whether the connection is kept alive for another request.
     private static boolean answer(Channel channel, HttpRequest request, WebBody body, WebAnswers answers) {
         boolean understood = request.decoderResult().isSuccess();
         HttpVersion version = understood ? request.protocolVersion() : HttpVersion.HTTP_1_1;
@@ -162,10 +162,10 @@ final class WebConnection extends ChannelDuplexHandler {
             body.discardRest();
             return goesOn;
         } catch (IOException e) {
-            LOG.debug("Gave up the answer to {} {}", request.method(), path(request), e);
+            LOG.debug("Aborted the reply to {} {}", request.method(), path(request), e);
             return false;
         } catch (RuntimeException e) {
-            LOG.error("Failed in the middle of the answer to {} {}", request.method(), path(request), e);
+            LOG.error("Failed while writing the reply to {} {}", request.method(), path(request), e);
             return false;
         }
     }
@@ -183,7 +183,7 @@ final class WebConnection extends ChannelDuplexHandler {
         }
         try {
             return answers.answer(translated);
-        } catch (RuntimeException e) { // one page that fails is no reason to hide the others
+        } catch (RuntimeException e) { // a failing handler must not break the other routes
             LOG.error("Cannot answer {} {}", request.method(), path(request), e);
             return WebResponse.text(500, "text/plain", "The server failed to answer; its log says why.\n");
         }
@@ -217,7 +217,7 @@ final class WebConnection extends ChannelDuplexHandler {
                 body);
     }
 
-    /// Without the query, which may hold secrets.
+    /// The path without the query, which may contain secrets.
     private static String path(HttpRequest request) {
         return target(request).rawPath();
     }

@@ -17,8 +17,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.concurrent.TimeUnit;
 
-/// One answer on its way. What fits into one piece tells its length; everything longer goes out piece by piece, each
-/// after the one before has been taken.
+/// Writes one reply. A reply that fits into one buffer has a `Content-Length`. A longer one is streamed in
+/// chunks, each after the previous one has been written.
 final class WebOutput extends OutputStream {
     private static final int PIECE_BYTES = 32 << 10;
     private static final long PATIENCE_MILLIS = TimeUnit.SECONDS.toMillis(30);
@@ -31,8 +31,8 @@ final class WebOutput extends OutputStream {
     private int size;
     private boolean begun;
 
-    /// @param version the one the client speaks: before 1.1, the end of the connection is the end of a long answer
-    /// @param last whether the connection ends with it
+    /// @param version the client's HTTP version; before 1.1, closing the connection marks the end of a long reply
+    /// @param last whether the connection closes after this reply
     WebOutput(Channel channel, HttpVersion version, WebResponse response, boolean last) {
         this.channel = channel;
         this.version = version;
@@ -99,10 +99,10 @@ final class WebOutput extends OutputStream {
 
     private static void await(ChannelFuture written) throws IOException {
         if (!written.awaitUninterruptibly(PATIENCE_MILLIS)) {
-            throw new IOException("the other side has read nothing for " + PATIENCE_MILLIS + " ms");
+            throw new IOException("the peer has read nothing for " + PATIENCE_MILLIS + " ms");
         }
         if (!written.isSuccess()) {
-            throw new IOException("the other side has gone", written.cause());
+            throw new IOException("the peer has closed the connection", written.cause());
         }
     }
 }

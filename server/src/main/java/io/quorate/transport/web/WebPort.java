@@ -21,7 +21,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// A port for HTTP/1.1, with an event loop of its own: however many browsers there are, clients do not feel it.
+/// An HTTP/1.1 port. It has its own event loop, so HTTP load does not delay ZooKeeper clients.
 ///
 /// At the connection limit, a new connection replaces the one that has waited longest for its peer, so that idle or
 /// stalled peers cannot lock out health probes.
@@ -35,10 +35,10 @@ public final class WebPort implements AutoCloseable {
     private final EventLoopGroup loop;
     private final ChannelGroup connections;
 
-    /// Those that count towards the limit. Belongs to the event loop.
+    /// The connections that count towards the limit. Owned by the event loop.
     private final Map<WebConnection, Channel> admitted = new HashMap<>();
 
-    /// @param purpose what the port is for, in complaints: `monitors`
+    /// @param purpose what the port is for, in error messages: `monitors`
     public WebPort(String purpose, Encryption encryption, WebAnswers answers) {
         this.purpose = purpose;
         this.encryption = encryption;
@@ -47,9 +47,9 @@ public final class WebPort implements AutoCloseable {
         this.connections = new DefaultChannelGroup(loop.next());
     }
 
-    /// Listens and returns the port, which differs from the one asked for if that was 0.
+    /// Listens and returns the bound port, which is useful if the address has port 0.
     ///
-    /// @throws PortUnavailableException if the port cannot be had
+    /// @throws PortUnavailableException if the port cannot be bound
     public int start(InetSocketAddress address) {
         ServerBootstrap door =
                 ListenSockets.bootstrap(loop, loop, this::admit).childOption(ChannelOption.AUTO_READ, false);
@@ -80,7 +80,7 @@ public final class WebPort implements AutoCloseable {
                         connection);
     }
 
-    /// Returns false if the server is working on a request of every connection.
+    /// Returns false if every connection has a request that the server is working on.
     private boolean closeLongestWaiting() {
         long nowNanos = System.nanoTime();
         Optional<WebConnection> longest = admitted.keySet().stream()
@@ -93,7 +93,7 @@ public final class WebPort implements AutoCloseable {
         return longest.isPresent();
     }
 
-    /// Stops listening, ends all connections, and returns when that has happened.
+    /// Stops listening, closes all connections, and waits until they are closed.
     @Override
     public void close() {
         connections.close().awaitUninterruptibly();

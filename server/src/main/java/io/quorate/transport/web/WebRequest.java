@@ -5,14 +5,14 @@ import java.net.InetAddress;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// What is asked over HTTP. Of several parameters or headers with the same name, the first counts.
+/// An HTTP request. If a parameter or a header is repeated, its first value is used.
 ///
-/// @param method in capitals: `GET`
+/// @param method in upper case: `GET`
 /// @param path decoded, without the query
-/// @param parameters those of the query, decoded
-/// @param headers by their names in small letters
-/// @param subject of the certificate that the other side has shown; null without one
-/// @param body can be read until the answer is complete; what an answer leaves of it ends the connection
+/// @param parameters the decoded query parameters
+/// @param headers by their lower-case names
+/// @param subject the subject of the client's certificate; null without one
+/// @param body readable until the reply is complete; if it is not read to its end, the connection is closed
 public record WebRequest(
         String method,
         String path,

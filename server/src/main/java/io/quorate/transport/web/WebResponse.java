@@ -5,15 +5,15 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
-/// An answer over HTTP.
+/// An HTTP reply.
 ///
 /// @param status such as 200
 /// @param type the media type of the content
-/// @param headers others than those about type and length
+/// @param headers all except `Content-Type` and `Content-Length`
 public record WebResponse(int status, String type, Map<String, String> headers, Content content) {
-    /// Writes itself, once. What is small goes out as a whole, everything else in pieces; `flush` sends what is there.
+    /// The body, which is written once. A small body is sent whole, a larger one in chunks; `flush` sends a chunk.
     public interface Content {
-        /// @throws IOException from `out` when nobody listens any more
+        /// @throws IOException from `out`, if the client has disconnected
         void writeTo(OutputStream out) throws IOException;
     }
 

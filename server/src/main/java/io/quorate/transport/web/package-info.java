@@ -1,5 +1,5 @@
-/// HTTP for browsers, monitors and scripts: requests in, answers out, in streams of any length. Promises that whoever
-/// is slow or says nonsense costs a connection and nothing else, and knows nothing of what is asked.
+/// HTTP for browsers, monitoring and scripts, with request and reply bodies of any length. A slow or
+/// misbehaving client costs only its own connection. The package knows no routes.
 @NullMarked
 package io.quorate.transport.web;
 

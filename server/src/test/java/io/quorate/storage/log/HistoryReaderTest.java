@@ -41,7 +41,7 @@ class HistoryReaderTest {
         return begun;
     }
 
-    /// In a file of their own.
+    /// Writes the txns to a new file.
     private void write(Zxid... zxids) {
         for (Zxid zxid : zxids) {
             log.append(Txns.at(zxid));
@@ -64,7 +64,7 @@ class HistoryReaderTest {
         assertThatIOException().isThrownBy(() -> read(from, END, from)).withMessageContaining(why);
     }
 
-    /// As ZooKeeper would have written it.
+    /// Clears the previous zxid in the header, as in ZooKeeper's files.
     private void forgetWhatCameBefore(Path file) {
         byte[] content = disk.contentOf(file);
         ByteBuffer.wrap(content).putLong(Long.BYTES, 0);
@@ -93,7 +93,7 @@ class HistoryReaderTest {
 
     @Test
     void onlyTheProcessThatBeganAHistoryTakesItsFirstFileForThat() throws IOException {
-        refuses(Zxid.of(1, 2), "does not say what came before");
+        refuses(Zxid.of(1, 2), "does not record the previous zxid");
         disk.wipe();
         disk.createDirectories(DIRECTORY);
         log = begin(Zxid.ZERO);
@@ -102,12 +102,13 @@ class HistoryReaderTest {
         assertThat(read(Zxid.of(1, 1), Zxid.of(1, 3), Zxid.of(1, 1))).hasSize(2);
     }
 
-    /// ZOOKEEPER-2846: the log of a server that took over a snapshot reads as if its orphan had been committed.
+    /// ZOOKEEPER-2846: after a snapshot from a leader, ZooKeeper's log still has an uncommitted txn that looks
+    /// committed.
     @Test
     void nothingInFilesOfZooKeepersCounts() {
         forgetWhatCameBefore(SECOND);
-        refuses(Zxid.of(1, 3), "does not say what came before");
-        refuses(Zxid.of(1, 5), "does not say what came before");
+        refuses(Zxid.of(1, 3), "does not record the previous zxid");
+        refuses(Zxid.of(1, 5), "does not record the previous zxid");
     }
 
     @Test
@@ -116,7 +117,7 @@ class HistoryReaderTest {
         disk.put(SECOND, java.util.Arrays.copyOf(whole, whole.length - 1));
         refuses(
                 Zxid.of(1, 4),
-                "was begun when the log ended at 0x100000006, but the file before it ends at 0x100000005");
+                "was created when the log ended at 0x100000006, but the file before it ends at 0x100000005");
         disk.delete(THIRD);
         refuses(Zxid.of(1, 4), "the log files end after");
     }

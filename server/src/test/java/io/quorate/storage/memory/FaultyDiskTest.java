@@ -181,7 +181,7 @@ class FaultyDiskTest {
             outcomes.add(outcome.toString());
         }
         assertThat(outcomes).contains("file=old ", "file=new ", "file=old new=new ", "file=new third=310 ");
-        // A rename is one thing: the name it replaces is never missing.
+        // A rename is atomic: its target is never missing.
         assertThat(outcomes).allMatch(outcome -> outcome.startsWith("file="));
         assertThat(outcomes).anyMatch(outcome -> outcome.endsWith("third=0 "));
         assertThat(outcomes).anyMatch(outcome -> outcome.endsWith("third=10 "));
@@ -323,7 +323,7 @@ class FaultyDiskTest {
         notFound(() -> disk.create(FILE));
     }
 
-    // ---- looking on
+    // ---- interruptions
 
     @Test
     void othersCanWorkBeforeEachOperationAndAreNotInterruptedThemselves() throws IOException {

@@ -19,7 +19,7 @@ class SnappyStreamTest {
 
     @Test
     void aBlockThatCannotBeAsLongAsItSaysTakesNoMemory() {
-        // 64 MiB in the first five bytes, and the beginning of a literal.
+        // A block that claims 64 MiB, followed by a one-byte literal.
         byte[] block = {(byte) 0x80, (byte) 0x80, (byte) 0x80, 0x20, 0, 1};
         byte[] file = ByteBuffer.allocate(SnappyStream.MAGIC.length + 8 + Integer.BYTES + block.length)
                 .put(SnappyStream.MAGIC)

@@ -7,7 +7,7 @@ import io.quorate.transport.clients.ConnectionThrottle.Settings;
 import io.quorate.transport.clients.ConnectionThrottle.Weights;
 import org.junit.jupiter.api.Test;
 
-/// Time stands still unless a test moves it, and chance is what a test says.
+/// The test controls the clock and the random numbers.
 final class ConnectionThrottleTest {
     private long nowNanos;
     private double chance;
@@ -52,7 +52,8 @@ final class ConnectionThrottleTest {
         assertThat(throttle.admits(false)).isFalse();
         assertThat(throttle.dropProbability()).isEqualTo(0.5);
         pass(2000);
-        // The bucket is full again, and the chance is down by one step: not yet below this one's luck.
+        // The bucket is full again and the drop probability is one step lower, but still above the random
+        // number.
         chance = 0.2;
         assertThat(throttle.admits(false)).isFalse();
         assertThat(throttle.dropProbability()).isEqualTo(0.25);

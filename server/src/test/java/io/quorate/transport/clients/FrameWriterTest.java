@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/// A frame is written piece by piece, and is the same whatever else is written between its pieces.
+/// A frame that is written in pieces is the same, whatever else is written between them.
 final class FrameWriterTest {
     private static final Stat STAT = new Stat(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11);
 
@@ -42,7 +42,7 @@ final class FrameWriterTest {
         return frame.toByteArray();
     }
 
-    /// Two connections take turns, after `pieces` of each.
+    /// Two connections take turns, writing `pieces` pieces each.
     private void assertWritten(int pieces, ServerMessage one, ServerMessage other) {
         ServerMessage[] messages = {one, other};
         int[] said = {0, 0};

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/// Frames are put into buffers as a socket might: cut anywhere. The allocator counts what is held.
+/// Frames arrive in buffers that are split at any byte, as from a socket. The allocator counts the memory in use.
 final class IncomingFramesTest {
     private static final int READ_BYTES = 64 << 10;
 
@@ -40,7 +40,7 @@ final class IncomingFramesTest {
         }
     }
 
-    /// 64 MB of frames, and after no read is everything understood: each leaves some of a frame behind.
+    /// 64 MB of frames, where each read ends in a partial frame.
     @Test
     void whatHasBeenReadIsGivenBackAlthoughSomethingIsAlwaysLeft() {
         byte[] frame = framed(new byte[10_000]);
@@ -87,7 +87,7 @@ final class IncomingFramesTest {
         assertThat(heldBytes()).isLessThanOrEqualTo(100);
     }
 
-    /// As the network may bring it, each byte in a buffer that has room for more.
+    /// Each byte arrives in its own buffer with spare capacity, as it may from the network.
     @Test
     void aFrameThatComesByteByByteTakesNotMuchMoreThanItsBytes() {
         byte[] frame = framed(new byte[100_000]);

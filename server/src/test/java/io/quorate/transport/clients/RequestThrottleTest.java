@@ -6,7 +6,7 @@ import io.quorate.model.OpCode;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/// How many requests may be under way depends on how much memory they take together with their answers.
+/// The limit on requests in flight depends on the memory that they and their replies use.
 class RequestThrottleTest {
     private static final long OUTPUT_BYTES = 64 << 20;
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// The test is the replica, and says what time it is.
+/// The test plays the replica, and controls the clock.
 final class ResponseDispatcherTest {
     private static final int EACH = 20;
 
@@ -38,7 +38,7 @@ final class ResponseDispatcherTest {
     private ConnectionId first = new ConnectionId(0);
     private int port;
 
-    /// Taken before anything is said, so that no wait can be over by then.
+    /// Read before any message is sent, so that no delay has expired at this time.
     private long now;
 
     @BeforeEach
@@ -104,7 +104,7 @@ final class ResponseDispatcherTest {
         }
     }
 
-    /// Another client connects, and asks several things that nobody has answered yet.
+    /// Connects another client, which sends several requests that stay unanswered.
     private ConnectionId ask() throws IOException, InterruptedException {
         RawClient client = new RawClient(port);
         clients.add(client);

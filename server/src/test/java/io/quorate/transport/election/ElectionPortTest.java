@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Election ports in one JVM that talk to each other, or one of them and sockets that play its peers.
+/// Several election ports in one JVM, or one port with test sockets as its peers.
 final class ElectionPortTest {
     private static final InetSocketAddress ANYWHERE = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
@@ -41,7 +41,7 @@ final class ElectionPortTest {
         opened.forEach(ElectionPort::close);
     }
 
-    // ---- among themselves
+    // ---- between ports
 
     @Test
     void threeServersHearOneAnother() throws Exception {
@@ -212,7 +212,7 @@ final class ElectionPortTest {
                 assertThat(hello.addresses()).containsExactly("127.0.0.1:" + port);
                 assertThat(woken.isClosed()).isTrue();
             }
-            // As long as it does not dial back it is woken again.
+            // The hello is repeated until the peer dials back.
             try (RawPeer again = new RawPeer(three.accept())) {
                 assertThat(again.readHello().server()).isEqualTo(new ServerId(2));
             }
@@ -223,7 +223,7 @@ final class ElectionPortTest {
         }
     }
 
-    // ---- with a smaller peer, which is dialled
+    // ---- with a smaller peer, which is dialed
 
     @Test
     void smallerPeerIsDialledAndKept() throws Exception {
@@ -239,7 +239,7 @@ final class ElectionPortTest {
                 assertThat(mailbox.nextOf(Event.NotificationReceived.class))
                         .isEqualTo(new Event.NotificationReceived(new ServerId(1), saying(6)));
             }
-            // The connection is lost: it comes back with the last message.
+            // After the connection is lost, the port reconnects and resends the last notification.
             try (RawPeer second = new RawPeer(one.accept())) {
                 second.readHello();
                 assertThat(second.readNotification()).isEqualTo(saying(5));
@@ -258,7 +258,7 @@ final class ElectionPortTest {
             assertThat(wakeUp.isClosed()).isTrue();
             try (RawPeer kept = new RawPeer(one.accept())) {
                 assertThat(kept.readHello().server()).isEqualTo(new ServerId(2));
-                // A second wake-up costs the connection, since it says that the peer has none.
+                // A second hello closes the connection, since it shows that the peer has lost it.
                 try (RawPeer again = new RawPeer(port)) {
                     again.send(RawPeer.hello(1, "127.0.0.1:" + one.getLocalPort()));
                     assertThat(kept.isClosed()).isTrue();
@@ -282,7 +282,7 @@ final class ElectionPortTest {
                 stranger.send(RawPeer.hello(1, "127.0.0.1:" + one.getLocalPort()));
                 assertThat(stranger.isClosed()).isTrue();
             }
-            // Had it been dialled, then before the one that is known.
+            // If the unknown server were dialed, that would happen before the known one is dialed.
             two.notify(new ServerId(0), saying(1));
             try (RawPeer dialled = new RawPeer(known.accept())) {
                 dialled.readHello();
@@ -292,7 +292,7 @@ final class ElectionPortTest {
         }
     }
 
-    // ---- what goes wrong
+    // ---- failures
 
     @Test
     void silentPeerIsClosedAndHindersNobody() throws Exception {
@@ -305,7 +305,7 @@ final class ElectionPortTest {
             three.send(RawClient.together(RawPeer.hello(3, "127.0.0.1:3888"), RawPeer.framed(saying(1))));
             mailbox.nextOf(Event.NotificationReceived.class);
             assertThat(silent.isClosed()).isTrue();
-            // The limit is for the hello alone.
+            // The timeout applies only to the hello.
             three.send(RawPeer.framed(saying(2)));
             assertThat(mailbox.nextOf(Event.NotificationReceived.class).notification())
                     .isEqualTo(saying(2));

@@ -38,14 +38,14 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// A leader's port and a learner's, in one JVM, or one of them and a socket that plays the other.
+/// A leader's and a learner's port in one JVM, or one of them with a test socket as the other side.
 final class QuorumPortTest {
     private static final LinkId DIALLED = new LinkId(-1);
     private static final InetSocketAddress ANYWHERE = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     private static final PeerMessage.FromLearner GREETING =
             new PeerMessage.LearnerInfo(false, 3, new ServerId(2), PeerCodec.PROTOCOL_VERSION, 0);
 
-    /// Ports that are given up here are taken by no other program: everybody else uses 127.0.0.1.
+    /// Private loopback addresses, so that no other program takes a port that a test has released.
     private static final InetAddress OWN = own(1);
 
     private static final InetAddress OWN_TOO = own(2);
@@ -240,7 +240,7 @@ final class QuorumPortTest {
             assertThat(patient.learnersPort()).isEmpty();
         }
         try (patient) {
-            // The five tries of a dial may be over before the port is opened, so there may have to be more.
+            // A dial may use up its attempts before the port opens, so it may have to be repeated.
             Event end;
             long link = -1;
             do {
@@ -269,7 +269,8 @@ final class QuorumPortTest {
         try (QuorumPort port = port(leaders, QuorumSettings.listeningOn(new InetSocketAddress(OWN, 0)))) {
             port.acceptLearners(true);
             int number = port.learnersPort().orElseThrow();
-            // Beside it, so that nobody takes the number for all addresses meanwhile.
+            // Hold the port on another address, so that no other program binds it for all addresses
+            // meanwhile.
             try (ServerSocket guard = new ServerSocket(number, 1, OWN_TOO)) {
                 port.acceptLearners(false);
                 try (ServerSocket other = new ServerSocket(number, 1, OWN)) {
@@ -298,8 +299,7 @@ final class QuorumPortTest {
         leaders.next(Event.LinkLost.class);
     }
 
-    /// Those for txns that came together may be told as one; the one for the beginning of an epoch
-    /// says something else.
+    /// Consecutive ACKs of txns may be merged. The ACK of an epoch's start means something else, and is kept.
     @Test
     void theLastOfSeveralAcknowledgementsIsNeverLeftOut() throws Exception {
         leader.acceptLearners(true);
@@ -384,7 +384,7 @@ final class QuorumPortTest {
         }
     }
 
-    /// Several that are slow must not take the memory of all.
+    /// Several slow peers together must not exceed the memory limit.
     @Test
     void ofPeersThatHaveTooMuchWaitingTogetherTheSlowOnesAreDropped() throws Exception {
         try (QuorumPort strict = port(
@@ -401,7 +401,7 @@ final class QuorumPortTest {
                 }
                 LinkId reading = links.removeLast();
                 PeerMessage large = new PeerMessage.NewLeader(new Zxid(1), "x".repeat(1 << 20));
-                // Each alone may have as much.
+                // Each link alone stays below the limit.
                 for (int i = 0; i < 60; i++) {
                     links.forEach(link -> strict.send(link, large));
                     strict.flush();
@@ -556,14 +556,14 @@ final class QuorumPortTest {
         return socket;
     }
 
-    /// An address that somebody has just given up.
+    /// An address that was just released, so that no socket listens on it.
     private static InetSocketAddress vacantAddress() throws IOException {
         try (ServerSocket socket = new ServerSocket(0, 1, OWN)) {
             return (InetSocketAddress) socket.getLocalSocketAddress();
         }
     }
 
-    /// A loopback address that is this process's by its id.
+    /// A loopback address that is derived from this process's id.
     private static InetAddress own(int network) {
         long pid = ProcessHandle.current().pid();
         try {

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Both sides show a trusted certificate that is for the name `localhost` and for no address.
+/// Both sides present a trusted certificate for the name `localhost`, without any IP address.
 final class CertificateNamesTest {
     private static final String PASSWORD = "password";
 
@@ -66,7 +66,7 @@ final class CertificateNamesTest {
         EventLoops.end(LOOPS);
     }
 
-    /// Of a handshake. Failures are expected, and not logged.
+    /// The result of a handshake. Failures are expected, and not logged.
     private static final class Outcome extends ChannelInboundHandlerAdapter {
         final CompletableFuture<Boolean> accepted = new CompletableFuture<>();
 
@@ -85,7 +85,7 @@ final class CertificateNamesTest {
         return directory.resolve("server.p12");
     }
 
-    /// That the address 127.0.0.1 belongs to `localhost` is what a DNS server says, and it may lie.
+    /// A reverse lookup of 127.0.0.1 to `localhost` depends on a DNS server, which may lie.
     @ParameterizedTest
     @CsvSource({
         "localhost, true,  false, true",

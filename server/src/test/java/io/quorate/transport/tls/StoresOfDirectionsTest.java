@@ -13,14 +13,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Two servers that show one certificate when they accept a connection, and another one when they open it.
+/// Two servers that present one certificate when they accept a connection, and another when they open one.
 final class StoresOfDirectionsTest {
     private static final String PASSWORD = "password";
 
     @TempDir
     private Path directory;
 
-    /// @return a store with a key, which also serves to trust its certificate
+    /// @return a key store, which also serves as a trust store for its certificate
     private KeyFile store(String name) throws Exception {
         Path file = directory.resolve(name + ".p12");
         List<String> command = List.of(
@@ -42,9 +42,9 @@ final class StoresOfDirectionsTest {
         return new KeyFile(file, KeyFile.Form.PKCS12, PASSWORD);
     }
 
-    /// Each side must trust the other for that.
+    /// Runs a handshake, for which each side must trust the other.
     ///
-    /// @return whom the accepting side sees, and whom the connecting one
+    /// @return the peer names that the accepting side and the connecting side see
     private static List<String> seen(Certificates certificates) throws Exception {
         SslHandler accepting = certificates.serverContext().newHandler(ByteBufAllocator.DEFAULT);
         SslHandler connecting = certificates.clientContext().newHandler(ByteBufAllocator.DEFAULT);

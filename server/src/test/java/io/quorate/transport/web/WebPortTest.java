@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The JDK's own client asks, and now and then a bare socket that has no manners.
+/// Requests come from the JDK's HTTP client, or from a plain socket for unusual and malformed input.
 final class WebPortTest {
     private static final int MANY_BYTES = 3_000_000;
 
@@ -94,7 +94,7 @@ final class WebPortTest {
         return client.send(to(path).build(), BodyHandlers.ofString());
     }
 
-    /// What a bare socket hears until the other side closes.
+    /// Sends text on a plain socket, and returns the response up to the close.
     private String say(String words) throws IOException {
         try (Socket socket = open(words)) {
             return new String(socket.getInputStream().readAllBytes(), US_ASCII);
@@ -208,7 +208,7 @@ final class WebPortTest {
         assertThat(say(head + "1\r\na\r\nzz\r\n")).isEmpty();
     }
 
-    /// As proxies send it.
+    /// Proxies send this form.
     @Test
     void theTargetMayBeAWholeUrl() throws Exception {
         assertThat(say("GET http://x:8080/hello?name=Ada HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n"))

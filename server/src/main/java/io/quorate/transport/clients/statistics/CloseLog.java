@@ -9,8 +9,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Counts connections closed for a reason and logs at most one of each reason in ten seconds, since a client can cause
-/// as many as it likes. Safe for use by all event loops.
+/// Counts closed connections by reason. Logs each reason at most once in ten seconds, since a client can cause
+/// any number of closes. Thread-safe.
 public final class CloseLog {
     private static final Logger LOG = LoggerFactory.getLogger(CloseLog.class);
     private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -27,8 +27,8 @@ public final class CloseLog {
         }
     }
 
-    /// @param who the address of the other side
-    /// @param detail what exactly was wrong, with the value and what was expected
+    /// @param who the client's address
+    /// @param detail the exact cause, with the actual and the expected value
     public void count(CloseReason reason, Object who, String detail) {
         long count = of(counts, reason).incrementAndGet();
         AtomicLong quietUntil = of(quietUntilNanos, reason);
@@ -39,7 +39,7 @@ public final class CloseLog {
         }
     }
 
-    /// It may hold what the client has sent.
+    /// Shortens and escapes the detail, since it may contain client input.
     private static String shown(String detail) {
         String start = detail.length() > MAX_DETAIL_CHARS ? detail.substring(0, MAX_DETAIL_CHARS) + "..." : detail;
         return ControlCharacters.escape(start);

@@ -4,32 +4,32 @@ import io.quorate.replica.HangUpReason;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// Why this side closed a client's connection without being asked to. Each has a counter of its name.
+/// Why the server closed a client connection on its own initiative. Each reason has a counter with its name.
 public enum CloseReason {
-    FRAME_LENGTH("a frame of an impossible length"),
-    BAD_HANDSHAKE("a first frame that is no handshake"),
-    BAD_REQUEST("a request that cannot be read"),
-    SILENCE("no handshake in time"),
+    FRAME_LENGTH("an invalid frame length"),
+    BAD_HANDSHAKE("an invalid handshake"),
+    BAD_REQUEST("a malformed request"),
+    SILENCE("a handshake timeout"),
     TOO_MANY_FROM_ADDRESS("too many connections from one address"),
     TOO_MANY("too many connections"),
     TOO_FEW_DESCRIPTORS("too few file descriptors"),
     TOO_MANY_HANDSHAKES("too many handshakes at a time"),
     TOO_LARGE_REQUESTS("too many bytes of large requests"),
-    SLOW_READER("too much output waiting to be read"),
-    BAD_TLS("TLS that does not come about"),
-    FAILURE("a failure on the connection"),
+    SLOW_READER("too much unread output"),
+    BAD_TLS("a failed TLS handshake"),
+    FAILURE("a connection error"),
     SESSION_OVER("the end of its session"),
-    SESSION_REFUSED("a session that cannot go on"),
+    SESSION_REFUSED("a session that cannot be resumed"),
     SESSION_RESUMED("a newer connection of its session"),
-    SESSION_MOVED("a session that went on at another server"),
-    NOT_SERVING("a server that does not serve"),
-    READ_ONLY("a server that has no leader and only lets read"),
-    CLIENT_AHEAD("a client that has seen more than this server"),
-    UNKNOWN_OPERATION("an operation that clients may not ask for"),
-    AUTH_FAILED("credentials that prove nothing"),
-    AUTH_MISSING("a client that must prove who it is and has not"),
-    WRONG_ENSEMBLE("a client that wanted another ensemble"),
-    OPERATOR("an operator's word");
+    SESSION_MOVED("a session that moved to another server"),
+    NOT_SERVING("a server that is not serving requests"),
+    READ_ONLY("read-only mode without a leader"),
+    CLIENT_AHEAD("a client that has seen a newer zxid than this server"),
+    UNKNOWN_OPERATION("an unsupported operation"),
+    AUTH_FAILED("failed authentication"),
+    AUTH_MISSING("missing authentication"),
+    WRONG_ENSEMBLE("a client that expects another ensemble"),
+    OPERATOR("an operator's request");
 
     private final String words;
 
@@ -37,7 +37,7 @@ public enum CloseReason {
         this.words = words;
     }
 
-    /// What the replica's reason is called here; null for what the client itself wanted.
+    /// Maps the replica's reason; null if the client asked for the close.
     public static @Nullable CloseReason of(HangUpReason reason) {
         return switch (reason) {
             case CLOSED_BY_CLIENT -> null;
@@ -55,7 +55,7 @@ public enum CloseReason {
         };
     }
 
-    /// As in the names of counters: `frame_length`.
+    /// The name in metrics, such as `frame_length`.
     public String metric() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -10,19 +10,19 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The clients' connections at one moment, for people and monitors.
+/// A snapshot of the client connections, for operators and monitoring.
 ///
-/// @param closed how often a connection was closed by this side, by reason
+/// @param closed how many connections the server has closed, by reason
 public record ConnectionTable(List<Row> rows, Totals totals, Map<CloseReason, Long> closed, Limits limits) {
     public ConnectionTable {
         rows = List.copyOf(rows);
         closed = Map.copyOf(closed);
     }
 
-    /// What has passed through since the start or the last reset, connections that are gone included.
+    /// The traffic since the start or the last reset, including closed connections.
     ///
-    /// @param latencies in microseconds, of each operation that there has been
-    /// @param operations how often each was done; a write that failed was not
+    /// @param latencies in microseconds, for each operation that has occurred
+    /// @param operations the count of each operation, without failed writes
     public record Totals(
             long received,
             long sent,
@@ -38,10 +38,10 @@ public record ConnectionTable(List<Row> rows, Totals totals, Map<CloseReason, Lo
         }
     }
 
-    /// In bytes.
+    /// Total sizes in bytes.
     public record Volume(long requests, long answers, long notifications) {}
 
-    /// Of answers, in bytes; -1 before the first.
+    /// Reply sizes in bytes; -1 before the first reply.
     public record Sizes(int last, int min, int max) {
         public static final Sizes NONE = new Sizes(-1, -1, -1);
 
@@ -53,17 +53,17 @@ public record ConnectionTable(List<Row> rows, Totals totals, Map<CloseReason, Lo
         }
     }
 
-    /// How often limits have been felt since the start, other than by being closed.
+    /// Statistics of handshakes and throttling since the start.
     ///
-    /// @param localHandshakes sessions asked for from this machine, begun or resumed, without a certificate
-    /// @param remoteHandshakes those from others
-    /// @param provenHandshakes those of clients with a certificate, from anywhere
-    /// @param resumptions those that were to be resumed
-    /// @param waits how often a connection had to wait for room among all requests
-    /// @param refusedRequests requests that were refused because they had waited too long
-    /// @param tokenDeficits how much was missing in the bucket of the connection throttle at each handshake
-    /// @param dropProbability how likely the connection throttle turns a handshake away by chance
-    /// @param waitingOutputBytes what waits to be read by all clients together
+    /// @param localHandshakes handshakes from this machine without a certificate, for new or resumed sessions
+    /// @param remoteHandshakes handshakes from other machines without a certificate
+    /// @param provenHandshakes handshakes with a client certificate, from any machine
+    /// @param resumptions handshakes that asked to resume a session
+    /// @param waits how often a connection had to wait for the request throttle
+    /// @param refusedRequests requests that were rejected because they had waited too long
+    /// @param tokenDeficits the tokens missing from the connection throttle's bucket at each handshake
+    /// @param dropProbability the probability that the connection throttle drops a handshake at random
+    /// @param waitingOutputBytes the unread output of all clients
     public record Limits(
             long localHandshakes,
             long remoteHandshakes,
@@ -81,10 +81,10 @@ public record ConnectionTable(List<Row> rows, Totals totals, Map<CloseReason, Lo
 
     /// One connection.
     ///
-    /// @param session `NONE` before the handshake has been answered, and for a session that was refused
-    /// @param reading whether its requests are being read; false at a limit or while it waits for its session
-    /// @param outstanding requests that have not been answered
-    /// @param establishedMillis since 1970
+    /// @param session `NONE` before the handshake has been answered, or if the session was rejected
+    /// @param reading whether the socket is being read; false while throttled or waiting for the handshake's reply
+    /// @param outstanding the number of unanswered requests
+    /// @param establishedMillis milliseconds since 1970
     public record Row(
             ConnectionId connection,
             InetSocketAddress remote,
@@ -99,10 +99,10 @@ public record ConnectionTable(List<Row> rows, Totals totals, Map<CloseReason, Lo
             Latency latency,
             boolean encrypted) {}
 
-    /// What a connection did last.
+    /// The last request and reply of a connection.
     ///
     /// @param op null before the first request
     /// @param xid 0 before the first request
-    /// @param answeredNanos monotonic, 0 before the first answer
+    /// @param answeredNanos monotonic time; 0 before the first reply
     public record Last(@Nullable OpCode op, int xid, Zxid zxid, long answeredNanos, long latencyMillis) {}
 }

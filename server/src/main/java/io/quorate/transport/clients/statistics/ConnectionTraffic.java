@@ -7,20 +7,20 @@ import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// What has passed over one connection, and the requests that wait for their answers. Belongs to the connection's event
-/// loop; others may look as well, and may see each number as it was a moment ago.
+/// The statistics of one connection, and its outstanding requests. Owned by the connection's event loop. Other
+/// threads may read it, and may see slightly stale values.
 public final class ConnectionTraffic {
-    /// A connection that has nothing outstanding keeps room for no more requests than this.
+    /// A larger ring is shrunk when no request is outstanding.
     private static final int KEPT_REQUESTS = 64;
 
-    /// When each unanswered request was decoded, oldest first: a ring. Answers come in the order of the requests, so
-    /// the oldest is always the next to be answered. As small as can be at first: most connections are idle.
+    /// A ring with the decode time of each outstanding request, oldest first. Replies are in request order, so
+    /// the oldest is answered next. It starts with one slot, as most connections are idle.
     private long[] startedNanos = new long[1];
 
-    /// How many bytes each of them had: the same ring.
+    /// The size of each request, at the same ring index.
     private int[] sizes = new int[1];
 
-    /// Themselves: the same ring.
+    /// The requests, at the same ring index.
     private @Nullable Request[] requests = new Request[1];
 
     private int oldest;
@@ -35,7 +35,7 @@ public final class ConnectionTraffic {
     private long lastAnsweredNanos;
     private long lastLatencyNanos;
 
-    /// A request was decoded; it is outstanding from now on.
+    /// Records a decoded request as outstanding.
     public void heard(Request request, int xid, int bytes, long nowNanos) {
         received++;
         lastOp = request.op();
@@ -51,12 +51,12 @@ public final class ConnectionTraffic {
         outstanding++;
     }
 
-    /// Something was written that answers no request.
+    /// Counts a watch notification.
     public void said() {
         sent++;
     }
 
-    /// The oldest outstanding request was answered; returns how long that took, in nanoseconds.
+    /// Records the reply to the oldest outstanding request, and returns its latency in nanoseconds.
     public long answered(Zxid zxid, long nowNanos) {
         sent++;
         lastZxid = zxid;
@@ -84,12 +84,12 @@ public final class ConnectionTraffic {
         return outstanding == 0 ? null : requests[oldest];
     }
 
-    /// The bytes of the oldest outstanding request; 0 if there is none.
+    /// The size of the oldest outstanding request; 0 if there is none.
     public int oldestBytes() {
         return outstanding == 0 ? 0 : sizes[oldest];
     }
 
-    /// The bytes of each outstanding request.
+    /// The size of each outstanding request.
     public int[] outstandingBytes() {
         int[] each = new int[outstanding];
         for (int i = 0; i < outstanding; i++) {
@@ -119,7 +119,7 @@ public final class ConnectionTraffic {
                 lastOp, lastXid, lastZxid, lastAnsweredNanos, TimeUnit.NANOSECONDS.toMillis(lastLatencyNanos));
     }
 
-    /// Forgets what has passed, not what is outstanding.
+    /// Resets the statistics, but keeps the outstanding requests.
     public void reset() {
         received = 0;
         sent = 0;

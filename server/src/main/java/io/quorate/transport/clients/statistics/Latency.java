@@ -1,8 +1,8 @@
 package io.quorate.transport.clients.statistics;
 
-/// How long requests took, from the moment they were decoded to the moment their answers were written.
+/// Request latency, from decoding the request to writing the reply.
 ///
-/// @param count how many requests; with none, all else is 0
+/// @param count the number of requests; if it is 0, so are the other values
 public record Latency(long count, long minMillis, double averageMillis, long maxMillis) {
     static final Latency NONE = new Latency(0, 0, 0, 0);
 }

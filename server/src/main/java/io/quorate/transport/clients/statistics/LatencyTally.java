@@ -2,7 +2,7 @@ package io.quorate.transport.clients.statistics;
 
 import java.util.concurrent.TimeUnit;
 
-/// Sums up latencies. Guarded by whoever owns it.
+/// Accumulates latencies. Not thread-safe.
 final class LatencyTally {
     private long count;
     private long sumNanos;

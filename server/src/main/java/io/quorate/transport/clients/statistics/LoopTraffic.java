@@ -11,10 +11,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
-/// What one event loop has heard and said on all its connections, those that are gone included. Each loop has its own,
-/// so that none waits for another.
+/// The traffic of one event loop, including closed connections. Each loop has its own instance, to avoid contention.
 public final class LoopTraffic {
-    /// An hour in microseconds: no answer takes longer.
+    /// One hour; no request takes longer.
     private static final long MOST_MICROS = 3_600_000_000L;
 
     private final Count received = new Count();
@@ -36,7 +35,7 @@ public final class LoopTraffic {
         receivedBytes.add(bytes);
     }
 
-    /// Something that answers no request.
+    /// Counts a watch notification.
     public void said() {
         sent.add(1);
     }
@@ -46,7 +45,7 @@ public final class LoopTraffic {
         latency(op).add(TimeUnit.NANOSECONDS.toMicros(latencyNanos));
     }
 
-    /// An answer said that nothing was written.
+    /// Counts a write that was answered with an error.
     public void failedWrite(OpCode op) {
         failed(op).add(1);
     }
@@ -59,7 +58,7 @@ public final class LoopTraffic {
         return reads;
     }
 
-    /// All are there from the beginning, so the map never changes.
+    /// The constructor adds all operations, so the map never changes.
     private SoloTally latency(OpCode op) {
         return Objects.requireNonNull(latencies.get(op));
     }
@@ -85,7 +84,7 @@ public final class LoopTraffic {
         return receivedBytes.now();
     }
 
-    /// In microseconds, for each operation that there has been.
+    /// The latencies in microseconds, for each operation that has occurred.
     public static Map<OpCode, Distribution> latencies(Collection<LoopTraffic> loops) {
         Map<OpCode, Distribution> all = new EnumMap<>(OpCode.class);
         for (OpCode op : OpCode.values()) {
@@ -100,7 +99,7 @@ public final class LoopTraffic {
         return all;
     }
 
-    /// How often each operation of `latencies` was done; a write that failed was not.
+    /// The count of each operation in `latencies`, without failed writes.
     public static Map<OpCode, Long> operations(Collection<LoopTraffic> loops, Map<OpCode, Distribution> latencies) {
         Map<OpCode, Long> all = new EnumMap<>(OpCode.class);
         latencies.forEach((op, latency) -> {

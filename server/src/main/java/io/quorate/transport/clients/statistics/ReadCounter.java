@@ -7,8 +7,8 @@ import io.quorate.protocol.client.Response;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Counts what the clients of one event loop read, as ZooKeeper does: of each znode the path, the stat, and its data or
-/// the names of its children.
+/// Counts the bytes that the clients of one event loop read. As in ZooKeeper, a read counts the path, the stat,
+/// and the data or the names of the children.
 public final class ReadCounter {
     private static final int STAT_BYTES = 68;
     private static final int NONE = -1;
@@ -19,7 +19,7 @@ public final class ReadCounter {
         return paths;
     }
 
-    /// Whatever reads no znode, or was refused, is not counted.
+    /// Ignores failed requests, and requests that read no znode.
     public void count(Request request, Response answer) {
         if (request instanceof Request.Watchable watchable) {
             count(watchable.path(), answer);

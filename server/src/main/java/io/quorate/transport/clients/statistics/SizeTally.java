@@ -3,7 +3,7 @@ package io.quorate.transport.clients.statistics;
 import io.quorate.metrics.Count;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// How large answers were. Written by one event loop, which never waits for it, and read by whoever asks.
+/// Statistics of reply sizes. One event loop writes them without locking; any thread may read them.
 public final class SizeTally {
     private static final int NONE = -1;
 

@@ -5,12 +5,12 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.client.Request;
 import java.net.InetSocketAddress;
 
-/// A request that took longer than its operator likes. Times are those of `System.nanoTime`.
+/// A request that took longer than the configured limit. Times are from `System.nanoTime`.
 ///
-/// @param zxid of the answer: for a write, that of its txn
-/// @param arrivedNanos when it was decoded
-/// @param saidNanos when the replica had the answer, or the first of several that left together
-/// @param answeredNanos when the answer had come to the connection
+/// @param zxid the zxid of the reply; for a write, that of its txn
+/// @param arrivedNanos when the request was decoded
+/// @param saidNanos when the replica produced the reply, or the first reply of its batch
+/// @param answeredNanos when the reply reached the connection
 public record SlowRequest(
         Request request,
         SessionId session,

@@ -5,19 +5,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 
-/// Names requests that took long, and whose they were, so that somebody can find out why.
+/// Logs slow requests with their session and client address.
 public final class SlowRequestLog {
     private final LimitedWarnings warnings = new LimitedWarnings(LoggerFactory.getLogger("io.quorate.SlowRequest"));
     private volatile long limitNanos;
 
     private volatile Consumer<SlowRequest> listener = ignored -> {};
 
-    /// @param limitMillis what takes longer is slow; 0: nothing is
+    /// @param limitMillis requests that take longer are slow; 0: none are
     public SlowRequestLog(int limitMillis) {
         limit(limitMillis);
     }
 
-    /// The same for an operator who has thought again.
+    /// Changes the limit at runtime.
     public void limit(int limitMillis) {
         limitNanos = limitMillis == 0 ? Long.MAX_VALUE : TimeUnit.MILLISECONDS.toNanos(limitMillis);
     }

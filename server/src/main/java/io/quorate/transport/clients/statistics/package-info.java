@@ -1,4 +1,4 @@
-/// What clients have said, heard and waited for, counted by the event loops and read by anybody.
+/// Statistics of client traffic and latency. The event loops write them, and any thread may read them.
 @NullMarked
 package io.quorate.transport.clients.statistics;
 

@@ -3,8 +3,9 @@ package io.quorate.console;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.quorate.admin.Fields;
 import io.quorate.model.Acl;
-import io.quorate.model.Identity;
+import io.quorate.subtree.AclEntry;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,23 +16,22 @@ final class AclLines {
     private AclLines() {}
 
     static List<String> of(List<Acl> acl) {
-        return acl.stream()
-                .map(entry -> entry.identity().scheme() + ":" + entry.identity().id() + ":" + entry.letters())
-                .toList();
+        return acl.stream().map(AclEntry::format).toList();
     }
 
     static List<Acl> parse(String text) throws HttpErrorException {
         List<Acl> list = new ArrayList<>();
         for (String line : text.startsWith("[") ? array(text) : text.lines().toList()) {
-            int first = line.indexOf(':');
-            int last = line.lastIndexOf(':');
-            if (first <= 0 || last == first) {
+            AclEntry entry = AclEntry.split(line);
+            if (entry == null || entry.identity().scheme().isEmpty()) {
                 throw new HttpErrorException(
                         400, "'" + line + "' is not an entry of an ACL; expected scheme:id:cdrwa.");
             }
-            list.add(new Acl(
-                    permissions(line.substring(last + 1)),
-                    new Identity(line.substring(0, first), line.substring(first + 1, last))));
+            if (!entry.unknownLetters().isEmpty()) {
+                throw new HttpErrorException(
+                        400, "'" + entry.unknownLetters().charAt(0) + "' is not a permission; expected c, d, r, w or a.");
+            }
+            list.add(entry.acl());
         }
         return list;
     }
@@ -52,24 +52,14 @@ final class AclLines {
         return entries;
     }
 
-    private static int permissions(String letters) throws HttpErrorException {
-        int permissions = 0;
-        for (int i = 0; i < letters.length(); i++) {
-            char letter = letters.charAt(i);
-            int permission = Acl.permission(letter);
-            if (permission == 0) {
-                throw new HttpErrorException(400, "'" + letter + "' is not a permission; expected c, d, r, w or a.");
-            }
-            permissions |= permission;
+    /// For an ACL that is to be copied.
+    static void checkNotHidden(String path, List<Acl> acl) throws HttpErrorException {
+        if (AclEntry.hidesDigests(acl)) {
+            throw new HttpErrorException(
+                    403,
+                    "HIDDEN_ACL",
+                    "The ACL of " + path + " is only shown to users who can change it. Sign in as one.",
+                    new Fields().with("path", path));
         }
-        return permissions;
-    }
-
-    /// Whether the server has replaced hashes of passwords by `x`. A copy of such an ACL would lock everybody out.
-    static boolean isHidden(List<Acl> acl) {
-        return acl.stream()
-                .map(Acl::identity)
-                .anyMatch(identity ->
-                        identity.scheme().equals("digest") && identity.id().endsWith(":x"));
     }
 }

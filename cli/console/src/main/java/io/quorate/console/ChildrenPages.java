@@ -5,6 +5,7 @@ import io.quorate.client.Client;
 import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
 import io.quorate.model.Stat;
+import io.quorate.model.ZnodePath;
 import io.quorate.protocol.client.Response;
 import java.util.ArrayList;
 import java.util.List;
@@ -109,7 +110,7 @@ record ChildrenPages(Client client) {
 
     private List<Child> children(String path, List<String> names) throws InterruptedException {
         List<CompletableFuture<Optional<Stat>>> stats = names.stream()
-                .map(name -> client.exists(ZnodePaths.child(path, name), false))
+                .map(name -> client.exists(ZnodePath.child(path, name), false))
                 .toList();
         List<Child> children = new ArrayList<>();
         for (int i = 0; i < names.size(); i++) {

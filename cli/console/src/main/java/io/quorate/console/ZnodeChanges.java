@@ -6,10 +6,13 @@ import io.quorate.client.CreateMode;
 import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
 import io.quorate.model.Acl;
-import io.quorate.model.Stat;
+import io.quorate.model.ZnodePath;
+import io.quorate.subtree.Parents;
+import io.quorate.subtree.Pipeline;
+import io.quorate.subtree.ZnodePaths;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /// Changes one znode, in the session of a visitor.
 record ZnodeChanges(Visitor visitor) {
@@ -37,7 +40,7 @@ record ZnodeChanges(Visitor visitor) {
             throw new HttpErrorException(400, "mode=" + word + " is invalid; expected one of " + MODES.keySet() + ".");
         }
         int ttlMillis = Numbers.parse("ttl", parameters.getOrDefault("ttl", "0"));
-        String parent = ZnodePaths.parent(path);
+        String parent = ZnodePath.parent(path);
         boolean inherits = "parent".equals(parameters.get("acl"));
         if (Boolean.parseBoolean(parameters.get("parents"))) {
             createParents(parent, inherits);
@@ -52,27 +55,14 @@ record ZnodeChanges(Visitor visitor) {
         if (Client.await(visitor.client().exists(path, false)).isPresent()) {
             return;
         }
-        String parent = ZnodePaths.parent(path);
+        String parent = ZnodePath.parent(path);
         createParents(parent, inherits);
-        List<Acl> acl = inherits ? aclOf(parent) : Acl.OPEN;
-        try {
-            var unused = Client.await(visitor.client().create(path, new byte[0], acl, CreateMode.PERSISTENT, 0));
-        } catch (RequestException e) {
-            if (!e.is(Failure.NODE_EXISTS)) {
-                throw e;
-            }
-        }
+        Parents.createIfAbsent(visitor.client(), path, new byte[0], inherits ? aclOf(parent) : Acl.OPEN);
     }
 
     private List<Acl> aclOf(String path) throws InterruptedException, HttpErrorException {
         List<Acl> acl = Client.await(visitor.client().getAcl(path)).acl();
-        if (AclLines.isHidden(acl)) {
-            throw new HttpErrorException(
-                    403,
-                    "HIDDEN_ACL",
-                    "The ACL of " + path + " is only shown to users who can change it. Sign in as one.",
-                    new Fields().with("path", path));
-        }
+        AclLines.checkNotHidden(path, acl);
         return acl;
     }
 
@@ -95,37 +85,32 @@ record ZnodeChanges(Visitor visitor) {
         // Listed first: afterwards the visitor may have lost the permission.
         List<String> paths = below ? protectable(path) : List.of(path);
         var unused = Client.await(visitor.client().setAcl(path, acl, version));
-        int done = 1;
-        while (done < paths.size()) {
-            List<String> next = paths.subList(done, Math.min(paths.size(), done + AHEAD));
-            var calls = next.stream()
-                    .map(other -> visitor.client().setAcl(other, acl, Client.ANY_VERSION))
-                    .toList();
-            for (int i = 0; i < calls.size(); i++) {
-                awaitIfThere(calls.get(i), next.get(i), done + i, paths.size());
+        Pipeline pipeline = new Pipeline(AHEAD);
+        AtomicInteger failedIndex = new AtomicInteger();
+        try {
+            for (int i = 1; i < paths.size(); i++) {
+                int index = i;
+                String other = paths.get(i);
+                pipeline.send(() -> visitor.client().setAcl(other, acl, Client.ANY_VERSION), other.length(), e -> {
+                    if (!e.is(Failure.NO_NODE)) {
+                        failedIndex.set(index);
+                        throw e;
+                    }
+                });
             }
-            done += next.size();
+            pipeline.finish();
+        } catch (RequestException e) {
+            throw SubtreeChanges.partly(paths.get(failedIndex.get()), failedIndex.get(), paths.size(), e);
         }
-        return new Fields().with("path", path).with("count", done);
+        return new Fields().with("path", path).with("count", paths.size());
     }
 
     /// Without the system znodes below the root.
     private List<String> protectable(String top) throws InterruptedException, HttpErrorException {
         return new Subtree(visitor.client(), top)
                 .paths().stream()
-                        .filter(path -> !top.equals("/") || !ZnodePaths.isWithin(path, ZnodePaths.SYSTEM))
+                        .filter(path -> !top.equals("/") || !ZnodePaths.isSystem(path))
                         .toList();
-    }
-
-    private static void awaitIfThere(CompletableFuture<Stat> call, String path, int done, int total)
-            throws InterruptedException, HttpErrorException {
-        try {
-            var unused = Client.await(call);
-        } catch (RequestException e) {
-            if (!e.is(Failure.NO_NODE)) {
-                throw SubtreeChanges.partly(path, done, total, e);
-            }
-        }
     }
 
     private boolean locksOut(List<Acl> acl) {

@@ -10,6 +10,9 @@ import io.quorate.client.RequestException;
 import io.quorate.model.Identity;
 import io.quorate.model.Stat;
 import io.quorate.runtime.configuration.ServerConfig;
+import io.quorate.subtree.ExportFormat;
+import io.quorate.subtree.ExportWriter;
+import io.quorate.subtree.ZnodeCopy;
 import io.quorate.transport.web.WebRequest;
 import io.quorate.transport.web.WebResponse;
 import java.io.IOException;
@@ -95,17 +98,23 @@ final class ZnodeRoutes implements AutoCloseable {
     WebResponse export(WebRequest request) throws InterruptedException, HttpErrorException {
         String path = request.parameters().getOrDefault("path", "/");
         Client client = visitor(request).client();
-        SubtreeExport export;
+        List<ZnodeCopy> znodes;
         turn.acquire();
         try {
-            export = new SubtreeExport(path, new Subtree(client, path).copies());
+            znodes = new Subtree(client, path).copies();
         } catch (Throwable failure) {
             turn.release();
             throw failure;
         }
         return new WebResponse(200, "application/json; charset=utf-8", Map.of(), out -> {
-            try {
-                export.writeTo(out);
+            // The text is never in memory as a whole: it is larger than the znodes.
+            try (ExportWriter writer = new ExportWriter(
+                    ExportFormat.JSON.factory().createGenerator(out).useDefaultPrettyPrinter(), path)) {
+                for (ZnodeCopy znode : znodes) {
+                    if (znode.isPortable()) {
+                        writer.write(znode);
+                    }
+                }
             } finally {
                 turn.release();
             }
@@ -160,9 +169,9 @@ final class ZnodeRoutes implements AutoCloseable {
             case "POST copy" -> subtrees.copy(path, to);
             case "POST move" -> subtrees.move(path, to);
             case "POST inspect" ->
-                SubtreeImport.read(request.body(), mostDataBytes()).summary();
+                UploadedFile.read(request.body(), mostDataBytes()).summary();
             case "POST import" ->
-                SubtreeImport.read(request.body(), mostDataBytes())
+                UploadedFile.read(request.body(), mostDataBytes())
                         .run(visitor.client(), path, Boolean.parseBoolean(parameters.get("overwrite")));
             case "PUT acl" ->
                 changes.protect(

@@ -1,9 +1,9 @@
 package io.quorate.shell.commands;
 
 import io.quorate.model.Acl;
-import io.quorate.model.Identity;
 import io.quorate.shell.session.CommandFailedException;
 import io.quorate.shell.session.ShellSession;
+import io.quorate.subtree.AclEntry;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -13,7 +13,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// An ACL in the arguments of a command. Unlike `zkCli.sh`, an invalid part fails the command.
+/// An ACL in the arguments of a command. An invalid part fails the command, except in `zkCli.sh`.
 final class AclArgument {
     /// A hash in base64: SHA-1, or a longer one of `DigestAuthenticationProvider.digestAlg`.
     private static final Pattern HASH = Pattern.compile("[A-Za-z0-9+/]{27,}={0,2}");
@@ -22,30 +22,44 @@ final class AclArgument {
 
     /// Whether `word` has the form of an ACL; its parts may be invalid.
     static boolean looksLikeAcl(String word) {
-        return Arrays.stream(word.split(",", 0)).allMatch(entry -> entry.indexOf(':') != entry.lastIndexOf(':'));
+        return Arrays.stream(word.split(",", 0)).allMatch(entry -> AclEntry.split(entry) != null);
+    }
+
+    /// The ACL for `path`, by the rules of the shell's style.
+    static List<Acl> parse(String text, String path, ShellSession shell) {
+        if (!shell.isZkCli()) {
+            return parse(text, shell);
+        }
+        List<Acl> list = new ArrayList<>();
+        for (String part : text.split(",", 0)) {
+            AclEntry entry = AclEntry.split(part);
+            if (entry == null) {
+                shell.err().println(part + " does not have the form scheme:id:perm");
+            } else {
+                entry.unknownLetters().chars().forEach(c -> shell.err().println("Unknown perm type: " + (char) c));
+                list.add(entry.acl());
+            }
+        }
+        if (list.isEmpty()) {
+            throw new CommandFailedException("Acl is not valid : " + path);
+        }
+        return list;
     }
 
     /// @throws CommandFailedException with the first invalid entry, or if the user declines a doubtful one
     static List<Acl> parse(String text, ShellSession shell) {
         List<Acl> list = new ArrayList<>();
         for (String entry : text.split(",", 0)) {
-            int first = entry.indexOf(':');
-            int last = entry.lastIndexOf(':');
-            String letters = entry.substring(last + 1);
-            if (first <= 0 || first == last || !letters.matches("[cdrwa]*")) {
+            Acl acl = AclEntry.parse(entry);
+            if (acl == null) {
                 throw new CommandFailedException(
                         "\"" + entry + "\" is no entry of an ACL; expected SCHEME:ID:PERMISSIONS,"
                                 + " for example world:anyone:cdrwa (create, delete, read, write, admin)");
             }
-            Identity identity = new Identity(entry.substring(0, first), entry.substring(first + 1, last));
-            if (identity.scheme().equals("digest")) {
-                checkHash(identity.id(), letters, shell);
+            if (acl.identity().scheme().equals("digest")) {
+                checkHash(acl.identity().id(), entry.substring(entry.lastIndexOf(':') + 1), shell);
             }
-            int permissions = 0;
-            for (int i = 0; i < letters.length(); i++) {
-                permissions |= Acl.permission(letters.charAt(i));
-            }
-            list.add(new Acl(permissions, identity));
+            list.add(acl);
         }
         return list;
     }

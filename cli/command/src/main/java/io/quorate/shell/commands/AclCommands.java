@@ -1,18 +1,20 @@
 package io.quorate.shell.commands;
 
 import io.quorate.client.Client;
+import io.quorate.client.ConnectionState;
+import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
 import io.quorate.model.Acl;
 import io.quorate.model.Identity;
 import io.quorate.model.Stat;
 import io.quorate.protocol.client.Response;
-import io.quorate.shell.format.AclText;
-import io.quorate.shell.format.StatText;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
 import io.quorate.shell.session.Flag;
 import io.quorate.shell.session.ShellSession;
-import io.quorate.shell.session.ShellStyle;
+import io.quorate.subtree.Omissions;
+import io.quorate.subtree.Pipeline;
+import io.quorate.subtree.SubtreeWalk;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -22,6 +24,8 @@ import java.util.Set;
 
 /// The commands for ACLs and identities.
 final class AclCommands {
+    private static final int AHEAD = 100;
+
     private AclCommands() {}
 
     static List<Command> all() {
@@ -54,40 +58,77 @@ final class AclCommands {
                         .with(0, "whoami"));
     }
 
+    static List<Command> own() {
+        return List.of(
+                new Command(
+                                "getAcl",
+                                "[-s] path...",
+                                "show who may do what with znodes, as setAcl takes it",
+                                1,
+                                List.of(Flag.of("s", "show the stat too")),
+                                AclCommands::getAcl)
+                        .with(Command.ANY, "getAcl /app"),
+                new Command(
+                                "setAcl",
+                                "[-R] [-v version] [-s] path acl...",
+                                "change the ACL of a znode: SCHEME:ID:PERMISSIONS (create, delete, read, write, admin)",
+                                2,
+                                List.of(
+                                        Flag.of("R", "include all znodes below it"),
+                                        new Flag("v", "version", "only if the ACL has this version"),
+                                        Flag.of("s", "show the new stat")),
+                                AclCommands::setAcl)
+                        .with(
+                                Command.ANY,
+                                "setAcl -R /app auth::cdrwa world:anyone:r",
+                                "setAcl /app ip:10.0.0.0/8:cdrwa"),
+                new Command(
+                                "addauth",
+                                "scheme [credentials]",
+                                "log this session in",
+                                1,
+                                List.of(),
+                                AclCommands::addAuth)
+                        .with(2, "addauth digest alice:secret"));
+    }
+
     private static void getAcl(Arguments arguments, ShellSession shell) throws InterruptedException {
-        Response.AclAndStat found = shell.await(shell.client().getAcl(arguments.path(0)));
-        if (shell.printsJson()) {
-            shell.say(json ->
-                    json.text("path", arguments.path(0)).acl(found.acl()).stat(found.stat()));
-            return;
-        }
-        for (Acl acl : found.acl()) {
-            shell.out().println(AclText.of(shell.isTerminal() ? AclText.printable(acl) : acl));
-        }
-        if (arguments.has("s")) {
-            shell.out().println(StatText.of(found.stat()));
-        }
+        Failures.forEachPath(arguments, 0, shell, path -> {
+            Response.AclAndStat found = shell.await(shell.client().getAcl(path));
+            if (shell.printsJson()) {
+                shell.say(json -> json.text("path", path).acl(found.acl()).stat(found.stat()));
+                return;
+            }
+            Output output = new Output(shell);
+            found.acl().forEach(output::acl);
+            if (arguments.has("s")) {
+                output.stat(path, found.stat());
+            }
+        });
     }
 
     private static void setAcl(Arguments arguments, ShellSession shell) throws InterruptedException {
         String path = arguments.path(0);
-        List<Acl> acl = WriteCommands.acl(arguments.word(1), path, shell);
-        Client client = shell.client();
-        if (!arguments.has("R")) {
-            Stat stat = shell.await(client.setAcl(path, acl, arguments.version()));
+        List<Acl> acl = AclArgument.parse(String.join(",", arguments.from(1)), path, shell);
+        if (arguments.has("R") && shell.isZkCli()) {
+            setAclOfAllForZkCli(path, acl, arguments.version(), shell);
+        } else if (arguments.has("R")) {
+            setAclOfAll(path, acl, arguments.version(), shell);
+        } else {
+            Stat stat = shell.await(shell.client().setAcl(path, acl, arguments.version()));
+            Output output = new Output(shell);
+            output.changed("Changed the ACL of " + path, json -> json.text("path", path).stat(stat));
             if (arguments.has("s")) {
-                shell.out().println(StatText.of(stat));
+                output.stat(path, stat);
             }
-            return;
         }
-        shell.await(client.getChildren(path, false));
-        setAclOfAll(path, acl, arguments.version(), shell);
     }
 
     /// Changes the ACLs level by level. If a znode refuses the change, prints the error and continues.
-    private static void setAclOfAll(String path, List<Acl> acl, int version, ShellSession shell)
+    private static void setAclOfAllForZkCli(String path, List<Acl> acl, int version, ShellSession shell)
             throws InterruptedException {
         Client client = shell.client();
+        shell.await(client.getChildren(path, false));
         Deque<String> open = new ArrayDeque<>(List.of(path));
         while (!open.isEmpty()) {
             String next = open.remove();
@@ -98,7 +139,7 @@ final class AclCommands {
                 refusals.add(String.valueOf(e.getMessage()));
             }
             try {
-                open.addAll(new Subtree(client, shell).children(next));
+                open.addAll(ListCommands.children(next, client, shell));
             } catch (RequestException e) {
                 refusals.add(String.valueOf(e.getMessage()));
             }
@@ -106,9 +147,61 @@ final class AclCommands {
         }
     }
 
+    private static void setAclOfAll(String top, List<Acl> acl, int version, ShellSession shell)
+            throws InterruptedException {
+        Client client = shell.client();
+        Omissions omissions = new Omissions();
+        // The children are listed before the ACL is changed, which may forbid it.
+        SubtreeWalk walk = new SubtreeWalk(client, top, SubtreeWalk.ALL, omissions);
+        Pipeline pipeline = new Pipeline(AHEAD);
+        long[] changed = {0};
+        for (SubtreeWalk.Found found = walk.next(); found != null; found = walk.next()) {
+            String path = found.path();
+            changed[0]++;
+            pipeline.send(() -> client.setAcl(path, acl, version), path.length(), e -> {
+                changed[0]--;
+                refused(path, e, omissions);
+            });
+        }
+        pipeline.finish();
+        new Output(shell)
+                .done(
+                        "Changed the ACL of " + CopyCommands.count(changed[0]),
+                        json -> json.text("path", top).number("changed", changed[0]));
+        Failures.report(omissions);
+    }
+
+    private static void refused(String path, RequestException e, Omissions omissions) {
+        if (e.is(Failure.BAD_VERSION)) {
+            omissions.add(path, "its ACL has another version");
+        } else if (!e.is(Failure.NO_NODE)) {
+            omissions.add(path, e, "change its ACL");
+        }
+    }
+
     private static void addAuth(Arguments arguments, ShellSession shell) throws InterruptedException {
+        String scheme = arguments.word(0);
         String credentials = arguments.count() > 1 ? arguments.word(1) : "";
-        shell.addAuth(arguments.word(0), credentials.getBytes(StandardCharsets.UTF_8));
+        boolean checked = scheme.equals("digest") && !shell.isZkCli();
+        // The schemes ip and x509 take the identity from the connection.
+        if (checked && credentials.isEmpty()) {
+            throw arguments.wrong("The credentials are missing. For digest they have the form USER:PASSWORD.");
+        }
+        if (checked && credentials.indexOf(':') < 1) {
+            new Output(shell).warning("Credentials for digest usually have the form USER:PASSWORD.");
+        }
+        Client client = shell.client();
+        try {
+            shell.addAuth(scheme, credentials.getBytes(StandardCharsets.UTF_8));
+        } catch (RequestException e) {
+            throw client.state() == ConnectionState.AUTH_FAILED && !shell.isZkCli()
+                    ? Failures.explained(
+                            "The server rejects these credentials, or does not know the scheme " + scheme
+                                    + ", and has closed the session. `connect` opens a new one.",
+                            e)
+                    : e;
+        }
+        new Output(shell).changed("Logged in", json -> json.text("scheme", scheme));
     }
 
     private static void whoAmI(Arguments arguments, ShellSession shell) throws InterruptedException {
@@ -117,7 +210,7 @@ final class AclCommands {
             shell.say(json -> json.identities(identities));
             return;
         }
-        if (shell.style() == ShellStyle.ZOOKEEPER) {
+        if (shell.isZkCli()) {
             shell.out().println("Auth scheme: User");
         }
         for (Identity identity : identities) {

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 public final class Commands {
     private static final List<Command> OF_ZOOKEEPER = sorted(Stream.of(
                     ReadCommands.all(),
+                    ListCommands.all(),
+                    RemoveCommands.all(),
                     TreeCommands.all(),
                     CopyCommands.all(),
                     FileCommands.all(),
@@ -31,14 +33,15 @@ public final class Commands {
                     SessionCommands.all())
             .flatMap(List::stream));
 
-    /// Commands that only `quorate shell` has, or that are different there.
+    /// Commands that only `quorate shell` has, or that have more options there. The latter share their action with
+    /// the command of `zkCli.sh`.
     private static final List<Command> OWN = Stream.of(
-                    DataCommands.all(),
-                    ListCommands.all(),
-                    ChangeCommands.all(),
-                    RemoveCommands.all(),
+                    ReadCommands.own(),
+                    ListCommands.own(),
+                    WriteCommands.own(),
+                    RemoveCommands.own(),
                     TransactionCommand.all(),
-                    AccessCommands.all(),
+                    AclCommands.own(),
                     OwnerCommand.all(),
                     ZnodeCommands.all())
             .flatMap(List::stream)
@@ -107,7 +110,7 @@ public final class Commands {
         String name = words.getFirst();
         Command command = find(name, shell.style());
         if (command == null) {
-            if (shell.style() == ShellStyle.QUORATE) {
+            if (!shell.isZkCli()) {
                 throw unknown(name);
             }
             throw new CommandFailedException(

@@ -1,5 +1,9 @@
 package io.quorate.shell.commands;
 
+import io.quorate.subtree.Omissions;
+import io.quorate.subtree.ZnodeCopy;
+import io.quorate.subtree.ZnodePaths;
+import io.quorate.subtree.ZnodeReader;
 import org.jspecify.annotations.Nullable;
 
 /// Reads two subtrees side by side, in the order of their paths, so that neither is in memory as a whole.
@@ -42,8 +46,8 @@ final class Comparison {
     Pair next() throws InterruptedException {
         ZnodeCopy first = left;
         ZnodeCopy second = right;
-        String one = first == null ? null : ZnodeCopy.moved(first.path(), leftPlace.path(), "/");
-        String two = second == null ? null : ZnodeCopy.moved(second.path(), rightPlace.path(), "/");
+        String one = first == null ? null : ZnodePaths.moved(first.path(), leftPlace.path(), "/");
+        String two = second == null ? null : ZnodePaths.moved(second.path(), rightPlace.path(), "/");
         if (one == null && two == null) {
             return null;
         }

@@ -1,23 +1,25 @@
 package io.quorate.shell.commands;
 
-import io.quorate.client.Client;
 import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
-import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
 import io.quorate.shell.session.CommandFailedException;
 import io.quorate.shell.session.Flag;
 import io.quorate.shell.session.ShellSession;
+import io.quorate.subtree.ExportedZnode;
+import io.quorate.subtree.MultiPipeline;
+import io.quorate.subtree.Omissions;
+import io.quorate.subtree.Pipeline;
+import io.quorate.subtree.ZnodeCopy;
+import io.quorate.subtree.ZnodePaths;
+import io.quorate.subtree.ZnodeReader;
 import java.util.ArrayList;
 import java.util.List;
 
 /// The commands that copy and move a subtree. ZooKeeper's command line does not have them.
 final class CopyCommands {
-    /// Below the default size limit of a request.
-    private static final int MOST_BYTES = 512 * 1024;
-
     private CopyCommands() {}
 
     static List<Command> all() {
@@ -72,7 +74,7 @@ final class CopyCommands {
                                     .text("to", to.toString())
                                     .number("copied", copying.copied)
                                     .number("ephemerals", copying.ephemerals));
-            omissions.report();
+            Failures.report(omissions);
         }
     }
 
@@ -85,7 +87,6 @@ final class CopyCommands {
         private final Omissions omissions;
         private long copied;
         private long ephemerals;
-        private long refused;
 
         Copying(Place from, Place to, boolean overwrites, Omissions omissions) {
             this.from = from;
@@ -97,60 +98,53 @@ final class CopyCommands {
         void run() throws InterruptedException {
             ZnodeReader reader = new ZnodeReader(from.client(), from.path(), ZnodeReader.Scope.COPIES, omissions);
             Pipeline pipeline = new Pipeline(AHEAD);
-            boolean begun = false;
             for (ZnodeCopy znode = reader.next(); znode != null; znode = reader.next()) {
                 if (znode.isEphemeral()) {
                     ephemerals++;
                     continue;
                 }
-                String path = ZnodeCopy.moved(znode.path(), from.path(), to.path());
-                copied++;
-                if (!begun) {
-                    // Nothing else is copied unless this succeeds.
-                    copyTop(znode, path);
-                    begun = true;
-                    continue;
+                ExportedZnode copy = znode.at(ZnodePaths.moved(znode.path(), from.path(), to.path()));
+                if (copied == 0) {
+                    // Nothing else is copied unless the top succeeds.
+                    pipeline.send(() -> copy.create(to.client()), 0, e -> {
+                        if (e.is(Failure.NO_NODE)) {
+                            throw missingParent(to, e);
+                        }
+                        replace(copy, e);
+                    });
+                    pipeline.finish();
+                } else {
+                    pipeline.send(() -> copy.create(to.client()), copy.requestBytes(), e -> {
+                        try {
+                            replace(copy, e);
+                        } catch (RequestException refusal) {
+                            copied--;
+                            omissions.add(copy.path(), refusal, "write it");
+                        }
+                    });
                 }
-                ZnodeCopy copy = znode;
-                pipeline.send(() -> copy.create(to.client(), path), copy.requestBytes(), e -> {
-                    try {
-                        replace(copy, path, e);
-                    } catch (RequestException refusal) {
-                        refused++;
-                        omissions.add(path, refusal, "write it");
-                    }
-                });
+                copied++;
             }
             pipeline.finish();
-            copied -= refused;
         }
 
-        private void copyTop(ZnodeCopy znode, String path) throws InterruptedException {
-            try {
-                var unused = Client.await(znode.create(to.client(), path));
-            } catch (RequestException e) {
-                if (e.is(Failure.NO_NODE)) {
-                    throw Failures.explained(
-                            "The parent of " + to + " does not exist. Create it first, with create -p.", e);
-                }
-                replace(znode, path, e);
-            }
-        }
-
-        private void replace(ZnodeCopy znode, String path, RequestException e) throws InterruptedException {
+        private void replace(ExportedZnode copy, RequestException e) throws InterruptedException {
             if (!e.is(Failure.NODE_EXISTS)) {
                 throw e;
             }
             if (!overwrites) {
-                throw Failures.explained(path + " exists already; use -f to overwrite it.", e);
+                throw existsAlready(e);
             }
-            overwrite(znode, path, to.client());
+            copy.overwrite(to.client());
         }
     }
 
-    static void overwrite(ZnodeCopy znode, String path, Client client) throws InterruptedException {
-        var unused = Client.await(client.setData(path, znode.data(), Client.ANY_VERSION));
-        var unusedStat = Client.await(client.setAcl(path, znode.acl(), Client.ANY_VERSION));
+    static CommandFailedException existsAlready(RequestException e) {
+        return Failures.explained(e.path() + " exists already; use -f to overwrite it.", e);
+    }
+
+    static CommandFailedException missingParent(Place to, RequestException e) {
+        return Failures.explained("The parent of " + to + " does not exist. Create it first, with create -p.", e);
     }
 
     // ---- mv
@@ -162,14 +156,7 @@ final class CopyCommands {
         String to = arguments.path(1);
         refuseBelowItself(new Place(shell.client(), null, from), new Place(shell.client(), null, to));
         List<ZnodeCopy> copies = readAll(from, shell);
-        List<Request> requests = new ArrayList<>();
-        for (ZnodeCopy copy : copies) {
-            requests.add(copy.at(ZnodeCopy.moved(copy.path(), from, to)));
-        }
-        for (ZnodeCopy copy : copies.reversed()) {
-            requests.add(new Request.Delete(copy.path(), copy.stat().version()));
-        }
-        List<Response.Result> unused = shell.await(shell.client().multi(requests));
+        List<Response.Result> unused = shell.await(shell.client().multi(ZnodeCopy.moveRequests(copies, from, to)));
         new Output(shell)
                 .done(
                         "Moved " + count(copies.size()),
@@ -187,8 +174,8 @@ final class CopyCommands {
                 throw new CommandFailedException(copy.path() + " is ephemeral and cannot be moved.");
             }
             copies.add(copy);
-            bytes += copy.requestBytes() + copy.path().length();
-            if (bytes > MOST_BYTES) {
+            bytes += copy.at(copy.path()).requestBytes() + copy.path().length();
+            if (bytes > MultiPipeline.DEFAULT_BYTES) {
                 throw new CommandFailedException(from
                         + " is too large to be moved in one request. Use cp, and deleteall when no client uses the old"
                         + " path.");

@@ -3,6 +3,7 @@ package io.quorate.shell.commands;
 import io.quorate.client.CreateMode;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.CommandFailedException;
+import io.quorate.shell.session.ShellSession;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,11 +19,19 @@ final class CreateModes {
 
     private CreateModes() {}
 
-    static CreateMode of(Arguments arguments) {
+    static CreateMode of(Arguments arguments, ShellSession shell) {
         boolean ephemeral = arguments.has("e");
         boolean sequential = arguments.has("s");
         boolean container = arguments.has("c");
         boolean ttl = arguments.has("t");
+        if (shell.isZkCli() && container && (ephemeral || sequential)) {
+            throw new CommandFailedException(
+                    "-c cannot be combined with -s or -e. Containers cannot be ephemeral or sequential.");
+        }
+        if (shell.isZkCli() && ttlMillis(arguments, shell) > 0 && (ephemeral || container)) {
+            throw new CommandFailedException(
+                    "TTLs cannot be used with " + (ephemeral ? "Ephemeral" : "Container") + " znodes");
+        }
         if ((container && (ephemeral || sequential || ttl)) || (ttl && ephemeral)) {
             throw new CommandFailedException(
                     "A znode is either ephemeral (-e), a container (-c) or has a TTL (-t); a container has no number (-s).");
@@ -39,8 +48,30 @@ final class CreateModes {
         return sequential ? CreateMode.PERSISTENT_SEQUENTIAL : CreateMode.PERSISTENT;
     }
 
+    /// 0 without `-t`.
+    static long ttlMillis(Arguments arguments, ShellSession shell) {
+        String text = arguments.value("t");
+        if (text == null) {
+            return 0;
+        }
+        return shell.isZkCli() ? plainMillis(text) : millisWithUnit(text);
+    }
+
+    private static long plainMillis(String text) {
+        long millis;
+        try {
+            millis = Long.parseLong(text);
+        } catch (NumberFormatException ignored) {
+            throw new CommandFailedException("-t argument must be a long value");
+        }
+        if (millis < 1 || millis > LONGEST_TTL_MILLIS) {
+            throw new CommandFailedException("ttl must be positive and cannot be larger than: " + LONGEST_TTL_MILLIS);
+        }
+        return millis;
+    }
+
     /// Milliseconds, or a number with a unit.
-    static long ttlMillis(String text) {
+    private static long millisWithUnit(String text) {
         Matcher matcher = TTL.matcher(text);
         long millis = 0;
         if (matcher.matches()) {

@@ -29,14 +29,14 @@ final class DataArgument {
         String file = arguments.value("f");
         String word = arguments.wordOrNull(index);
         if (file == null) {
-            return word == null ? null : decoded(arguments, word.getBytes(StandardCharsets.UTF_8));
+            return word == null ? null : decoded(arguments, word.getBytes(StandardCharsets.UTF_8), shell);
         }
         try (InputStream in = open(file, shell)) {
             byte[] data = in.readNBytes(MOST_BYTES + 1);
             if (data.length > MOST_BYTES) {
                 throw new CommandFailedException(file + " is larger than any znode can be.");
             }
-            return decoded(arguments, data);
+            return decoded(arguments, data, shell);
         } catch (IOException e) {
             throw FileFailure.of("read", file, e);
         }
@@ -54,23 +54,26 @@ final class DataArgument {
         return System.in;
     }
 
-    private static byte[] decoded(Arguments arguments, byte[] data) {
+    private static byte[] decoded(Arguments arguments, byte[] data, ShellSession shell) {
         if (!arguments.has("b")) {
             return data;
         }
         try {
-            return Base64.getMimeDecoder().decode(data);
+            return (shell.isZkCli() ? Base64.getDecoder() : Base64.getMimeDecoder()).decode(data);
         } catch (IllegalArgumentException e) {
             throw new CommandFailedException("The data are not base64: " + e.getMessage());
         }
     }
 
     /// An error for data that were typed as several words.
-    static CommandFailedException unquoted(String command, Arguments arguments, int index) {
-        List<String> words = arguments.from(index);
+    static CommandFailedException tooManyWords(String command, Arguments arguments) {
+        if (arguments.has("f")) {
+            return arguments.wrong("Too many words: the data come from a file.");
+        }
+        List<String> words = arguments.from(1);
         String data = String.join(" ", words);
         String quote = data.indexOf('\'') < 0 ? "'" : "\"";
         return new CommandFailedException("Too many words. Quote data that contain blanks: " + command + " "
-                + arguments.word(index - 1) + " " + quote + data + quote);
+                + arguments.word(0) + " " + quote + data + quote);
     }
 }

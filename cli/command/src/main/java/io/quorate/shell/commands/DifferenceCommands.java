@@ -8,6 +8,14 @@ import io.quorate.shell.session.Command;
 import io.quorate.shell.session.CommandFailedException;
 import io.quorate.shell.session.Flag;
 import io.quorate.shell.session.ShellSession;
+import io.quorate.subtree.ExportedZnode;
+import io.quorate.subtree.MultiPipeline;
+import io.quorate.subtree.Omissions;
+import io.quorate.subtree.Pipeline;
+import io.quorate.subtree.SubtreeDeletion;
+import io.quorate.subtree.ZnodeCopy;
+import io.quorate.subtree.ZnodePaths;
+import io.quorate.subtree.ZnodeReader;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -59,14 +67,14 @@ final class DifferenceCommands {
                 String difference = difference(pair.left(), pair.right());
                 if (difference != null) {
                     same = false;
-                    String path = ZnodeCopy.moved(pair.below(), "/", here);
+                    String path = ZnodePaths.moved(pair.below(), "/", here);
                     output.result(
                             difference.replace("@", path),
                             json -> json.text("path", path).text("difference", difference.replace(" @", "")));
                 }
             }
         }
-        omissions.report();
+        Failures.report(omissions);
         if (!same) {
             // Exit code 1, as diff(1) returns.
             throw new CommandFailedException("");
@@ -111,7 +119,7 @@ final class DifferenceCommands {
                             json -> json.number("created", mirroring.created)
                                     .number("changed", mirroring.changed)
                                     .number("deleted", mirroring.deleted));
-            omissions.report();
+            Failures.report(omissions);
         }
     }
 
@@ -139,13 +147,11 @@ final class DifferenceCommands {
             for (Comparison.Pair pair = comparison.next(); pair != null; pair = comparison.next()) {
                 ZnodeCopy source = pair.left();
                 ZnodeCopy target = pair.right();
-                String path = ZnodeCopy.moved(pair.below(), "/", to.path());
+                String path = ZnodePaths.moved(pair.below(), "/", to.path());
                 if (source != null && target == null) {
                     created++;
-                    pipeline.send(
-                            () -> source.create(to.client(), path),
-                            source.requestBytes(),
-                            e -> change(source, path, e));
+                    ExportedZnode copy = source.at(path);
+                    pipeline.send(() -> copy.create(to.client()), copy.requestBytes(), e -> change(source, path, e));
                 } else if (source != null && difference(source, target) != null) {
                     changed++;
                     change(source, path, null);
@@ -166,13 +172,10 @@ final class DifferenceCommands {
                 throw new CommandFailedException(from + " cannot be read.");
             }
             try {
-                var unused = Client.await(top.create(to.client(), to.path()));
+                var unused = Client.await(top.at(to.path()).create(to.client()));
                 created++;
             } catch (RequestException e) {
-                throw e.is(Failure.NO_NODE)
-                        ? Failures.explained(
-                                "The parent of " + to + " does not exist. Create it first, with create -p.", e)
-                        : e;
+                throw e.is(Failure.NO_NODE) ? CopyCommands.missingParent(to, e) : e;
             }
         }
 
@@ -185,7 +188,7 @@ final class DifferenceCommands {
                 return;
             }
             try {
-                CopyCommands.overwrite(source, path, to.client());
+                source.at(path).overwrite(to.client());
             } catch (RequestException e) {
                 omissions.add(path, e, "change it");
             }
@@ -197,7 +200,7 @@ final class DifferenceCommands {
                 omissions.add(path, "it was not deleted, as not all of " + from + " could be read");
                 return;
             }
-            deleted += new SubtreeDeletion(to.client(), SubtreeDeletion.DEFAULT_BATCH, omissions).delete(path);
+            deleted += SubtreeDeletion.delete(to.client(), path, MultiPipeline.DEFAULT_OPERATIONS, omissions);
         }
     }
 }

@@ -2,7 +2,6 @@ package io.quorate.shell.commands;
 
 import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
-import io.quorate.export.ExportWriter;
 import io.quorate.model.Stat;
 import io.quorate.protocol.client.Response;
 import io.quorate.shell.format.DataForms;
@@ -11,6 +10,7 @@ import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
 import io.quorate.shell.session.CommandFailedException;
 import io.quorate.shell.session.ShellSession;
+import io.quorate.subtree.ExportWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -11,7 +11,6 @@ import io.quorate.shell.session.Command;
 import io.quorate.shell.session.CommandFailedException;
 import io.quorate.shell.session.Flag;
 import io.quorate.shell.session.ShellSession;
-import io.quorate.shell.session.ShellStyle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,7 +75,7 @@ public final class EnsembleCommands {
             shell.say(json -> configuration(text, json).stat(found.stat()));
             return;
         }
-        if (text.isBlank() && shell.style() == ShellStyle.QUORATE) {
+        if (text.isBlank() && !shell.isZkCli()) {
             new Output(shell).note("This is a single server, not an ensemble.");
             return;
         }

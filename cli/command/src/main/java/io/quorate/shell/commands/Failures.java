@@ -10,7 +10,7 @@ import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.CommandFailedException;
 import io.quorate.shell.session.ExitCode;
 import io.quorate.shell.session.ShellSession;
-import io.quorate.shell.session.ShellStyle;
+import io.quorate.subtree.Omissions;
 import org.jspecify.annotations.Nullable;
 
 /// Prints why commands fail: a message, or an object with `error`, `path` and `message` in JSON.
@@ -27,6 +27,13 @@ final class Failures {
         CommandFailedException failure = new CommandFailedException(message);
         failure.initCause(cause);
         return failure;
+    }
+
+    /// Ends the command with an exit code of its own if anything was left out.
+    static void report(Omissions omissions) {
+        if (omissions.count() > 0) {
+            throw new CommandFailedException(omissions.summary(), ExitCode.INCOMPLETE);
+        }
     }
 
     /// Runs an action for each word from `first`. After a failure it continues with the next path.
@@ -63,7 +70,7 @@ final class Failures {
     /// @return the exit code
     static int print(RequestException e, ShellSession shell) {
         Failure failure = e.failure();
-        boolean advises = shell.style() == ShellStyle.QUORATE;
+        boolean advises = !shell.isZkCli();
         print(
                 failure == null ? "ERROR_" + e.code() : failure.name(),
                 e.path(),
@@ -84,7 +91,7 @@ final class Failures {
     }
 
     private static void print(String error, @Nullable String path, String message, ShellSession shell) {
-        if (shell.style() == ShellStyle.ZOOKEEPER) {
+        if (shell.isZkCli()) {
             shell.err().println(message);
         } else if (shell.printsJson()) {
             shell.err().println(JsonLine.line(json -> {

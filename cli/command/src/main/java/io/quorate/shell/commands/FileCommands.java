@@ -3,13 +3,15 @@ package io.quorate.shell.commands;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.quorate.command.TerminalWriter;
-import io.quorate.export.ExportFormat;
-import io.quorate.export.ExportWriter;
-import io.quorate.export.ExportedZnode;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
 import io.quorate.shell.session.Flag;
 import io.quorate.shell.session.ShellSession;
+import io.quorate.subtree.ExportFormat;
+import io.quorate.subtree.ExportWriter;
+import io.quorate.subtree.Omissions;
+import io.quorate.subtree.ZnodeCopy;
+import io.quorate.subtree.ZnodeReader;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
@@ -69,7 +71,7 @@ final class FileCommands {
                             .number("exported", exported.znodes())
                             .number("ephemerals", exported.ephemerals()));
         }
-        omissions.report();
+        Failures.report(omissions);
     }
 
     private static JsonGenerator standardOutput(ShellSession shell) throws IOException {
@@ -115,7 +117,7 @@ final class FileCommands {
                 if (znode.isEphemeral()) {
                     ephemerals++;
                 } else if (znode.isPortable()) {
-                    writer.write(ExportedZnode.of(znode.path(), znode.data(), znode.acl(), znode.stat()));
+                    writer.write(znode);
                     znodes++;
                 }
             }

@@ -1,15 +1,13 @@
 package io.quorate.shell.commands;
 
-import io.quorate.client.Client;
-import io.quorate.client.CreateMode;
 import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
 import io.quorate.command.Progress;
-import io.quorate.export.ExportReader;
-import io.quorate.export.ExportedZnode;
-import io.quorate.export.ImportSteps;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.ShellSession;
+import io.quorate.subtree.ExportReader;
+import io.quorate.subtree.ExportedZnode;
+import io.quorate.subtree.SubtreeImport;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -19,9 +17,6 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /// One run of `import`. It reads the file several times, so the file may have any size.
 final class FileImport {
-    /// Creations in flight.
-    private static final int AHEAD = 100;
-
     private static final ExportReader.Options OPTIONS = new ExportReader.Options(Long.MAX_VALUE, true);
 
     private interface Visitor {
@@ -79,30 +74,21 @@ final class FileImport {
         String from = read(file, znode -> hasCounters |= znode.counter() >= 0);
         long total = visited.get();
         String to = arguments.count() > 1 ? arguments.path(1) : from;
-        Client client = shell.client();
+        SubtreeImport run = new SubtreeImport(shell.client(), from, to, arguments.has("f"));
 
         show("Importing", total);
-        Pipeline pipeline = new Pipeline(AHEAD);
-        read(file, znode -> {
-            String there = ZnodeCopy.moved(znode.path(), from, to);
-            if (there.equals("/")) {
-                return;
+        try {
+            read(file, run::add);
+            run.finish();
+        } catch (RequestException e) {
+            if (e.is(Failure.NO_NODE)) {
+                throw Failures.explained("The parent of " + to + " does not exist. Create it first.", e);
             }
-            pipeline.send(
-                    () -> client.create(there, znode.data(), znode.acl(), CreateMode.PERSISTENT, 0),
-                    znode.data().length + there.length(),
-                    e -> retry(to, new ExportedZnode(there, znode.data(), znode.acl(), -1), e, client));
-            if (visited.get() == 0 || (to.equals("/") && visited.get() == 1)) {
-                // Nothing else is created unless the first one succeeds.
-                pipeline.finish();
-            }
-        });
-        pipeline.finish();
-
+            throw e.is(Failure.NODE_EXISTS) ? CopyCommands.existsAlready(e) : e;
+        }
         if (hasCounters) {
             show("Restoring sequence numbers", total);
-            ImportSteps steps = new ImportSteps(client);
-            read(file, znode -> steps.raiseCounter(ZnodeCopy.moved(znode.path(), from, to), znode.counter()));
+            read(file, run::raiseCounter);
         }
         progress.hide();
         new Output(shell)
@@ -128,27 +114,6 @@ final class FileImport {
                 visited.incrementAndGet();
             }
             return reader.path();
-        }
-    }
-
-    private void retry(String top, ExportedZnode znode, RequestException e, Client client) throws InterruptedException {
-        String path = znode.path();
-        if (e.is(Failure.NO_NODE)) {
-            try {
-                new ImportSteps(client).createParents(top, path);
-                var unused = Client.await(client.create(path, znode.data(), znode.acl(), CreateMode.PERSISTENT, 0));
-            } catch (RequestException again) {
-                throw again.is(Failure.NO_NODE)
-                        ? Failures.explained("The parent of " + top + " does not exist. Create it first.", again)
-                        : again;
-            }
-        } else if (!e.is(Failure.NODE_EXISTS)) {
-            throw e;
-        } else if (arguments.has("f")) {
-            var unused = Client.await(client.setData(path, znode.data(), Client.ANY_VERSION));
-            var unusedStat = Client.await(client.setAcl(path, znode.acl(), Client.ANY_VERSION));
-        } else {
-            throw Failures.explained(path + " exists already; use -f to overwrite it.", e);
         }
     }
 }

@@ -1,25 +1,41 @@
 package io.quorate.shell.commands;
 
 import io.quorate.client.Client;
+import io.quorate.client.Failure;
+import io.quorate.client.RequestException;
 import io.quorate.model.Stat;
+import io.quorate.model.ZnodePath;
 import io.quorate.protocol.client.Response;
-import io.quorate.shell.format.StatTable;
 import io.quorate.shell.format.TimeText;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
 import io.quorate.shell.session.Flag;
 import io.quorate.shell.session.ShellSession;
+import io.quorate.subtree.Omissions;
+import io.quorate.subtree.SubtreeWalk;
+import java.util.ArrayDeque;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
 
-/// `ls` and `stat` of `quorate shell`.
+/// `ls`.
 final class ListCommands {
     private static final String ROW = "%9s  %11s  %-19s  %-18s  %s";
 
     private ListCommands() {}
 
     static List<Command> all() {
+        return List.of(
+                new Command(
+                        "ls",
+                        "[-s] [-w] [-R] path",
+                        "list the children of a znode",
+                        1,
+                        List.of(Flag.of("s", "show the stat too"), Flag.of("w", "leave a watch"), Flag.of("R", "all znodes below it, one path per line")),
+                        ListCommands::ls));
+    }
+
+    static List<Command> own() {
         return List.of(
                 new Command(
                                 "ls",
@@ -35,16 +51,7 @@ final class ListCommands {
                                         Flag.of("s", "show the stat of the znode too"),
                                         Flag.of("w", "leave a watch")),
                                 ListCommands::ls)
-                        .with(Command.ANY, "ls /app", "ls -l /app", "ls -lt /app"),
-                new Command(
-                                "stat",
-                                "[-w] path...",
-                                "show type, size, versions and times of znodes",
-                                1,
-                                List.of(Flag.of("w", "leave a watch")),
-                                (arguments, shell) -> Failures.forEachPath(
-                                        arguments, 0, shell, path -> stat(path, arguments.has("w"), shell)))
-                        .with(Command.ANY, "stat /app"));
+                        .with(Command.ANY, "ls /app", "ls -l /app", "ls -lt /app"));
     }
 
     private static void ls(Arguments arguments, ShellSession shell) throws InterruptedException {
@@ -61,7 +68,9 @@ final class ListCommands {
     }
 
     private static void list(String path, Arguments arguments, ShellSession shell) throws InterruptedException {
-        if (arguments.has("R")) {
+        if (arguments.has("R") && shell.isZkCli()) {
+            listAllForZkCli(path, shell);
+        } else if (arguments.has("R")) {
             listAll(path, arguments, shell);
         } else if (arguments.has("l") || arguments.has("t") || arguments.has("S")) {
             listStats(path, arguments, shell);
@@ -83,9 +92,9 @@ final class ListCommands {
             return;
         }
         Output output = new Output(shell);
-        names.forEach(output::line);
+        output.names(names);
         if (arguments.has("s")) {
-            output.line(StatTable.of(path, found.stat(), System.currentTimeMillis()));
+            output.stat(path, found.stat());
         }
     }
 
@@ -93,7 +102,7 @@ final class ListCommands {
         Omissions omissions = new Omissions();
         SubtreeWalk walk = arguments.has("l")
                 ? new SubtreeWalk(shell.client(), top, SubtreeWalk.ALL, omissions)
-                : SubtreeWalk.forListing(shell, top, SubtreeWalk.ALL, omissions);
+                : walkForListing(shell, top, SubtreeWalk.ALL, omissions);
         Output output = new Output(shell);
         if (arguments.has("l") && !shell.printsJson()) {
             output.line(ROW.formatted("children", "bytes", "changed", "owner", "path"));
@@ -106,7 +115,7 @@ final class ListCommands {
                 output.result(path, json -> json.text("path", path));
             }
         }
-        omissions.report();
+        Failures.report(omissions);
     }
 
     private static void listStats(String top, Arguments arguments, ShellSession shell) throws InterruptedException {
@@ -124,14 +133,14 @@ final class ListCommands {
             if (found != null && sorts) {
                 ranking.add(found);
             } else if (found != null) {
-                row(name(found.path()), found, shell);
+                row(ZnodePath.name(found.path()), found, shell);
             }
         }
-        ranking.sorted().forEach(one -> row(name(one.path()), one, shell));
+        ranking.sorted().forEach(one -> row(ZnodePath.name(one.path()), one, shell));
         if (ranking.dropped() > 0) {
             new Output(shell).note("and %,d more".formatted(ranking.dropped()));
         }
-        omissions.report();
+        Failures.report(omissions);
     }
 
     private static Comparator<SubtreeWalk.Found> order(Arguments arguments) {
@@ -142,10 +151,6 @@ final class ListCommands {
             order = Comparator.comparingLong(found -> -found.stat().mtime());
         }
         return arguments.has("r") ? order.reversed() : order;
-    }
-
-    private static String name(String path) {
-        return path.substring(path.lastIndexOf('/') + 1);
     }
 
     private static void row(String name, SubtreeWalk.Found found, ShellSession shell) {
@@ -165,17 +170,46 @@ final class ListCommands {
                         json -> json.text("path", found.path()).stat(stat));
     }
 
-    private static void stat(String path, boolean watch, ShellSession shell) throws InterruptedException {
-        Client client = shell.client();
-        Optional<Stat> stat = shell.await(client.exists(path, watch));
-        if (stat.isEmpty()) {
-            // Fails with the error for a missing znode.
-            var unused = shell.await(client.getData(path, false));
-            return;
+    /// A walk for a command that prints every path. The top is printed even if it may not be read.
+    ///
+    /// @throws RequestException if there is no znode `top`, or after printing it if it may not be read
+    static SubtreeWalk walkForListing(ShellSession shell, String top, int deepest, Omissions omissions)
+            throws InterruptedException {
+        try {
+            return new SubtreeWalk(shell.client(), top, deepest, omissions);
+        } catch (RequestException e) {
+            if (e.is(Failure.NO_AUTH)) {
+                new Output(shell).result(top, json -> json.text("path", top));
+            }
+            throw e;
         }
-        new Output(shell)
-                .result(
-                        StatTable.of(path, stat.get(), System.currentTimeMillis()),
-                        json -> json.text("path", path).stat(stat.get()));
+    }
+
+    /// In the order of ZooKeeper's command line: for each znode all children before any of theirs.
+    private static void listAllForZkCli(String top, ShellSession shell) throws InterruptedException {
+        Client client = shell.client();
+        Output output = new Output(shell);
+        output.result(top, json -> json.text("path", top));
+        Deque<String> open = new ArrayDeque<>(List.of(top));
+        while (!open.isEmpty()) {
+            String parent = open.pop();
+            try {
+                List<String> children = children(parent, client, shell);
+                children.forEach(path -> output.result(path, json -> json.text("path", path)));
+                children.reversed().forEach(open::push);
+            } catch (RequestException e) {
+                if (parent.equals(top) || !e.is(Failure.NO_NODE)) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /// The paths of the children, sorted.
+    static List<String> children(String path, Client client, ShellSession shell) throws InterruptedException {
+        return shell.await(client.getAllChildren(path)).names().stream()
+                .sorted()
+                .map(name -> ZnodePath.child(path, name))
+                .toList();
     }
 }

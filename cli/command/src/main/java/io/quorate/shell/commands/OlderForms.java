@@ -17,6 +17,9 @@ final class OlderForms {
 
     /// `arguments` in today's form, with a warning if they were in an older one.
     static Arguments translate(String command, Arguments arguments, ShellSession shell) throws InterruptedException {
+        if (shell.isZkCli()) {
+            return inZkCli(command, arguments, shell);
+        }
         // Scripts with these forms know neither `cd` nor relative paths.
         if (!"/".equals(shell.currentZnode())
                 || arguments.count() < 2
@@ -31,6 +34,27 @@ final class OlderForms {
         };
     }
 
+    /// ZooKeeper's command line ignores extra words, except that any second word of a read sets a watch.
+    private static Arguments inZkCli(String command, Arguments arguments, ShellSession shell) {
+        Arguments first = arguments.firstWords(1);
+        String old = arguments.count() < 2 ? "" : command;
+        return switch (old) {
+            case "get" -> deprecated("get path [watch]", "get [-s] [-w] path", first.with("w", ""), shell);
+            case "stat" -> deprecated("stat path [watch]", "stat [-w] path", first.with("w", ""), shell);
+            case "ls" ->
+                arguments.has("R") ? first : deprecated("ls path [watch]", "ls [-w] path", first.with("w", ""), shell);
+            case "delete" -> deprecated("delete path [version]", "delete [-v version] path", first, shell);
+            case "getAcl", "deleteall" -> first;
+            case "set", "setAcl" -> arguments.firstWords(2);
+            default -> arguments;
+        };
+    }
+
+    private static Arguments deprecated(String old, String better, Arguments translated, ShellSession shell) {
+        shell.err().println("'" + old + "' has been deprecated. Please use '" + better + "' instead.");
+        return translated;
+    }
+
     /// Each of the words sets a watch in ZooKeeper, even `false`.
     private static Arguments withWatch(String command, Arguments arguments, ShellSession shell)
             throws InterruptedException {
@@ -40,7 +64,7 @@ final class OlderForms {
         new Output(shell)
                 .warning("`" + command + " PATH " + arguments.word(1) + "` is deprecated. Use `" + command + " -w "
                         + arguments.word(0) + "`.");
-        return arguments.withoutLastWord().with("w", "");
+        return arguments.firstWords(1).with("w", "");
     }
 
     private static boolean exists(String path, ShellSession shell) throws InterruptedException {
@@ -63,7 +87,7 @@ final class OlderForms {
         new Output(shell)
                 .warning(version + " is ignored. To check the version, use `delete -v " + version + " "
                         + arguments.word(0) + "`; to delete a second znode, write /" + version + ".");
-        return arguments.withoutLastWord();
+        return arguments.firstWords(1);
     }
 
     /// ZooKeeper ignores this version, too. Here it must match, as the number may be a part of unquoted data.
@@ -79,6 +103,6 @@ final class OlderForms {
         new Output(shell)
                 .warning(version + " is taken for the version. Use `set -v " + version + " " + arguments.word(0)
                         + " DATA`, and quote data that contain blanks.");
-        return arguments.withoutLastWord().with("v", version);
+        return arguments.firstWords(2).with("v", version);
     }
 }

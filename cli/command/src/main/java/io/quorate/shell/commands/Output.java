@@ -1,10 +1,18 @@
 package io.quorate.shell.commands;
 
+import io.quorate.model.Acl;
+import io.quorate.model.Stat;
+import io.quorate.shell.format.AclText;
+import io.quorate.shell.format.DataText;
 import io.quorate.shell.format.JsonLine;
+import io.quorate.shell.format.StatTable;
+import io.quorate.shell.format.StatText;
 import io.quorate.shell.format.TerminalText;
 import io.quorate.shell.session.ShellSession;
+import java.util.List;
 
-/// Prints results: as text for people and scripts, as JSON for programs.
+/// Prints results: as text for people and scripts, or as JSON for programs. Where ZooKeeper's command line prints
+/// a result too, `zkCli.sh` uses its format.
 record Output(ShellSession shell) {
     void line(String text) {
         shell.out().println(shell.isTerminal() ? TerminalText.of(text) : text);
@@ -15,6 +23,46 @@ record Output(ShellSession shell) {
             shell.say(json);
         } else {
             line(text);
+        }
+    }
+
+    void stat(String path, Stat stat) {
+        if (shell.isZkCli()) {
+            shell.out().println(StatText.of(stat));
+        } else if (!shell.printsJson()) {
+            line(StatTable.of(path, stat, System.currentTimeMillis()));
+        }
+    }
+
+    void acl(Acl entry) {
+        if (shell.isZkCli()) {
+            shell.out().println(AclText.forZkCli(entry, shell.isTerminal()));
+        } else {
+            line(AclText.of(entry, shell.isTerminal()));
+        }
+    }
+
+    void names(List<String> names) {
+        if (shell.isZkCli()) {
+            shell.out().println(names);
+        } else {
+            names.forEach(this::line);
+        }
+    }
+
+    /// On stderr, where scripts for `zkCli.sh` expect it.
+    void created(String path) {
+        if (shell.isZkCli() && !shell.printsJson()) {
+            shell.err().println("Created " + path);
+        } else {
+            done("Created " + path, json -> json.text("path", path));
+        }
+    }
+
+    /// As {@link #done}, for a change after which ZooKeeper's command line prints nothing.
+    void changed(String text, JsonLine.Content json) {
+        if (!shell.isZkCli()) {
+            done(text, json);
         }
     }
 
@@ -47,7 +95,9 @@ record Output(ShellSession shell) {
     ///
     /// @param ends whether a line end always follows, unless the shell prints raw data
     void data(byte[] data, boolean ends) {
-        if (shell.isTerminal() && !shell.printsRaw()) {
+        if (shell.isZkCli()) {
+            shell.out().println(DataText.text(data));
+        } else if (shell.isTerminal() && !shell.printsRaw()) {
             String text = TerminalText.of(data);
             shell.out().print(text.endsWith("\n") && !ends ? text : text + System.lineSeparator());
         } else {

@@ -5,6 +5,7 @@ import io.quorate.model.Stat;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.CommandFailedException;
 import io.quorate.shell.session.ShellSession;
+import io.quorate.subtree.ZnodePaths;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -50,7 +51,7 @@ record Place(Client client, @Nullable String servers, String path) implements Au
     boolean contains(Place other) throws InterruptedException {
         String here = client.chroot().outward(path);
         String there = other.client.chroot().outward(other.path);
-        return (there.equals(here) || there.startsWith(here.equals("/") ? here : here + "/"))
+        return ZnodePaths.isWithin(there, here)
                 && (client == other.client || shares(here, other));
     }
 
@@ -61,7 +62,7 @@ record Place(Client client, @Nullable String servers, String path) implements Au
         if (top.equals("/")) {
             known = Client.await(client.unrooted().getAllChildren(top)).names().stream()
                     .map(name -> "/" + name)
-                    .filter(child -> !ZnodeCopy.isSystem(child))
+                    .filter(child -> !ZnodePaths.isSystem(child))
                     .findFirst()
                     .orElse(top);
         }

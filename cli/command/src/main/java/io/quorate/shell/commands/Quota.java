@@ -1,14 +1,16 @@
 package io.quorate.shell.commands;
 
 import io.quorate.client.Client;
-import io.quorate.client.CreateMode;
 import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
 import io.quorate.model.Acl;
+import io.quorate.model.ZnodePath;
 import io.quorate.protocol.client.Response;
 import io.quorate.shell.format.DataText;
 import io.quorate.shell.session.CommandFailedException;
 import io.quorate.shell.session.ShellSession;
+import io.quorate.subtree.Parents;
+import io.quorate.subtree.SubtreeWalk;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +59,7 @@ final class Quota {
 
     /// Servers do not support a quota below another one.
     private void refuseOverlap() throws InterruptedException {
-        for (String above = parent(rooted); above.length() > 1; above = parent(above)) {
+        for (String above = ZnodePath.parent(rooted); above.length() > 1; above = ZnodePath.parent(above)) {
             if (shell.await(client.exists(limits(above), false)).isPresent()) {
                 throw new CommandFailedException(path + " has a parent " + inward(above) + " which has a quota");
             }
@@ -65,7 +67,7 @@ final class Quota {
         if (shell.await(client.exists(ROOT + rooted, false)).isEmpty()) {
             return;
         }
-        for (String node : new Subtree(client, shell).levels(ROOT + rooted)) {
+        for (String node : SubtreeWalk.pathsByLevel(client, ROOT + rooted)) {
             if (node.endsWith(LIMITS) && !node.equals(limits(rooted))) {
                 String below = node.substring(ROOT.length(), node.length() - LIMITS.length());
                 throw new CommandFailedException(path + " has a child " + inward(below) + " which has a quota");
@@ -75,10 +77,6 @@ final class Quota {
 
     private String inward(String serverPath) throws InterruptedException {
         return shell.client().chroot().inward(serverPath);
-    }
-
-    private static String parent(String path) {
-        return path.substring(0, Math.max(1, path.lastIndexOf('/')));
     }
 
     private void createNodes(QuotaLimits limits) throws InterruptedException {
@@ -93,13 +91,7 @@ final class Quota {
     }
 
     private void create(String node, byte @Nullable [] data) throws InterruptedException {
-        try {
-            shell.await(client.create(node, data, Acl.OPEN, CreateMode.PERSISTENT, 0));
-        } catch (RequestException e) {
-            if (!e.is(Failure.NODE_EXISTS)) {
-                throw e;
-            }
-        }
+        Parents.createIfAbsent(client, node, data, Acl.OPEN);
     }
 
     private void warn(QuotaLimits limits) throws InterruptedException {
@@ -181,7 +173,7 @@ final class Quota {
         for (String node : List.of(limits(rooted), ROOT + rooted + USAGE)) {
             deleteIfThere(node);
         }
-        for (String node = ROOT + rooted; node.length() > ROOT.length(); node = parent(node)) {
+        for (String node = ROOT + rooted; node.length() > ROOT.length(); node = ZnodePath.parent(node)) {
             if (!deleteIfThere(node)) {
                 break;
             }

@@ -5,7 +5,7 @@ import io.quorate.shell.session.Command;
 import io.quorate.shell.session.CommandFailedException;
 import io.quorate.shell.session.Flag;
 import io.quorate.shell.session.ShellSession;
-import io.quorate.shell.session.ShellStyle;
+import io.quorate.subtree.ZnodePaths;
 import java.util.List;
 
 /// The commands for quotas.
@@ -60,7 +60,7 @@ final class QuotaCommands {
             throw new CommandFailedException("-" + flag + " argument must be a number: " + arguments.value(flag));
         }
         String path = arguments.path(0);
-        if (isSystem(path)) {
+        if (ZnodePaths.isWithin(path, Quota.ROOT)) {
             throw new CommandFailedException("cannot set a quota under the path: " + Quota.ROOT);
         }
         if (flag.equalsIgnoreCase("n") && value <= 0) {
@@ -73,13 +73,9 @@ final class QuotaCommands {
         new Output(shell).silent(json -> json.text("path", path));
     }
 
-    private static boolean isSystem(String path) {
-        return path.equals(Quota.ROOT) || path.startsWith(Quota.ROOT + "/");
-    }
-
     private static void listQuota(Arguments arguments, ShellSession shell) throws InterruptedException {
         Quota quota = new Quota(arguments.path(0), shell);
-        if (shell.style() == ShellStyle.QUORATE) {
+        if (!shell.isZkCli()) {
             quota.show();
         } else {
             quota.list();

@@ -3,20 +3,23 @@ package io.quorate.shell.commands;
 import io.quorate.client.Client;
 import io.quorate.model.Stat;
 import io.quorate.protocol.client.Response;
+import io.quorate.shell.format.DataForms;
 import io.quorate.shell.format.DataText;
-import io.quorate.shell.format.StatText;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
 import io.quorate.shell.session.CommandFailedException;
 import io.quorate.shell.session.Flag;
 import io.quorate.shell.session.ShellSession;
-import io.quorate.shell.session.ShellStyle;
+import io.quorate.subtree.Omissions;
+import io.quorate.subtree.ZnodeCopy;
+import io.quorate.subtree.ZnodeReader;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/// The commands that read znodes.
+/// The commands that read single znodes.
 final class ReadCommands {
     private ReadCommands() {}
 
@@ -31,13 +34,6 @@ final class ReadCommands {
                         1,
                         List.of(stat, watch, Flag.of("b", "as base64"), Flag.of("x", "as a hexadecimal dump")),
                         ReadCommands::get),
-                new Command(
-                        "ls",
-                        "[-s] [-w] [-R] path",
-                        "list the children of a znode",
-                        1,
-                        List.of(stat, watch, Flag.of("R", "all znodes below it, one path per line")),
-                        ReadCommands::ls),
                 new Command("stat", "[-w] path", "show the stat of a znode", 1, List.of(watch), ReadCommands::stat),
                 new Command(
                                 "getAllChildrenNumber",
@@ -57,77 +53,132 @@ final class ReadCommands {
                         .with(1, "getEphemerals", "getEphemerals /locks"));
     }
 
+    static List<Command> own() {
+        Flag unpack = Flag.of("z", "unpack gzip and zlib data");
+        return List.of(
+                new Command(
+                                "get",
+                                "[-s] [-R] [-b|-x|-j] [-z] [-w] path...",
+                                "show the data of znodes",
+                                1,
+                                List.of(
+                                        Flag.of("s", "show the stat too"),
+                                        Flag.of("R", "also of all znodes below them"),
+                                        Flag.of("b", "as base64"),
+                                        Flag.of("x", "as a hexadecimal dump"),
+                                        Flag.of("j", "format JSON data"),
+                                        unpack,
+                                        Flag.of("w", "leave a watch")),
+                                ReadCommands::get)
+                        .with(Command.ANY, "get /app/greeting", "get -s /app/greeting", "get -R /app"),
+                new Command(
+                                "cat",
+                                "[-z] path...",
+                                "write the data of znodes exactly as stored, one after another",
+                                1,
+                                List.of(unpack),
+                                (arguments, shell) ->
+                                        Failures.forEachPath(arguments, 0, shell, path -> cat(path, arguments, shell)))
+                        .with(Command.ANY, "cat /app/config > app.properties"),
+                new Command(
+                                "stat",
+                                "[-w] path...",
+                                "show type, size, versions and times of znodes",
+                                1,
+                                List.of(Flag.of("w", "leave a watch")),
+                                ReadCommands::stat)
+                        .with(Command.ANY, "stat /app"));
+    }
+
     private static void get(Arguments arguments, ShellSession shell) throws InterruptedException {
-        boolean watch = watches(arguments, shell, "'get path [watch]'", "'get [-s] [-w] path'");
-        Response.Data found = shell.await(shell.client().getData(arguments.path(0), watch));
+        boolean titled = arguments.has("R") || arguments.count() > 1;
+        Failures.forEachPath(arguments, 0, shell, path -> {
+            if (arguments.has("R")) {
+                getAll(path, arguments, shell);
+                return;
+            }
+            Response.Data found = shell.await(shell.client().getData(path, arguments.has("w")));
+            show(path, shell.isZkCli() ? found.data() : bytes(found), found.stat(), arguments, titled, shell);
+        });
+    }
+
+    private static void getAll(String top, Arguments arguments, ShellSession shell) throws InterruptedException {
+        Client client = shell.client();
+        Omissions omissions = new Omissions();
+        ZnodeReader reader = new ZnodeReader(client, top, ZnodeReader.Scope.DATA, omissions);
+        for (ZnodeCopy znode = reader.next(); znode != null; znode = reader.next()) {
+            show(znode.path(), znode.data(), znode.stat(), arguments, true, shell);
+        }
+        Failures.report(omissions);
+    }
+
+    private static byte[] bytes(Response.Data found) {
+        return found.data() == null ? new byte[0] : found.data();
+    }
+
+    /// @param titled whether the path is printed above the data, as head(1) does for several files
+    private static void show(
+            String path, byte @Nullable [] stored, Stat stat, Arguments arguments, boolean titled, ShellSession shell) {
+        // ZooKeeper's command line prints absent data as "null", also in Base64 and hexadecimal.
+        byte[] bytes = stored == null ? "null".getBytes(StandardCharsets.UTF_8) : stored;
+        byte[] data = arguments.has("z") ? unpacked(path, bytes) : bytes;
         if (shell.printsJson()) {
-            shell.say(json ->
-                    json.text("path", arguments.path(0)).data(found.data()).stat(found.stat()));
+            shell.say(json -> json.text("path", path).data(stored == null ? null : data).stat(stat));
             return;
         }
-        // Absent data are printed as "null", also in Base64 and hexadecimal.
-        byte[] data = found.data() == null ? "null".getBytes(StandardCharsets.UTF_8) : found.data();
+        Output output = new Output(shell);
+        if (titled && !shell.printsRaw()) {
+            output.line("==> " + path + " <==");
+        }
         if (arguments.has("x")) {
-            shell.out().println(DataText.hex(data));
+            output.line(DataText.hex(data));
         } else if (arguments.has("b")) {
-            shell.out().println(Base64.getEncoder().encodeToString(data));
+            output.line(Base64.getEncoder().encodeToString(data));
+        } else if (arguments.has("j")) {
+            output.data(DataForms.formattedJson(data).getBytes(StandardCharsets.UTF_8), true);
         } else {
-            shell.out().println(DataText.text(data));
+            output.data(data, true);
         }
         if (arguments.has("s")) {
-            shell.out().println(StatText.of(found.stat()));
+            output.stat(path, stat);
         }
     }
 
-    private static void ls(Arguments arguments, ShellSession shell) throws InterruptedException {
-        String path = arguments.path(0);
-        if (arguments.has("R")) {
-            Consumer<String> printer =
-                    shell.printsJson() ? below -> shell.say(json -> json.text("path", below)) : shell.out()::println;
-            walk(path, shell.client(), shell, printer);
-            return;
+    private static byte[] unpacked(String path, byte[] data) {
+        byte[] unpacked = DataForms.unpacked(data);
+        if (unpacked == null) {
+            throw new CommandFailedException("The data of " + path + " are damaged, or too large when unpacked.");
         }
-        boolean watch = watches(arguments, shell, "'ls path [watch]'", "'ls [-w] path'");
-        Response.NamesAndStat found = shell.await(
-                watch ? shell.client().getChildren(path, true) : shell.client().getAllChildren(path));
-        List<String> names = found.names().stream().sorted().toList();
+        return unpacked;
+    }
+
+    private static void cat(String path, Arguments arguments, ShellSession shell) throws InterruptedException {
+        Response.Data found = shell.await(shell.client().getData(path, false));
+        byte[] data = arguments.has("z") ? unpacked(path, bytes(found)) : bytes(found);
         if (shell.printsJson()) {
-            shell.say(json -> json.text("path", path).texts("children", names).stat(found.stat()));
-            return;
+            shell.say(json -> json.text("path", path).data(data));
+        } else {
+            new Output(shell).data(data, false);
         }
-        shell.out().println(names);
-        if (arguments.has("s")) {
-            shell.out().println(StatText.of(found.stat()));
-        }
-    }
-
-    /// Visits `path`, then for each znode all children before any of theirs. Skips znodes that are deleted meanwhile.
-    private static void walk(String path, Client client, ShellSession shell, Consumer<String> visitor)
-            throws InterruptedException {
-        Subtree subtree = new Subtree(client, shell);
-        visitor.accept(path);
-        subtree.visit(path, visitor);
     }
 
     private static void stat(Arguments arguments, ShellSession shell) throws InterruptedException {
-        boolean watch = watches(arguments, shell, "'stat path [watch]'", "'stat [-w] path'");
-        String path = arguments.path(0);
-        Stat stat = shell.await(shell.client().exists(path, watch))
-                .orElseThrow(() -> new CommandFailedException("Node does not exist: " + path));
-        if (shell.printsJson()) {
-            shell.say(json -> json.text("path", path).stat(stat));
-        } else {
-            shell.out().println(StatText.of(stat));
-        }
+        Failures.forEachPath(arguments, 0, shell, path -> {
+            Optional<Stat> stat = shell.await(shell.client().exists(path, arguments.has("w")));
+            if (stat.isEmpty()) {
+                // Fails with the error for a missing znode.
+                var unused = shell.await(shell.client().getData(path, false));
+            } else if (shell.printsJson()) {
+                shell.say(json -> json.text("path", path).stat(stat.get()));
+            } else {
+                new Output(shell).stat(path, stat.get());
+            }
+        });
     }
 
     private static void getAllChildrenNumber(Arguments arguments, ShellSession shell) throws InterruptedException {
         int count = shell.await(shell.client().getAllChildrenNumber(arguments.path(0)));
-        if (shell.printsJson()) {
-            shell.say(json -> json.text("path", arguments.path(0)).number("count", count));
-        } else {
-            shell.out().println(count);
-        }
+        new Output(shell).result(Integer.toString(count), json -> json.text("path", arguments.path(0)).number("count", count));
     }
 
     private static void getEphemerals(Arguments arguments, ShellSession shell) throws InterruptedException {
@@ -137,19 +188,8 @@ final class ReadCommands {
                 .toList();
         if (shell.printsJson()) {
             shell.say(json -> json.texts("ephemerals", found));
-        } else if (shell.style() == ShellStyle.QUORATE) {
-            found.forEach(new Output(shell)::line);
         } else {
-            shell.out().println(found);
+            new Output(shell).names(found);
         }
-    }
-
-    /// In an older form that scripts still use, any second word means a watch.
-    private static boolean watches(Arguments arguments, ShellSession shell, String old, String better) {
-        if (arguments.count() < 2) {
-            return arguments.has("w");
-        }
-        shell.err().println(old + " has been deprecated. Please use " + better + " instead.");
-        return true;
     }
 }

@@ -3,19 +3,39 @@ package io.quorate.shell.commands;
 import io.quorate.client.Client;
 import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
+import io.quorate.protocol.client.Request;
+import io.quorate.shell.format.FailureText;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
 import io.quorate.shell.session.CommandFailedException;
 import io.quorate.shell.session.Flag;
 import io.quorate.shell.session.ShellSession;
+import io.quorate.subtree.MultiPipeline;
+import io.quorate.subtree.Omissions;
+import io.quorate.subtree.SubtreeDeletion;
+import io.quorate.subtree.SubtreeWalk;
 import java.util.List;
 
-/// `rm`, `delete` and `deleteall` of `quorate shell`.
+/// The commands that delete znodes.
 final class RemoveCommands {
+    private static final int MAX_IN_FLIGHT = 10;
+
     private RemoveCommands() {}
 
     static List<Command> all() {
-        Flag version = new Flag("v", "version", "only if the znode has this version");
+        return List.of(
+                new Command(
+                        "delete", "[-v version] path", "delete a znode", 1, List.of(WriteCommands.VERSION), RemoveCommands::remove),
+                new Command(
+                        "deleteall",
+                        "path [-b batch size]",
+                        "delete a znode and all below it",
+                        1,
+                        List.of(new Flag("b", "size", "znodes per request (1000); 0: one by one")),
+                        RemoveCommands::deleteAllForZkCli));
+    }
+
+    static List<Command> own() {
         return List.of(
                 new Command(
                                 "rm",
@@ -25,7 +45,7 @@ final class RemoveCommands {
                                 List.of(
                                         Flag.of("r", "recursive; at a terminal it asks first"),
                                         Flag.of("f", "do not ask, and ignore missing znodes"),
-                                        version),
+                                        WriteCommands.VERSION),
                                 RemoveCommands::remove)
                         .with(Command.ANY, "rm /app/a /app/b", "rm -r /app"),
                 new Command(
@@ -33,7 +53,7 @@ final class RemoveCommands {
                                 "[-v version] path...",
                                 "delete znodes without children",
                                 1,
-                                List.of(version),
+                                List.of(WriteCommands.VERSION),
                                 RemoveCommands::remove)
                         .with(Command.ANY, "delete /app/a /app/b"),
                 new Command(
@@ -43,15 +63,15 @@ final class RemoveCommands {
                                 1,
                                 List.of(new Flag("b", "size", "znodes per request (1000)")),
                                 (arguments, shell) -> Failures.forEachPath(
-                                        arguments, 0, shell, path -> removeAll(path, batch(arguments), shell)))
+                                        arguments, 0, shell, path -> removeAll(path, batch(arguments, shell), shell)))
                         .with(Command.ANY, "deleteall /app"));
     }
 
-    private static int batch(Arguments arguments) {
+    private static int batch(Arguments arguments, ShellSession shell) {
         String size = arguments.value("b");
         return size == null
-                ? SubtreeDeletion.DEFAULT_BATCH
-                : Arguments.number(size, "-b is \"" + size + "\"; expected a number of znodes");
+                ? MultiPipeline.DEFAULT_OPERATIONS
+                : Arguments.number(size, shell.isZkCli() ? "-b argument must be an int value" : "-b is \"" + size + "\"; expected a number of znodes");
     }
 
     private static void remove(Arguments arguments, ShellSession shell) throws InterruptedException {
@@ -63,7 +83,7 @@ final class RemoveCommands {
                 if (!arguments.has("r")) {
                     removeOne(path, arguments.version(), shell);
                 } else if (arguments.has("f") || confirms(path, shell)) {
-                    removeAll(path, SubtreeDeletion.DEFAULT_BATCH, shell);
+                    removeAll(path, MultiPipeline.DEFAULT_OPERATIONS, shell);
                 }
             } catch (RequestException e) {
                 if (!arguments.has("f") || !e.is(Failure.NO_NODE)) {
@@ -74,18 +94,23 @@ final class RemoveCommands {
     }
 
     private static void removeOne(String path, int version, ShellSession shell) throws InterruptedException {
-        refuseRoot(path);
+        if (!shell.isZkCli()) {
+            refuseRoot(path);
+        }
         Client client = shell.client();
         try {
             shell.await(client.delete(path, version));
         } catch (RequestException e) {
+            if (shell.isZkCli()) {
+                throw e;
+            }
             if (e.is(Failure.NOT_EMPTY)) {
                 throw Failures.explained(path + " has children. `rm -r " + path + "` deletes them too.", e);
             }
-            throw e.is(Failure.BAD_VERSION) ? ChangeCommands.otherVersion(path, version, e, client) : e;
+            throw e.is(Failure.BAD_VERSION) ? WriteCommands.otherVersion(path, version, e, client) : e;
         }
         new Output(shell)
-                .done("Deleted " + path, json -> json.text("path", path).number("deleted", 1));
+                .changed("Deleted " + path, json -> json.text("path", path).number("deleted", 1));
     }
 
     /// The root of a chroot can be deleted, but then the shell has no root.
@@ -107,14 +132,34 @@ final class RemoveCommands {
         return confirmed;
     }
 
+    /// As ZooKeeper's command line: lists all znodes first, and stops at the first failure.
+    private static void deleteAllForZkCli(Arguments arguments, ShellSession shell) throws InterruptedException {
+        int batch = batch(arguments, shell);
+        String top = arguments.path(0);
+        Client client = shell.client();
+        List<String> paths = SubtreeWalk.pathsByLevel(client, top).reversed();
+        var multis = new MultiPipeline(client, MAX_IN_FLIGHT, batch, MultiPipeline.DEFAULT_BYTES, MultiPipeline.Handler.FAIL);
+        try {
+            for (String path : paths) {
+                multis.add(new Request.Delete(path, Client.ANY_VERSION));
+            }
+            multis.finish();
+        } catch (RequestException e) {
+            throw new CommandFailedException(
+                    "Failed to delete some node(s) in the subtree!" + System.lineSeparator() + FailureText.of(e));
+        } finally {
+            client.awaitEvents();
+        }
+    }
+
     private static void removeAll(String path, int batch, ShellSession shell) throws InterruptedException {
         refuseRoot(path);
         Omissions omissions = new Omissions();
-        long deleted = new SubtreeDeletion(shell.client(), batch, omissions).delete(path);
+        long deleted = SubtreeDeletion.delete(shell.client(), path, batch, omissions);
         new Output(shell)
                 .done(
                         "Deleted " + CopyCommands.count(deleted),
                         json -> json.text("path", path).number("deleted", deleted));
-        omissions.report();
+        Failures.report(omissions);
     }
 }

@@ -6,7 +6,6 @@ import io.quorate.shell.session.CommandFailedException;
 import io.quorate.shell.session.Flag;
 import io.quorate.shell.session.LineSplitter;
 import io.quorate.shell.session.ShellSession;
-import io.quorate.shell.session.ShellStyle;
 import java.util.List;
 import java.util.Optional;
 
@@ -59,7 +58,7 @@ public final class SessionCommands {
     }
 
     private static void help(Arguments arguments, ShellSession shell) {
-        if (arguments.count() == 0 && shell.style() == ShellStyle.QUORATE) {
+        if (arguments.count() == 0 && !shell.isZkCli()) {
             shell.out().print(CommandGroups.names());
             shell.out().println("`help COMMAND` explains one, such as `help get`.");
             return;
@@ -70,7 +69,7 @@ public final class SessionCommands {
             return;
         }
         Command command = Commands.find(arguments.word(0), shell.style());
-        if (command == null && shell.style() == ShellStyle.QUORATE) {
+        if (command == null && !shell.isZkCli()) {
             throw Commands.unknown(arguments.word(0));
         }
         if (command == null) {

@@ -18,8 +18,6 @@ import java.util.List;
 
 /// `txn`: several changes that are applied together or not at all.
 final class TransactionCommand {
-    private static final Flag VERSION = new Flag("v", "version", "only if the znode has this version");
-
     /// The commands that can be part of a transaction.
     private static final List<Command> OPERATIONS = List.of(
             operation(
@@ -28,10 +26,10 @@ final class TransactionCommand {
                     1,
                     3,
                     List.of(Flag.of("e", ""), Flag.of("s", ""), Flag.of("c", ""), new Flag("t", "ttl", ""))),
-            operation("set", "[-v version] path data", 2, 2, List.of(VERSION)),
-            operation("rm", "[-v version] path", 1, 1, List.of(VERSION)),
-            operation("delete", "[-v version] path", 1, 1, List.of(VERSION)),
-            operation("check", "[-v version] path", 1, 1, List.of(VERSION)));
+            operation("set", "[-v version] path data", 2, 2, List.of(WriteCommands.VERSION)),
+            operation("rm", "[-v version] path", 1, 1, List.of(WriteCommands.VERSION)),
+            operation("delete", "[-v version] path", 1, 1, List.of(WriteCommands.VERSION)),
+            operation("check", "[-v version] path", 1, 1, List.of(WriteCommands.VERSION)));
 
     private TransactionCommand() {}
 
@@ -113,11 +111,10 @@ final class TransactionCommand {
     }
 
     private static Request creation(Arguments arguments, ShellSession shell) {
-        CreateMode mode = CreateModes.of(arguments);
+        CreateMode mode = CreateModes.of(arguments, shell);
         String path = mode.isSequential() ? arguments.pathPrefix(0) : arguments.path(0);
         String data = arguments.wordOrNull(1);
         String acl = arguments.wordOrNull(2);
-        String ttl = arguments.value("t");
         List<Acl> list = acl == null ? Acl.OPEN : AclArgument.parse(acl, shell);
         return new Request.Create(
                 mode.op(),
@@ -125,7 +122,7 @@ final class TransactionCommand {
                 data == null ? null : bytes(data),
                 new ArrayList<>(list),
                 mode.flags(),
-                ttl == null ? 0 : CreateModes.ttlMillis(ttl));
+                CreateModes.ttlMillis(arguments, shell));
     }
 
     private static byte[] bytes(String text) {

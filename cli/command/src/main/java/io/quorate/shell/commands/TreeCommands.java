@@ -1,11 +1,16 @@
 package io.quorate.shell.commands;
 
+import io.quorate.model.ZnodePath;
 import io.quorate.shell.format.DataText;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
 import io.quorate.shell.session.CommandFailedException;
 import io.quorate.shell.session.Flag;
 import io.quorate.shell.session.ShellSession;
+import io.quorate.subtree.Omissions;
+import io.quorate.subtree.SubtreeWalk;
+import io.quorate.subtree.ZnodeCopy;
+import io.quorate.subtree.ZnodeReader;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -60,7 +65,7 @@ final class TreeCommands {
         String depth = arguments.value("d");
         int levels = depth == null ? SubtreeWalk.ALL : Arguments.number(depth, "-d argument must be an int value");
         Omissions omissions = new Omissions();
-        SubtreeWalk walk = SubtreeWalk.forListing(shell, arguments.path(0), levels, omissions);
+        SubtreeWalk walk = ListCommands.walkForListing(shell, arguments.path(0), levels, omissions);
         Output output = new Output(shell);
         // What is left of the branches: one entry of four characters for each level.
         StringBuilder indent = new StringBuilder();
@@ -71,14 +76,10 @@ final class TreeCommands {
                 continue;
             }
             indent.setLength((found.depth() - 1) * 4);
-            output.line(indent + (found.last() ? "└── " : "├── ") + name(path));
+            output.line(indent + (found.last() ? "└── " : "├── ") + ZnodePath.name(path));
             indent.append(found.last() ? "    " : "│   ");
         }
-        omissions.report();
-    }
-
-    private static String name(String path) {
-        return path.substring(path.lastIndexOf('/') + 1);
+        Failures.report(omissions);
     }
 
     /// The size of a subtree.
@@ -133,7 +134,7 @@ final class TreeCommands {
             output.note("and %,d smaller children".formatted(children.dropped()));
         }
         all.print(output);
-        omissions.report();
+        Failures.report(omissions);
     }
 
     private static void find(Arguments arguments, ShellSession shell) throws InterruptedException {
@@ -143,11 +144,11 @@ final class TreeCommands {
         Output output = new Output(shell);
         for (SubtreeWalk.Found found = walk.next(); found != null; found = walk.next()) {
             String path = found.path();
-            if (found.depth() > 0 && wanted.matcher(name(path)).matches()) {
+            if (found.depth() > 0 && wanted.matcher(ZnodePath.name(path)).matches()) {
                 output.result(path, json -> json.text("path", path));
             }
         }
-        omissions.report();
+        Failures.report(omissions);
     }
 
     private static String wildcards(String name) {
@@ -186,7 +187,7 @@ final class TreeCommands {
                             path + ": " + shortened(line),
                             json -> json.text("path", path).text("line", line)));
         }
-        omissions.report();
+        Failures.report(omissions);
     }
 
     private static String shortened(String line) {

@@ -2,34 +2,32 @@ package io.quorate.shell.commands;
 
 import io.quorate.client.Client;
 import io.quorate.client.CreateMode;
+import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
 import io.quorate.model.Acl;
 import io.quorate.model.Stat;
-import io.quorate.shell.format.AclText;
-import io.quorate.shell.format.FailureText;
-import io.quorate.shell.format.StatText;
+import io.quorate.protocol.client.Response;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
-import io.quorate.shell.session.CommandFailedException;
 import io.quorate.shell.session.Flag;
 import io.quorate.shell.session.ShellSession;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
+import io.quorate.subtree.Parents;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The commands that change znodes.
+/// The commands that create znodes and change their data. Only `quorate shell` adds advice to the server's errors.
 final class WriteCommands {
-    private static final int DEFAULT_BATCH = 1000;
+    /// The default limit of a server for a whole request.
+    private static final int USUAL_LIMIT_BYTES = 1024 * 1024;
 
-    /// A znode stores its TTL in 40 bits.
-    private static final long LONGEST_TTL_MILLIS = (1L << 40) - 1;
+    private static final int REQUEST_BYTES = 100;
+
+    static final Flag VERSION = new Flag("v", "version", "only if the znode has this version");
 
     private WriteCommands() {}
 
     static List<Command> all() {
-        Flag version = new Flag("v", "version", "only if the znode has this version");
         return List.of(
                 new Command(
                         "create",
@@ -47,124 +45,197 @@ final class WriteCommands {
                         "path data [-s] [-v version] [-b]",
                         "change the data of a znode",
                         2,
-                        List.of(Flag.of("s", "show the new stat"), version, Flag.of("b", "the data are base64")),
-                        WriteCommands::set),
+                        List.of(Flag.of("s", "show the new stat"), VERSION, Flag.of("b", "the data are base64")),
+                        (arguments, shell) -> set("set", arguments, false, shell)));
+    }
+
+    static List<Command> own() {
+        Flag stat = Flag.of("s", "show the new stat");
+        return List.of(
                 new Command(
-                        "delete", "[-v version] path", "delete a znode", 1, List.of(version), WriteCommands::delete),
+                                "create",
+                                "[-p] [-e] [-s] [-c] [-t ttl] [-f file] [-b] path [data] [acl]",
+                                "create a znode",
+                                1,
+                                List.of(
+                                        Flag.of("p", "create missing parents too, open to everybody"),
+                                        Flag.of("e", "ephemeral: deleted when this session ends"),
+                                        Flag.of("s", "sequential: append a number to its name"),
+                                        Flag.of("c", "container: deleted after its last child"),
+                                        new Flag(
+                                                "t",
+                                                "ttl",
+                                                "deleted if it does not change for this time: 500, 30s, 5m"),
+                                        DataArgument.FILE,
+                                        DataArgument.BASE64),
+                                WriteCommands::create)
+                        .with(
+                                Command.ANY,
+                                "create /app/greeting 'good morning'",
+                                "create -p /app/jobs/1",
+                                "create -f app.properties /app/config"),
                 new Command(
-                        "deleteall",
-                        "path [-b batch size]",
-                        "delete a znode and all below it",
-                        1,
-                        List.of(new Flag("b", "size", "znodes per request (1000); 0: one by one")),
-                        WriteCommands::deleteAll));
+                                "touch",
+                                "path...",
+                                "create empty znodes; write existing ones unchanged, which fires their watches",
+                                1,
+                                List.of(),
+                                (arguments, shell) ->
+                                        Failures.forEachPath(arguments, 0, shell, path -> touch(path, shell)))
+                        .with(Command.ANY, "touch /app/reload"),
+                new Command(
+                                "set",
+                                "[-p] [-v version] [-f file] [-b] [-s] path [data]",
+                                "change the data of a znode",
+                                1,
+                                List.of(
+                                        Flag.of("p", "create the znode and its parents if they are missing"),
+                                        VERSION,
+                                        DataArgument.FILE,
+                                        DataArgument.BASE64,
+                                        stat),
+                                (arguments, shell) -> set("set", arguments, arguments.has("p"), shell))
+                        .with(
+                                Command.ANY,
+                                "set /app/greeting 'good morning'",
+                                "set -v 3 /app/greeting hello",
+                                "set -f app.properties /app/config"),
+                new Command(
+                                "put",
+                                "[-f file] [-b] [-s] path [data]",
+                                "change the data of a znode, or create it with its parents: set -p",
+                                1,
+                                List.of(DataArgument.FILE, DataArgument.BASE64, stat),
+                                (arguments, shell) -> set("put", arguments, true, shell))
+                        .with(Command.ANY, "put /app/greeting hello"));
     }
 
     private static void create(Arguments arguments, ShellSession shell) throws InterruptedException {
-        CreateMode mode = mode(arguments);
-        String ttl = arguments.value("t");
+        CreateMode mode = CreateModes.of(arguments, shell);
         String path = mode.isSequential() ? arguments.pathPrefix(0) : arguments.path(0);
-        String data = arguments.wordOrNull(1);
-        String acl = arguments.wordOrNull(2);
-        List<Acl> list = acl == null ? Acl.OPEN : acl(acl, path, shell);
-        String made = shell.await(shell.client().create(path, bytes(data), list, mode, ttl == null ? 0 : ttl(ttl)))
-                .path();
-        if (shell.printsJson()) {
-            shell.say(json -> json.text("path", made));
-            return;
+        int aclIndex = arguments.has("f") ? 1 : 2;
+        String acl = arguments.wordOrNull(aclIndex);
+        boolean extraWords = arguments.count() > aclIndex + 1 || (acl != null && !AclArgument.looksLikeAcl(acl));
+        if (extraWords && !shell.isZkCli()) {
+            throw DataArgument.tooManyWords("create", arguments);
         }
-        // On stderr, where scripts expect it.
-        shell.err().println("Created " + made);
+        List<Acl> list = acl == null ? Acl.OPEN : AclArgument.parse(acl, path, shell);
+        Znode znode = new Znode(
+                path, DataArgument.read(arguments, 1, shell), list, mode, CreateModes.ttlMillis(arguments, shell));
+        new Output(shell).created(znode.create(arguments.has("p"), shell).path());
     }
 
-    static List<Acl> acl(String text, String path, ShellSession shell) {
-        List<Acl> list = AclText.parse(text, shell.err());
-        if (list.isEmpty()) {
-            throw new CommandFailedException("Acl is not valid : " + path);
-        }
-        return list;
-    }
-
-    private static CreateMode mode(Arguments arguments) {
-        boolean ephemeral = arguments.has("e");
-        boolean sequential = arguments.has("s");
-        boolean container = arguments.has("c");
-        if (container && (ephemeral || sequential)) {
-            throw new CommandFailedException(
-                    "-c cannot be combined with -s or -e. Containers cannot be ephemeral or sequential.");
-        }
-        if (arguments.has("t")) {
-            ttl(String.valueOf(arguments.value("t")));
-            if (ephemeral || container) {
-                throw new CommandFailedException(
-                        "TTLs cannot be used with " + (ephemeral ? "Ephemeral" : "Container") + " znodes");
+    /// A znode that is to be created.
+    private record Znode(String path, byte @Nullable [] data, List<Acl> acl, CreateMode mode, long ttlMillis) {
+        Response.Created create(boolean withParents, ShellSession shell) throws InterruptedException {
+            Client client = shell.client();
+            try {
+                return shell.await(client.create(path, data, acl, mode, ttlMillis));
+            } catch (RequestException e) {
+                if (withParents && e.is(Failure.NO_NODE)) {
+                    Parents.create(path, client);
+                    return create(false, shell);
+                }
+                throw shell.isZkCli() ? e : explained(e, client);
             }
-            return sequential ? CreateMode.PERSISTENT_SEQUENTIAL_WITH_TTL : CreateMode.PERSISTENT_WITH_TTL;
         }
-        if (container) {
-            return CreateMode.CONTAINER;
-        }
-        if (ephemeral) {
-            return sequential ? CreateMode.EPHEMERAL_SEQUENTIAL : CreateMode.EPHEMERAL;
-        }
-        return sequential ? CreateMode.PERSISTENT_SEQUENTIAL : CreateMode.PERSISTENT;
-    }
 
-    private static long ttl(String text) {
-        long ttl;
-        try {
-            ttl = Long.parseLong(text);
-        } catch (NumberFormatException ignored) {
-            throw new CommandFailedException("-t argument must be a long value");
-        }
-        if (ttl < 1 || ttl > LONGEST_TTL_MILLIS) {
-            throw new CommandFailedException("ttl must be positive and cannot be larger than: " + LONGEST_TTL_MILLIS);
-        }
-        return ttl;
-    }
-
-    private static byte @Nullable [] bytes(@Nullable String text) {
-        return text == null ? null : text.getBytes(StandardCharsets.UTF_8);
-    }
-
-    private static void set(Arguments arguments, ShellSession shell) throws InterruptedException {
-        String word = arguments.word(1);
-        byte[] data;
-        try {
-            data = arguments.has("b") ? Base64.getDecoder().decode(word) : word.getBytes(StandardCharsets.UTF_8);
-        } catch (IllegalArgumentException e) {
-            throw new CommandFailedException("The data are not base64: " + e.getMessage());
-        }
-        Stat stat = shell.await(shell.client().setData(arguments.path(0), data, arguments.version()));
-        if (arguments.has("s")) {
-            shell.out().println(StatText.of(stat));
+        private RuntimeException explained(RequestException e, Client client) throws InterruptedException {
+            if (e.is(Failure.UNIMPLEMENTED) && ttlMillis > 0) {
+                return Failures.explained(
+                        "The servers do not allow a TTL. Set extendedTypesEnabled=true in their configuration.", e);
+            }
+            String missing = e.is(Failure.NO_NODE) ? Parents.firstMissing(path, client) : null;
+            return missing == null
+                    ? tooLarge(path, data, e)
+                    : Failures.explained(
+                            "The parent " + missing + " does not exist. `create -p " + path + "` creates it too.", e);
         }
     }
 
-    private static void delete(Arguments arguments, ShellSession shell) throws InterruptedException {
-        if (arguments.count() > 1) {
-            // ZooKeeper's command line ignores the second word too.
-            shell.err()
-                    .println("'delete path [version]' has been deprecated."
-                            + " Please use 'delete [-v version] path' instead.");
-        }
-        shell.await(shell.client().delete(arguments.path(0), arguments.version()));
+    private static RuntimeException tooLarge(String path, byte @Nullable [] data, RequestException e) {
+        // Servers close the connection when a request is too large.
+        return e.is(Failure.CONNECTION_LOSS) && data != null && data.length > USUAL_LIMIT_BYTES - REQUEST_BYTES
+                ? Failures.explained(
+                        "The server has closed the connection. The data for " + path + " have "
+                                + "%,d bytes; servers accept 1 MiB, or what jute.maxbuffer says."
+                                        .formatted(data.length),
+                        e)
+                : e;
     }
 
-    private static void deleteAll(Arguments arguments, ShellSession shell) throws InterruptedException {
-        String size = arguments.value("b");
-        int batch = size == null ? DEFAULT_BATCH : Arguments.number(size, "-b argument must be an int value");
-        String path = arguments.path(0);
+    private static void touch(String path, ShellSession shell) throws InterruptedException {
         Client client = shell.client();
-        List<String> paths = new Subtree(client, shell).levels(path).reversed();
+        Output output = new Output(shell);
         try {
-            BatchDeletion deletion = new BatchDeletion(client, shell);
-            for (CompletableFuture<?> last : deletion.delete(paths, batch)) {
-                shell.await(last);
-            }
+            Response.Data found = shell.await(client.getData(path, false));
+            Stat stat =
+                    shell.await(client.setData(path, found.data(), found.stat().version()));
+            output.done("Touched " + path, json -> json.text("path", path).stat(stat));
         } catch (RequestException e) {
-            throw new CommandFailedException(
-                    "Failed to delete some node(s) in the subtree!" + System.lineSeparator() + FailureText.of(e));
+            if (!e.is(Failure.NO_NODE)) {
+                throw e;
+            }
+            Response.Created made =
+                    new Znode(path, new byte[0], Acl.OPEN, CreateMode.PERSISTENT, 0).create(false, shell);
+            output.done("Created " + path, json -> json.text("path", path).stat(made.stat()));
         }
+    }
+
+    private static void set(String name, Arguments arguments, boolean creates, ShellSession shell)
+            throws InterruptedException {
+        String path = arguments.path(0);
+        if (arguments.count() > (arguments.has("f") ? 1 : 2)) {
+            throw DataArgument.tooManyWords(name, arguments);
+        }
+        byte[] data = DataArgument.read(arguments, 1, shell);
+        if (data == null) {
+            throw arguments.wrong("The data are missing. For empty data: " + name + " " + path + " ''");
+        }
+        Stat stat = write(path, data, arguments, creates, shell);
+        Output output = new Output(shell);
+        output.changed(
+                stat.mzxid() == stat.czxid()
+                        ? "Created " + path
+                        : "Changed " + path + ", now version " + stat.version(),
+                json -> json.text("path", path).stat(stat));
+        if (arguments.has("s")) {
+            output.stat(path, stat);
+        }
+    }
+
+    private static Stat write(String path, byte[] data, Arguments arguments, boolean creates, ShellSession shell)
+            throws InterruptedException {
+        Client client = shell.client();
+        try {
+            return shell.await(client.setData(path, data, arguments.version()));
+        } catch (RequestException e) {
+            if (shell.isZkCli()) {
+                throw e;
+            }
+            if (e.is(Failure.BAD_VERSION)) {
+                throw otherVersion(path, arguments.version(), e, client);
+            }
+            if (!e.is(Failure.NO_NODE)) {
+                throw tooLarge(path, data, e);
+            }
+            if (!creates) {
+                throw Failures.explained("There is no znode " + path + ". `put` or `set -p` creates it.", e);
+            }
+        }
+        return new Znode(path, data, Acl.OPEN, CreateMode.PERSISTENT, 0)
+                .create(true, shell)
+                .stat();
+    }
+
+    static RuntimeException otherVersion(String path, int expected, RequestException e, Client client)
+            throws InterruptedException {
+        Optional<Stat> stat = Client.await(client.exists(path, false));
+        return stat.isEmpty()
+                ? e
+                : Failures.explained(
+                        path + " has version " + stat.get().version() + ", not " + expected
+                                + ": it was changed meanwhile. Read it again first.",
+                        e);
     }
 }

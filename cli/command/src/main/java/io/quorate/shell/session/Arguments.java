@@ -37,9 +37,10 @@ public final class Arguments {
         return arguments;
     }
 
-    public Arguments withoutLastWord() {
+    /// The same with at most `count` words.
+    public Arguments firstWords(int count) {
         Arguments shorter = copy();
-        shorter.words.removeLast();
+        shorter.words.subList(Math.min(count, words.size()), words.size()).clear();
         return shorter;
     }
 

@@ -63,6 +63,10 @@ public final class ShellSession implements AutoCloseable {
         return style;
     }
 
+    public boolean isZkCli() {
+        return style == ShellStyle.ZOOKEEPER;
+    }
+
     public PrintStream out() {
         return out;
     }
@@ -213,8 +217,7 @@ public final class ShellSession implements AutoCloseable {
     }
 
     /// Closes the session, if there is one, and opens another. `quorate shell` first waits for the connection of the
-    /// new
-    /// one, and keeps the old one if no server answers.
+    /// new one, and keeps the old one if no server answers.
     public void connect(String to) throws InterruptedException {
         if (style == ShellStyle.ZOOKEEPER) {
             ClientSettings wanted = settingsFor(to);

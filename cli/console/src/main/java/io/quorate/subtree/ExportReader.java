@@ -1,11 +1,10 @@
-package io.quorate.export;
+package io.quorate.subtree;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import io.quorate.client.ZnodePath;
 import io.quorate.model.Acl;
-import io.quorate.model.Identity;
 import java.io.BufferedInputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -100,7 +99,7 @@ public final class ExportReader {
             }
         }
         expect(path != null && hasList, "path and znodes");
-        expect(commonTop == null || isWithin(commonTop, path()), "only znodes below " + path);
+        expect(commonTop == null || ZnodePaths.isWithin(commonTop, path()), "only znodes below " + path);
         return false;
     }
 
@@ -126,15 +125,11 @@ public final class ExportReader {
         }
         expect(!own.isEmpty() && in.currentToken() == JsonToken.END_OBJECT, "a znode with a path");
         String top = commonTop == null ? own : commonTop;
-        while (!isWithin(own, top)) {
+        while (!ZnodePaths.isWithin(own, top)) {
             top = top.substring(0, Math.max(1, top.lastIndexOf('/')));
         }
         commonTop = top;
         return new ExportedZnode(own, data, acl, counter);
-    }
-
-    private static boolean isWithin(String znode, String above) {
-        return above.equals("/") || znode.equals(above) || znode.startsWith(above + "/");
     }
 
     private String readText() throws IOException {
@@ -157,7 +152,7 @@ public final class ExportReader {
         expect(in.currentToken() == JsonToken.START_ARRAY, form);
         List<Acl> acl = new ArrayList<>();
         while (in.nextToken() == JsonToken.VALUE_STRING) {
-            Acl entry = parseAcl(in.getText());
+            Acl entry = AclEntry.parse(in.getText());
             expect(entry != null, form);
             acl.add(entry);
             znodeBytes += ACL_ENTRY_BYTES;
@@ -165,18 +160,6 @@ public final class ExportReader {
         }
         expect(in.currentToken() == JsonToken.END_ARRAY, form);
         return acl;
-    }
-
-    /// Null unless it has the form `scheme:id:cdrwa`. An id may contain anything, also colons and line ends.
-    private static @Nullable Acl parseAcl(String entry) {
-        int first = entry.indexOf(':');
-        int last = entry.lastIndexOf(':');
-        String letters = entry.substring(last + 1);
-        if (first <= 0 || first == last || !letters.matches("[cdrwa]*")) {
-            return null;
-        }
-        int permissions = letters.chars().map(c -> Acl.permission((char) c)).reduce(0, (a, b) -> a | b);
-        return new Acl(permissions, new Identity(entry.substring(0, first), entry.substring(first + 1, last)));
     }
 
     private void expect(boolean met, String what) throws IOException {

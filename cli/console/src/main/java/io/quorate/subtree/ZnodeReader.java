@@ -1,4 +1,4 @@
-package io.quorate.shell.commands;
+package io.quorate.subtree;
 
 import io.quorate.client.Client;
 import io.quorate.client.Failure;
@@ -13,13 +13,15 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the znodes that a walk finds, with their data. Some are requested together, up to a bound on their size.
-final class ZnodeReader {
+public final class ZnodeReader {
     private static final int AHEAD = 200;
     private static final int AHEAD_BYTES = 4 * 1024 * 1024;
 
     /// What is read beside the data.
-    enum Scope {
+    public enum Scope {
         DATA,
+        /// With ACLs as the server shows them, perhaps with hidden digests.
+        ACLS,
         /// With ACLs, to create the znodes elsewhere. If one cannot be read, those below it are left out too.
         COPIES
     }
@@ -32,20 +34,27 @@ final class ZnodeReader {
     private final Client client;
     private final SubtreeWalk walk;
     private final Scope scope;
+    private final int maxInFlight;
     private final Omissions omissions;
     private final Deque<ZnodeCopy> read = new ArrayDeque<>();
     private @Nullable String unreadable;
 
-    ZnodeReader(Client client, String top, Scope scope, Omissions omissions) throws InterruptedException {
+    public ZnodeReader(Client client, String top, Scope scope, Omissions omissions) throws InterruptedException {
+        this(client, top, scope, AHEAD, omissions);
+    }
+
+    /// @param maxInFlight how many znodes are requested together. The size of an ACL is not known beforehand.
+    public ZnodeReader(Client client, String top, Scope scope, int maxInFlight, Omissions omissions)
+            throws InterruptedException {
         this.client = client;
+        this.maxInFlight = maxInFlight;
         this.walk = new SubtreeWalk(client, top, SubtreeWalk.ALL, omissions);
         this.scope = scope;
         this.omissions = omissions;
     }
 
     /// The next znode; null at the end.
-    @Nullable
-    ZnodeCopy next() throws InterruptedException {
+    public @Nullable ZnodeCopy next() throws InterruptedException {
         while (read.isEmpty()) {
             List<Asked> asked = ask();
             if (asked.isEmpty()) {
@@ -61,16 +70,16 @@ final class ZnodeReader {
     private List<Asked> ask() throws InterruptedException {
         List<Asked> asked = new ArrayList<>();
         long bytes = 0;
-        while (asked.size() < AHEAD && bytes < AHEAD_BYTES) {
+        while (asked.size() < maxInFlight && bytes < AHEAD_BYTES) {
             SubtreeWalk.Found found = walk.next();
             if (found == null) {
                 break;
             }
-            bytes += found.stat().dataLength();
+            bytes += found.stat().dataLength() + found.path().length();
             asked.add(new Asked(
                     found,
                     client.getData(found.path(), false),
-                    scope == Scope.COPIES ? client.getAcl(found.path()) : null));
+                    scope == Scope.DATA ? null : client.getAcl(found.path())));
         }
         return asked;
     }
@@ -82,7 +91,7 @@ final class ZnodeReader {
             leaveOut(path);
             return;
         }
-        if (unreadable != null && path.startsWith(unreadable)) {
+        if (unreadable != null && ZnodePaths.isWithin(path, unreadable)) {
             omissions.add(path, "it is below one that was left out");
             return;
         }
@@ -91,7 +100,7 @@ final class ZnodeReader {
             List<Acl> acl =
                     asked.acl() == null ? List.of() : Client.await(asked.acl()).acl();
             ZnodeCopy copy = new ZnodeCopy(path, found.data() == null ? new byte[0] : found.data(), acl, found.stat());
-            if (copy.hidesDigests()) {
+            if (scope == Scope.COPIES && AclEntry.hidesDigests(acl)) {
                 leaveOut(path);
                 omissions.add(path, "its ACL is only shown to clients that can change it; log in with addauth");
             } else {
@@ -107,7 +116,7 @@ final class ZnodeReader {
 
     private void leaveOut(String path) {
         if (scope == Scope.COPIES) {
-            unreadable = path.equals("/") ? "/" : path + "/";
+            unreadable = path;
         }
     }
 }

@@ -1,4 +1,4 @@
-package io.quorate.shell.commands;
+package io.quorate.subtree;
 
 import io.quorate.client.Client;
 import io.quorate.client.RequestException;
@@ -8,29 +8,29 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /// Requests in flight, with a bound on their number and size. The server processes them in order.
-final class Pipeline {
-    private static final int MOST_BYTES = 4 * 1024 * 1024;
+public final class Pipeline {
+    private static final int MAX_BYTES = 4 * 1024 * 1024;
 
     /// Handles the failure of a request. Later requests are in flight already.
-    interface Handler {
+    public interface Handler {
         void handle(RequestException failure) throws InterruptedException;
     }
 
     private record Sent(CompletableFuture<?> call, int bytes, Handler handler) {}
 
-    private final int most;
+    private final int maxInFlight;
     private final Deque<Sent> sent = new ArrayDeque<>();
     private long bytes;
 
-    Pipeline(int most) {
-        this.most = most;
+    public Pipeline(int maxInFlight) {
+        this.maxInFlight = maxInFlight;
     }
 
     /// Sends a request, after waiting for earlier ones if there are too many.
     ///
     /// @param size of the request, roughly
-    void send(Supplier<CompletableFuture<?>> request, int size, Handler handler) throws InterruptedException {
-        while (!sent.isEmpty() && (sent.size() == most || bytes + size > MOST_BYTES)) {
+    public void send(Supplier<CompletableFuture<?>> request, int size, Handler handler) throws InterruptedException {
+        while (!sent.isEmpty() && (sent.size() == maxInFlight || bytes + size > MAX_BYTES)) {
             settle();
         }
         sent.add(new Sent(request.get(), size, handler));
@@ -38,7 +38,7 @@ final class Pipeline {
     }
 
     /// Waits for all requests.
-    void finish() throws InterruptedException {
+    public void finish() throws InterruptedException {
         while (!sent.isEmpty()) {
             settle();
         }

@@ -1,5 +1,10 @@
-/// The file format of `export` and `import`, as JSON or YAML. The shell and the console share it, so that each reads
-/// what the other writes. It relies on the client only.
+/// Operations on whole subtrees, shared by the shell and the console. They rely on the client only.
+///
+/// {@link SubtreeWalk} finds znodes, {@link ZnodeReader} reads them, {@link Pipeline} and {@link MultiPipeline} send
+/// the writes. None of them holds a whole subtree in memory. {@link Omissions} decides whether a znode without
+/// permission is skipped or fails the operation.
+///
+/// An exported file is JSON or YAML:
 ///
 /// ```
 /// path: /app                  what the others are below
@@ -12,6 +17,6 @@
 ///
 /// A file need not contain all parents of its znodes: the console can export a selection.
 @NullMarked
-package io.quorate.export;
+package io.quorate.subtree;
 
 import org.jspecify.annotations.NullMarked;

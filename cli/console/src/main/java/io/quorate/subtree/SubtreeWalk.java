@@ -1,11 +1,13 @@
-package io.quorate.shell.commands;
+package io.quorate.subtree;
 
 import io.quorate.client.Client;
 import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
 import io.quorate.model.Stat;
-import io.quorate.shell.session.ShellSession;
+import io.quorate.model.ZnodePath;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -17,21 +19,24 @@ import org.jspecify.annotations.Nullable;
 ///
 /// It keeps the names of the siblings on the way to the current znode only, and has few requests in flight, so a
 /// subtree may have any size.
-final class SubtreeWalk {
-    static final int ALL = Integer.MAX_VALUE;
+public final class SubtreeWalk {
+    public static final int ALL = Integer.MAX_VALUE;
 
     /// Requests in flight for siblings: enough to hide the round trip.
     private static final int AHEAD = 100;
+
+    /// Fewer requests are in flight if their paths would exceed this length together.
+    private static final int AHEAD_CHARS = 1024 * 1024;
 
     /// The names of more children are requested only when they are needed.
     private static final int FEW = 500;
 
     /// @param depth 0 for the top
     /// @param last whether it is the last of its siblings
-    record Found(String path, Stat stat, int depth, boolean last) {
+    public record Found(String path, Stat stat, int depth, boolean last) {
         /// False if it is there, but may not be read.
         @SuppressWarnings("ReferenceEquality")
-        boolean isReadable() {
+        public boolean isReadable() {
             return stat != UNREADABLE;
         }
     }
@@ -49,7 +54,7 @@ final class SubtreeWalk {
     /// @param deepest the number of levels below the top
     /// @param omissions receives the znodes that cannot be read, or whose children cannot be listed
     /// @throws RequestException if there is no znode `top`
-    SubtreeWalk(Client client, String top, int deepest, Omissions omissions) throws InterruptedException {
+    public SubtreeWalk(Client client, String top, int deepest, Omissions omissions) throws InterruptedException {
         this.client = client;
         this.deepest = deepest;
         this.omissions = omissions;
@@ -60,24 +65,20 @@ final class SubtreeWalk {
         levels.push(new Siblings("", List.of(top), 0));
     }
 
-    /// A walk for a command that prints every path. The top is printed even if it may not be read.
+    /// `top` and the paths of all znodes below it, level by level.
     ///
-    /// @throws RequestException if there is no znode `top`, or after printing it if it may not be read
-    static SubtreeWalk forListing(ShellSession shell, String top, int deepest, Omissions omissions)
-            throws InterruptedException {
-        try {
-            return new SubtreeWalk(shell.client(), top, deepest, omissions);
-        } catch (RequestException e) {
-            if (e.is(Failure.NO_AUTH)) {
-                new Output(shell).result(top, json -> json.text("path", top));
-            }
-            throw e;
+    /// @throws RequestException if a znode cannot be read
+    public static List<String> pathsByLevel(Client client, String top) throws InterruptedException {
+        SubtreeWalk walk = new SubtreeWalk(client, top, ALL, Omissions.forbidden());
+        List<Found> all = new ArrayList<>();
+        for (Found found = walk.next(); found != null; found = walk.next()) {
+            all.add(found);
         }
+        return all.stream().sorted(Comparator.comparingInt(Found::depth)).map(Found::path).toList();
     }
 
     /// The next znode; null at the end.
-    @Nullable
-    Found next() throws InterruptedException {
+    public @Nullable Found next() throws InterruptedException {
         while (!levels.isEmpty()) {
             Siblings siblings = levels.element();
             if (siblings.isAtEnd()) {
@@ -103,13 +104,6 @@ final class SubtreeWalk {
         return null;
     }
 
-    /// Skips what is below `found`, which {@link #next} has just returned.
-    void skipBelow(Found found) {
-        while (!levels.isEmpty() && levels.element().depth > found.depth) {
-            levels.pop();
-        }
-    }
-
     private void descend(String path, @Nullable List<String> names, int depth) throws InterruptedException {
         List<String> children = names;
         if (children == null) {
@@ -122,8 +116,7 @@ final class SubtreeWalk {
                 return;
             }
         }
-        String prefix = path.equals("/") ? "/" : path + "/";
-        levels.push(new Siblings(prefix, children.stream().sorted().toList(), depth));
+        levels.push(new Siblings(ZnodePath.child(path, ""), children.stream().sorted().toList(), depth));
     }
 
     private final class Siblings {
@@ -148,7 +141,8 @@ final class SubtreeWalk {
         }
 
         CompletableFuture<Optional<Glance>> advance() {
-            while (ahead.size() < AHEAD && next + ahead.size() < names.size()) {
+            int maxAhead = Math.clamp(AHEAD_CHARS / path(next).length(), 1, AHEAD);
+            while (ahead.size() < maxAhead && next + ahead.size() < names.size()) {
                 ahead.add(glance(path(next + ahead.size())));
             }
             next++;

@@ -1,4 +1,4 @@
-package io.quorate.export;
+package io.quorate.subtree;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.StreamReadConstraints;

@@ -1,4 +1,4 @@
-package io.quorate.export;
+package io.quorate.subtree;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
@@ -26,7 +26,8 @@ public final class ExportWriter implements AutoCloseable {
         out.writeArrayFieldStart("znodes");
     }
 
-    public void write(ExportedZnode znode) throws IOException {
+    public void write(ZnodeCopy copy) throws IOException {
+        ExportedZnode znode = copy.at(copy.path());
         out.writeStartObject();
         out.writeStringField("path", znode.path());
         String text = textOrNull(znode.data());
@@ -39,8 +40,7 @@ public final class ExportWriter implements AutoCloseable {
         if (!znode.acl().equals(Acl.OPEN)) {
             out.writeArrayFieldStart("acl");
             for (Acl entry : znode.acl()) {
-                out.writeString(
-                        entry.identity().scheme() + ":" + entry.identity().id() + ":" + entry.letters());
+                out.writeString(AclEntry.format(entry));
             }
             out.writeEndArray();
         }

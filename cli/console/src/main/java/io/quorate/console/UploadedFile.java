@@ -2,12 +2,11 @@ package io.quorate.console;
 
 import io.quorate.admin.Fields;
 import io.quorate.client.Client;
-import io.quorate.client.CreateMode;
-import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
-import io.quorate.export.ExportReader;
-import io.quorate.export.ExportedZnode;
-import io.quorate.export.ImportSteps;
+import io.quorate.subtree.ExportReader;
+import io.quorate.subtree.ExportedZnode;
+import io.quorate.subtree.SubtreeImport;
+import io.quorate.subtree.ZnodePaths;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -16,7 +15,7 @@ import java.util.List;
 /// The znodes of an exported file. It is read to its end before anything is changed.
 ///
 /// @param from what the znodes are below
-record SubtreeImport(String from, List<ExportedZnode> znodes) {
+record UploadedFile(String from, List<ExportedZnode> znodes) {
     /// The longest escape for one byte, in JSON.
     private static final int ESCAPE_BYTES = 6;
 
@@ -28,7 +27,7 @@ record SubtreeImport(String from, List<ExportedZnode> znodes) {
 
     /// @param maxDataBytes of a znode that this server accepts
     /// @throws HttpErrorException if the file is invalid or too large
-    static SubtreeImport read(InputStream file, int maxDataBytes) throws HttpErrorException {
+    static UploadedFile read(InputStream file, int maxDataBytes) throws HttpErrorException {
         SubtreeBudget budget = new SubtreeBudget(() -> tooLarge(SubtreeBudget.MAX_BYTES, "bytes"));
         // The parsers read ahead, which matters if znodes are small.
         long maxZnodeBytes = Math.min(MAX_ZNODE_BYTES, (long) ESCAPE_BYTES * maxDataBytes + (64 << 10));
@@ -48,7 +47,7 @@ record SubtreeImport(String from, List<ExportedZnode> znodes) {
                     throw tooLarge(MAX_COUNTERS, "sequence numbers");
                 }
             }
-            return new SubtreeImport(reader.path(), znodes);
+            return new UploadedFile(reader.path(), znodes);
         } catch (ExportReader.ZnodeTooLargeException e) {
             throw tooLarge(maxZnodeBytes, "bytes for one znode");
         } catch (IOException e) {
@@ -71,46 +70,21 @@ record SubtreeImport(String from, List<ExportedZnode> znodes) {
 
     /// @param to where the topmost znode of the file is created
     Fields run(Client client, String to, boolean overwrites) throws InterruptedException, HttpErrorException {
+        SubtreeImport run = new SubtreeImport(client, from, to, overwrites);
         int done = 0;
         for (ExportedZnode znode : znodes) {
-            String path = ZnodePaths.moved(znode.path(), from, to);
             try {
-                if (!path.equals("/")) {
-                    put(client, to, new ExportedZnode(path, znode.data(), znode.acl(), -1), overwrites);
-                }
+                // One at a time, so that nothing is created after a failure.
+                run.add(znode);
+                run.finish();
             } catch (RequestException e) {
-                if (done == 0) {
-                    throw e;
-                }
-                throw SubtreeChanges.partly(path, done, znodes.size(), e);
+                throw SubtreeChanges.partly(ZnodePaths.moved(znode.path(), from, to), done, znodes.size(), e);
             }
             done++;
         }
-        ImportSteps steps = new ImportSteps(client);
         for (ExportedZnode znode : znodes) {
-            steps.raiseCounter(ZnodePaths.moved(znode.path(), from, to), znode.counter());
+            run.raiseCounter(znode);
         }
         return new Fields().with("path", to).with("count", done);
-    }
-
-    private static void put(Client client, String top, ExportedZnode znode, boolean overwrites)
-            throws InterruptedException {
-        try {
-            create(client, znode);
-        } catch (RequestException e) {
-            if (e.is(Failure.NO_NODE)) {
-                new ImportSteps(client).createParents(top, znode.path());
-                create(client, znode);
-            } else if (e.is(Failure.NODE_EXISTS) && overwrites) {
-                var unused = Client.await(client.setData(znode.path(), znode.data(), Client.ANY_VERSION));
-                var unusedStat = Client.await(client.setAcl(znode.path(), znode.acl(), Client.ANY_VERSION));
-            } else {
-                throw e;
-            }
-        }
-    }
-
-    private static void create(Client client, ExportedZnode znode) throws InterruptedException {
-        var unused = Client.await(client.create(znode.path(), znode.data(), znode.acl(), CreateMode.PERSISTENT, 0));
     }
 }

@@ -1,0 +1,95 @@
+package io.quorate.subtree;
+
+import io.quorate.client.Client;
+import io.quorate.client.RequestException;
+import io.quorate.model.Acl;
+import io.quorate.protocol.client.Request;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Sends any number of creates and deletes, in order, in as few multis as the size limit of a request allows.
+public final class MultiPipeline {
+    public static final int DEFAULT_OPERATIONS = 1000;
+
+    /// Well below the default size limit of a request, 1 MiB.
+    public static final int DEFAULT_BYTES = 512 * 1024;
+
+    /// The size of an operation without its path, data and ACL, rounded up.
+    static final int OPERATION_BYTES = 100;
+
+    /// Handles a multi that has failed, so that none of its operations was applied.
+    public interface Handler {
+        Handler FAIL = (operations, failure) -> {
+            throw failure;
+        };
+
+        void handle(List<Request> operations, RequestException failure) throws InterruptedException;
+    }
+
+    private final Client client;
+    private final Pipeline pipeline;
+    private final int maxOperations;
+    private final int maxBytes;
+    private final Handler handler;
+    private final List<Request> batch = new ArrayList<>();
+    private int bytes;
+    private long applied;
+
+    /// @param maxInFlight with 1, no multi is sent after one whose handler throws
+    /// @param maxOperations per multi; a smaller number than 1 counts as 1
+    public MultiPipeline(Client client, int maxInFlight, int maxOperations, int maxBytes, Handler handler) {
+        this.client = client;
+        this.pipeline = new Pipeline(maxInFlight);
+        this.maxOperations = maxOperations;
+        this.maxBytes = maxBytes;
+        this.handler = handler;
+    }
+
+    /// An upper bound for the size of an operation. A character takes at most three bytes.
+    public static int sizeBytes(Request operation) {
+        int size = OPERATION_BYTES + 3 * String.valueOf(operation.path()).length();
+        if (operation instanceof Request.Create create) {
+            size += create.data() == null ? 0 : create.data().length;
+            if (create.acl() != null) {
+                for (Acl entry : create.acl()) {
+                    size += entry == null ? 0 : 20 + 3 * entry.identity().id().length();
+                }
+            }
+        }
+        return size;
+    }
+
+    public void add(Request operation) throws InterruptedException {
+        int size = sizeBytes(operation);
+        if (batch.size() >= maxOperations || bytes + size > maxBytes) {
+            send();
+        }
+        batch.add(operation);
+        bytes += size;
+    }
+
+    /// Sends the rest and waits for all replies.
+    public void finish() throws InterruptedException {
+        send();
+        pipeline.finish();
+    }
+
+    /// The number of operations in the multis that were sent and have not failed.
+    public long applied() {
+        return applied;
+    }
+
+    private void send() throws InterruptedException {
+        if (batch.isEmpty()) {
+            return;
+        }
+        List<Request> operations = List.copyOf(batch);
+        pipeline.send(() -> client.multi(operations), bytes, failure -> {
+            applied -= operations.size();
+            handler.handle(operations, failure);
+        });
+        applied += operations.size();
+        batch.clear();
+        bytes = 0;
+    }
+}

@@ -1,0 +1,102 @@
+package io.quorate.subtree;
+
+import io.quorate.client.Client;
+import io.quorate.client.Failure;
+import io.quorate.client.RequestException;
+import io.quorate.model.Acl;
+import io.quorate.model.Stat;
+import io.quorate.model.ZnodePath;
+import io.quorate.protocol.client.Request;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/// Creates the znodes of an exported file: call {@link #add} for each, then {@link #finish}, then
+/// {@link #raiseCounter} for each. Failures are a {@link RequestException}.
+public final class SubtreeImport {
+    /// Creations per request when a counter is increased, and their size.
+    private static final int COUNTED_AT_ONCE = 500;
+
+    private static final int COUNTED_BYTES = 256 * 1024;
+
+    private final Client client;
+    private final String from;
+    private final String to;
+    private final boolean overwrites;
+    private final Pipeline pipeline = new Pipeline(100);
+    private boolean begun;
+
+    /// @param from the top of the subtree in the file
+    /// @param to the path that replaces it
+    public SubtreeImport(Client client, String from, String to, boolean overwrites) {
+        this.client = client;
+        this.from = from;
+        this.to = to;
+        this.overwrites = overwrites;
+    }
+
+    /// May return before the znode is created. A later call then throws its failure.
+    public void add(ExportedZnode exported) throws InterruptedException {
+        var znode = new ExportedZnode(ZnodePaths.moved(exported.path(), from, to), exported.data(), exported.acl(), -1);
+        if (znode.path().equals("/")) {
+            return;
+        }
+        pipeline.send(() -> znode.create(client), znode.requestBytes(), failure -> retry(znode, failure));
+        if (!begun) {
+            // Nothing else is created unless the first znode succeeds.
+            begun = true;
+            finish();
+        }
+    }
+
+    /// Waits until all znodes that were added are created.
+    public void finish() throws InterruptedException {
+        pipeline.finish();
+    }
+
+    private void retry(ExportedZnode znode, RequestException failure) throws InterruptedException {
+        if (failure.is(Failure.NO_NODE)) {
+            createParents(znode.path());
+            var unused = Client.await(znode.create(client));
+        } else if (failure.is(Failure.NODE_EXISTS) && overwrites) {
+            znode.overwrite(client);
+        } else {
+            throw failure;
+        }
+    }
+
+    /// Creates the missing znodes from the top down to the parent of `path`, empty and open to everybody.
+    private void createParents(String path) throws InterruptedException {
+        for (int end = path.indexOf('/', to.length()); end != -1; end = path.indexOf('/', end + 1)) {
+            String parent = path.substring(0, end);
+            if (Client.await(client.exists(parent, false)).isEmpty()) {
+                Parents.createIfAbsent(client, parent, new byte[0], Acl.OPEN);
+            }
+        }
+    }
+
+    /// Increases the counter of a znode, so that new sequential children do not reuse numbers. The only way is to
+    /// create children.
+    public void raiseCounter(ExportedZnode znode) throws InterruptedException {
+        String path = ZnodePaths.moved(znode.path(), from, to);
+        int counter = znode.counter();
+        Optional<Stat> stat = counter < 0 ? Optional.empty() : Client.await(client.exists(path, false));
+        if (stat.isEmpty()) {
+            return;
+        }
+        // A name that no imported child has.
+        String guest = ZnodePath.child(path, "counting-" + UUID.randomUUID());
+        // Two requests for each, and up to three bytes for a character.
+        int atOnce = Math.clamp(COUNTED_BYTES / (6L * guest.length()), 1, COUNTED_AT_ONCE);
+        Request create = new ExportedZnode(guest, new byte[0], Acl.OPEN, -1).createRequest();
+        for (long left = (long) counter - ExportedZnode.counter(stat.get()); left > 0; left -= atOnce) {
+            List<Request> requests = new ArrayList<>();
+            for (int i = 0; i < Math.min(left, atOnce); i++) {
+                requests.add(create);
+                requests.add(new Request.Delete(guest, Client.ANY_VERSION));
+            }
+            var unused = Client.await(client.multi(requests));
+        }
+    }
+}

@@ -1,0 +1,22 @@
+package io.quorate.subtree;
+
+import io.quorate.model.ZnodePath;
+
+/// Relations between paths and subtrees.
+public final class ZnodePaths {
+    private ZnodePaths() {}
+
+    /// The path after `from` was renamed to `to`.
+    public static String moved(String path, String from, String to) {
+        return path.equals(from) ? to : ZnodePath.child(to, path.substring(from.equals("/") ? 1 : from.length() + 1));
+    }
+
+    /// Whether `path` is `top` or below it.
+    public static boolean isWithin(String path, String top) {
+        return path.equals(top) || path.startsWith(ZnodePath.child(top, ""));
+    }
+
+    public static boolean isSystem(String path) {
+        return isWithin(path, "/zookeeper");
+    }
+}

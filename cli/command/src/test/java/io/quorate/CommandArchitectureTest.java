@@ -35,6 +35,10 @@ final class CommandArchitectureTest {
         "io.quorate.top.."
     };
 
+    private static final String[] LIBRARIES = {
+        "io.quorate.client..", "io.quorate.console..", "io.quorate.probe..", "io.quorate.subtree.."
+    };
+
     /// What these modules ship; their tests may depend on anything.
     private static final JavaClasses ALL = new ClassFileImporter()
             .importLocations(Stream.of(QuorateMain.class, Client.class, Server.class, ConsoleProvider.class)
@@ -42,9 +46,11 @@ final class CommandArchitectureTest {
                             type.getProtectionDomain().getCodeSource().getLocation()))
                     .toList());
 
+    /// The server's own test covers its packages. Its `runtime` also holds the main classes, which know all commands.
     @Test
-    void noPackagesOfToolsDependOnEachOtherInACircle() {
-        slices().matching("io.quorate.(**)").should().beFreeOfCycles().check(ALL.that(resideInAnyPackage(TOOLS)));
+    void noPackagesDependOnEachOtherInACircle() {
+        JavaClasses own = ALL.that(resideInAnyPackage(TOOLS).or(resideInAnyPackage(LIBRARIES)));
+        slices().matching("io.quorate.(**)").should().beFreeOfCycles().check(own);
     }
 
     /// A command may have subcommands. The main class knows them all.

@@ -16,14 +16,14 @@ export const CHINESE = {
   'Not saved yet:': '尚未保存：',
   '{path} does not exist.': '{path} 不存在。',
   '{path} was deleted by somebody else.': '{path} 已被他人删除。',
-  'Your text is not saved:': '您的文本尚未保存：',
+  'Your text is not saved:': '你的文本尚未保存：',
   'Create it …': '创建…',
   'The ACL does not allow you to read {path}. Sign in as a user who may do it.':
-    'ACL 不允许您读取 {path}。请以有权限的用户登录。',
+    'ACL 不允许你读取 {path}。请以有权限的用户登录。',
   'This console is read-only. To make changes here, start the server with console.changes=true.':
     '控制台为只读。如需在此修改，请以 console.changes=true 启动服务器。',
   'Permissions (ACL)': '权限（ACL）',
-  Watches: '监视（watch）',
+  Watches: 'watch',
 
   // data
   empty: '空',
@@ -43,13 +43,13 @@ export const CHINESE = {
   '{before} are replaced by {name} with {after}.': '{before} 的数据将被 {name}（{after}）替换。',
   Replace: '替换',
   '{name} has {size}; a znode holds up to {limit} (jute.maxbuffer).':
-    '{name} 大小为 {size}；节点最多可存 {limit}（jute.maxbuffer）。',
+    '{name} 大小为 {size}；znode 最多可存 {limit}（jute.maxbuffer）。',
   'Somebody else has changed these data since you began to type. Your text is not saved.':
-    '您开始编辑后，他人修改了数据。您的文本尚未保存。',
+    '你开始编辑后，他人修改了数据。你的文本尚未保存。',
   Compare: '比较',
   'Discard my text': '放弃我的文本',
   'Overwrite with my text': '用我的文本覆盖',
-  '− stored now, + your text': '− 当前数据，+ 您的文本',
+  '− stored now, + your text': '− 当前数据，+ 你的文本',
   'The stored data are binary.': '当前数据是二进制的。',
 
   // permissions
@@ -62,31 +62,31 @@ export const CHINESE = {
   id: '标识',
   everybody: '所有人',
   'sign in first': '请先登录',
-  'Password …': '口令…',
-  'User and password': '用户和口令',
-  'The ACL contains a hash of the password.': 'ACL 中保存的是口令的哈希值。',
+  'Password …': '密码…',
+  'User and password': '用户和密码',
+  'The ACL contains a hash of the password.': 'ACL 中保存的是密码的哈希值。',
   Use: '使用',
   Remove: '移除',
   'Add an entry': '添加一项',
   'Save the ACL': '保存 ACL',
   'Keep my entries': '保留我的条目',
-  'also for all znodes below': '同时应用到所有下级节点',
+  'also for all znodes below': '同时应用到所有后代节点',
   'An ACL needs at least one entry.': 'ACL 至少需要一项。',
-  'The ACL of {count} znodes is saved.': '已保存 {count} 个节点的 ACL。',
-  'This ACL is only shown to users whom it allows to read the znode.': '只有可读取该节点的用户才能看到此 ACL。',
-  'Somebody else has changed this ACL since you began:': '您开始编辑后，他人修改了此 ACL：',
+  'The ACL of {count} znodes is saved.': '已保存 {count} 个 znode 的 ACL。',
+  'This ACL is only shown to users whom it allows to read the znode.': '只有可读取该 znode 的用户才能看到此 ACL。',
+  'Somebody else has changed this ACL since you began:': '你开始编辑后，他人修改了此 ACL：',
   'Lock yourself out?': '将自己锁在外面？',
   'With this ACL you can no longer read {path} or change its ACL. Only a user whom it allows, or the superuser, can undo this.':
-    '使用此 ACL 后，您将无法读取 {path} 或修改其 ACL。只有 ACL 允许的用户或超级用户才能恢复。',
+    '使用此 ACL 后，你将无法读取 {path} 或修改其 ACL。只有 ACL 允许的用户或超级用户才能恢复。',
 
   // changes and watches
   'Reading the log …': '正在读取日志……',
   'The log files of this server contain no change of this znode that you may see.':
-    '本服务器的日志文件中没有您可以查看的变更。',
-  '(not readable for you)': '（您无权读取）',
+    '本服务器的日志文件中没有你可以查看的变更。',
+  '(not readable for you)': '（你无权读取）',
   'Restore these data': '恢复此数据',
   'The data of {time} are restored.': '已恢复 {time} 的数据。',
-  'No session watches exactly this znode.': '没有会话监视此节点。',
+  'No session watches exactly this znode.': '没有会话在此 znode 上设置 watch。',
   'Only sessions connected to this server are shown.': '仅显示连接到本服务器的会话。',
   Refresh: '刷新',
 
@@ -96,7 +96,7 @@ export const CHINESE = {
   'Import …': '导入…',
   Export: '导出',
   'Delete …': '删除…',
-  'New znode': '新建节点',
+  'New znode': '新建 znode',
   'Missing parents are created.': '缺少的父节点会自动创建。',
   kind: '类型',
   persistent: '持久节点',
@@ -114,27 +114,27 @@ export const CHINESE = {
   'Move or rename {path}': '移动或重命名 {path}',
   Move: '移动',
   'new path': '新路径',
-  'All znodes below it go with it.': '所有下级节点一并处理。',
-  'The new znodes are persistent, also for containers and those with a TTL.': '新节点均为持久节点，容器节点和 TTL 节点也不例外。',
-  'Znodes copied: {count}.': '已复制 {count} 个节点。',
-  'Znodes moved: {count}.': '已移动 {count} 个节点。',
+  'All znodes below it go with it.': '所有后代节点一并处理。',
+  'The new znodes are persistent, also for containers and those with a TTL.': '新 znode 均为持久节点，容器节点和 TTL 节点也不例外。',
+  'Znodes copied: {count}.': '已复制 {count} 个 znode。',
+  'Znodes moved: {count}.': '已移动 {count} 个 znode。',
   'Delete {path}?': '删除 {path}？',
-  'Delete {count} selected znodes?': '删除所选的 {count} 个节点？',
-  'Delete {count} znodes': '删除 {count} 个节点',
-  'There are no znodes below.': '没有下级节点。',
-  'You may not see whether it has children. If it has, nothing is deleted.': '您无权查看它是否有子节点。如果有，则不会删除。',
-  'Znodes below: {below}. They are deleted, too.': '其下的 {below} 个节点也会删除。',
+  'Delete {count} selected znodes?': '删除所选的 {count} 个 znode？',
+  'Delete {count} znodes': '删除 {count} 个 znode',
+  'There are no znodes below.': '没有后代节点。',
+  'You may not see whether it has children. If it has, nothing is deleted.': '你无权查看它是否有子节点。如果有，则不会删除。',
+  'Znodes below: {below}. They are deleted, too.': '其下的 {below} 个 znode 也会删除。',
   'That many are deleted in several steps. If one fails, the earlier ones stay deleted.':
     '数量较多，将分步删除。若某一步失败，之前已删除的不会恢复。',
   '{path} is deleted.': '已删除 {path}。',
-  'Znodes deleted: {count}.': '已删除 {count} 个节点。',
-  'Znodes exported: {count}. Ephemerals are left out.': '已导出 {count} 个节点，不含临时节点。',
+  'Znodes deleted: {count}.': '已删除 {count} 个 znode。',
+  'Znodes exported: {count}. Ephemerals are left out.': '已导出 {count} 个 znode，不含临时节点。',
   'Import {name}': '导入 {name}',
-  'The file contains {count} znodes from {path}.': '文件包含 {path} 的 {count} 个节点。',
+  'The file contains {count} znodes from {path}.': '文件包含 {path} 的 {count} 个 znode。',
   'import them to': '导入到',
-  'overwrite znodes that exist': '覆盖已有的节点',
+  'overwrite znodes that exist': '覆盖已有的 znode',
   Import: '导入',
-  'Znodes imported: {count}.': '已导入 {count} 个节点。',
+  'Znodes imported: {count}.': '已导入 {count} 个 znode。',
 
   // errors
   'This server has no contact with a quorum. The page Ensemble shows which servers are missing.':
@@ -153,25 +153,25 @@ export const CHINESE = {
   'This server does not support this. Znodes with a TTL need extendedTypesEnabled=true.':
     '服务器不支持此操作。TTL 节点需要 extendedTypesEnabled=true。',
   '{path} has {count} znodes below it; the console handles up to {limit} at once. Use quorate shell.':
-    '{path} 之下有 {count} 个节点；控制台一次最多处理 {limit} 个。请使用 quorate shell。',
+    '{path} 之下有 {count} 个 znode；控制台一次最多处理 {limit} 个。请使用 quorate shell。',
   '{path} and the znodes below it have more than {limit} bytes. Use quorate shell.':
-    '{path} 及其下级节点超过 {limit} 字节。请使用 quorate shell。',
+    '{path} 及其后代节点超过 {limit} 字节。请使用 quorate shell。',
   'Nothing was imported: the file has more than {limit} {unit}. Use quorate shell import FILE, which has no such limit.':
     '未导入任何内容：文件超过 {limit} {unit}。请使用 quorate shell import FILE，它没有此限制。',
-  'bytes for one znode': '字节（单个节点）',
-  znodes: '个节点',
+  'bytes for one znode': '字节（单个 znode）',
+  znodes: '个 znode',
   'sequence numbers': '个顺序号',
   'The console is busy with another import, export, copy or deletion. Try again later.':
     '控制台正在处理另一个导入、导出、复制或删除请求。请稍后重试。',
   '{path} and the znodes below it are too large to be moved at once. Copy them, then delete {path}.':
-    '{path} 及其下级节点过大，无法一次移动。请先复制，再删除 {path}。',
+    '{path} 及其后代节点过大，无法一次移动。请先复制，再删除 {path}。',
   '{to} is {path} itself or below it. Choose another path.': '{to} 就是 {path} 或在其之下。请换一个路径。',
   '{path} cannot be deleted.': '{path} 不能删除。',
   '{path} is ephemeral and cannot be copied.': '{path} 是临时节点，不能复制。',
   'The ACL of {path} is only shown to users who can change it. Sign in as one.':
     '只有可修改 {path} 的 ACL 的用户才能看到它。请以这样的用户登录。',
   'The data are too large for a znode; the limit is {limit} bytes (jute.maxbuffer).':
-    '数据过大；节点的上限为 {limit} 字节（jute.maxbuffer）。',
+    '数据过大；znode 的上限为 {limit} 字节（jute.maxbuffer）。',
   'Only {count} of {total} znodes are done. The next one failed: {reason}':
-    '{total} 个节点中只完成了 {count} 个。下一个失败：{reason}',
+    '{total} 个 znode 中只完成了 {count} 个。下一个失败：{reason}',
 };

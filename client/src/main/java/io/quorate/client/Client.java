@@ -111,6 +111,11 @@ public final class Client implements AutoCloseable {
         return session.unanswered();
     }
 
+    /// Whether the last attempt at each server found nothing listening, or an unknown host. False while connected.
+    public boolean allServersDown() {
+        return session.allServersDown();
+    }
+
     /// Waits until the listener has processed all events so far. The listener itself must not call this.
     public void awaitEvents() throws InterruptedException {
         events.drain();

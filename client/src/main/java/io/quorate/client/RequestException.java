@@ -8,11 +8,13 @@ public final class RequestException extends RuntimeException {
 
     private final int code;
     private final @Nullable String path;
+    private final @Nullable String detail;
 
     RequestException(int code, @Nullable String path, @Nullable String detail) {
         super(message(code, path) + (detail == null ? "" : " (" + detail + ")"));
         this.code = code;
         this.path = path;
+        this.detail = detail;
     }
 
     static RequestException of(Failure failure, @Nullable String path, @Nullable String detail) {
@@ -23,6 +25,7 @@ public final class RequestException extends RuntimeException {
         super(message, cause);
         this.code = cause.code;
         this.path = cause.path;
+        this.detail = cause.detail;
     }
 
     /// The same failure with the stack trace of the current thread.
@@ -45,6 +48,11 @@ public final class RequestException extends RuntimeException {
 
     public @Nullable String path() {
         return path;
+    }
+
+    /// What the client knows beside the error code, such as the servers that do not reply; null if nothing.
+    public @Nullable String detail() {
+        return detail;
     }
 
     private static String message(int code, @Nullable String path) {

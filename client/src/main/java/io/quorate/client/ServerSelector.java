@@ -17,13 +17,16 @@ final class ServerSelector {
     private static final long FIRST_PAUSE_MILLIS = 50;
     private static final long LONGEST_PAUSE_MILLIS = 1000;
 
+    /// @param down whether the connection was refused or the host is unknown
+    private record Attempt(String why, boolean down) {}
+
     /// Replaced by the session's thread only.
     private volatile List<ServerAddress> order;
 
     private final @Nullable ServiceRefresh refresh;
 
     /// Guarded by itself: the session's thread writes, other threads read.
-    private final Map<ServerAddress, String> unanswered = new LinkedHashMap<>();
+    private final Map<ServerAddress, Attempt> unanswered = new LinkedHashMap<>();
 
     private final AtomicReference<@Nullable ServerAddress> preferred = new AtomicReference<>();
 
@@ -90,9 +93,9 @@ final class ServerSelector {
     }
 
     /// @return whether every server has failed once more
-    boolean failed(ServerAddress server, String why) {
+    boolean failed(ServerAddress server, String why, boolean down) {
         synchronized (unanswered) {
-            unanswered.put(server, why);
+            unanswered.put(server, new Attempt(why, down));
         }
         attempts++;
         if (attempts < order.size()) {
@@ -110,10 +113,16 @@ final class ServerSelector {
                 millis / 2 + ThreadLocalRandom.current().nextLong(millis / 2 + 1));
     }
 
+    boolean allDown() {
+        synchronized (unanswered) {
+            return order.stream().map(unanswered::get).allMatch(attempt -> attempt != null && attempt.down());
+        }
+    }
+
     String unanswered() {
         StringJoiner tried = new StringJoiner(", ");
         synchronized (unanswered) {
-            unanswered.forEach((server, why) -> tried.add(server + ": " + why));
+            unanswered.forEach((server, attempt) -> tried.add(server + ": " + attempt.why()));
         }
         return tried.toString();
     }

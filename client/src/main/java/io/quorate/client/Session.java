@@ -9,6 +9,7 @@ import io.quorate.protocol.client.ConnectRequest;
 import io.quorate.protocol.client.ConnectResponse;
 import java.io.EOFException;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -123,6 +124,10 @@ final class Session {
         return servers.unanswered();
     }
 
+    boolean allServersDown() {
+        return servers.allDown();
+    }
+
     /// From now on the client does not reconnect.
     void closing() {
         lock.lock();
@@ -180,7 +185,7 @@ final class Session {
                     converse(opened, next);
                 }
             } catch (IOException | MalformedException e) {
-                failed(next, reason(e));
+                failed(next, e);
             }
         }
     }
@@ -337,7 +342,7 @@ final class Session {
     }
 
     /// A server could not be reached. After a round through all servers, waiting calls fail, and the client pauses.
-    private void failed(ServerAddress at, String why) {
+    private void failed(ServerAddress at, Exception cause) {
         boolean known = !id.equals(SessionId.NONE);
         // A third more than the timeout: by then the ensemble has expired the session.
         long leftNanos = lastHeardNanos + CallQueue.nanos(timeoutMillis) / 3 * 4 - System.nanoTime();
@@ -345,7 +350,8 @@ final class Session {
             end(ConnectionState.EXPIRED, Failure.SESSION_EXPIRED, "no server for " + timeoutMillis / 3 * 4 + " ms");
             return;
         }
-        if (servers.failed(at, why)) {
+        if (servers.failed(
+                at, reason(cause), cause instanceof ConnectException || cause instanceof UnknownHostException)) {
             calls.failWaiting(servers.unanswered());
             pause(known ? Math.min(leftNanos, servers.pauseNanos()) : servers.pauseNanos());
         }

@@ -1,29 +1,15 @@
 package io.quorate.client;
 
-/// The rules of a znode's path, checked before anything is sent.
+import static io.quorate.model.ZnodePath.isValid;
+
+/// Checks a path by the servers' rules before anything is sent. The messages are those of ZooKeeper's client.
 public final class ZnodePath {
     private ZnodePath() {}
 
     /// @throws IllegalArgumentException naming the rule that `path` breaks
     public static void check(String path) {
-        if (path.isEmpty()) {
-            throw new IllegalArgumentException("Path length must be > 0");
-        }
-        if (path.charAt(0) != '/') {
-            throw new IllegalArgumentException("Path must start with / character");
-        }
-        if (path.length() == 1) {
-            return;
-        }
-        if (path.endsWith("/")) {
-            throw new IllegalArgumentException("Path must not end with / character");
-        }
-        int start = 1;
-        for (int i = 1; i <= path.length(); i++) {
-            if (i == path.length() || path.charAt(i) == '/') {
-                checkComponent(path, start, i);
-                start = i + 1;
-            }
+        if (!isValid(path)) {
+            throw new IllegalArgumentException(problem(path));
         }
     }
 
@@ -31,37 +17,37 @@ public final class ZnodePath {
     ///
     /// @throws IllegalArgumentException naming the rule that `path` breaks
     public static void checkPrefix(String path) {
-        try {
-            check(path + "1");
-        } catch (IllegalArgumentException e) {
-            throw path.isEmpty() ? new IllegalArgumentException("Path length must be > 0", e) : e;
-        }
+        check(path.isEmpty() ? path : path + "1");
     }
 
-    private static void checkComponent(String path, int start, int end) {
-        String name = path.substring(start, end);
-        if (name.isEmpty()) {
-            throw broken(path, "empty node name specified @" + end);
+    private static String problem(String path) {
+        if (path.isEmpty()) {
+            return "Path length must be > 0";
         }
-        if (name.equals(".") || name.equals("..")) {
-            throw broken(path, "relative paths not allowed @" + (end - 1));
+        if (!path.startsWith("/")) {
+            return "Path must start with / character";
         }
-        for (int i = start; i < end; i++) {
-            char c = path.charAt(i);
-            if (c == 0) {
-                throw broken(path, "null character not allowed @" + i);
+        if (path.endsWith("/")) {
+            return "Path must not end with / character";
+        }
+        int start = 1;
+        for (String name : path.substring(1).split("/", -1)) {
+            if (name.isEmpty() || !isValid("/" + name)) {
+                return "Invalid path string \"" + path + "\" caused by " + problemOfName(name, start);
             }
-            if (isForbidden(c)) {
-                throw broken(path, "invalid character @" + i);
+            start += name.length() + 1;
+        }
+        throw new IllegalStateException("an invalid path has an invalid name");
+    }
+
+    private static String problemOfName(String name, int start) {
+        for (int i = 0; i < name.length(); i++) {
+            if (!isValid("/a" + name.charAt(i))) {
+                return (name.charAt(i) == 0 ? "null character not allowed @" : "invalid character @") + (start + i);
             }
         }
-    }
-
-    private static boolean isForbidden(char c) {
-        return c <= '\u001f' || (c >= '\u007f' && c <= '\u009f') || (c >= '\ud800' && c <= '\uf8ff') || c >= '\ufff0';
-    }
-
-    private static IllegalArgumentException broken(String path, String rule) {
-        return new IllegalArgumentException("Invalid path string \"" + path + "\" caused by " + rule);
+        return name.isEmpty()
+                ? "empty node name specified @" + start
+                : "relative paths not allowed @" + (start + name.length() - 1);
     }
 }

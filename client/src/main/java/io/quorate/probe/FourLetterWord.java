@@ -22,6 +22,16 @@ public final class FourLetterWord {
 
     private FourLetterWord() {}
 
+    /// Whether `4lw.commands.whitelist` forbids the word. This text and the next are part of ZooKeeper's protocol.
+    public static boolean isNotAllowed(String reply) {
+        return reply.contains("is not in the whitelist");
+    }
+
+    /// Whether the server runs, but serves no clients, for example during an election.
+    public static boolean isNotServing(String reply) {
+        return reply.contains("not currently serving");
+    }
+
     /// Blocks for at most about twice `timeoutMillis` for each address of the host.
     ///
     /// @throws IOException if no server replies in time

@@ -3,6 +3,7 @@ package io.quorate.probe;
 import io.quorate.client.ServerAddress;
 import io.quorate.model.Zxid;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -24,9 +25,14 @@ import java.util.concurrent.Future;
 ///
 /// @param answers by word; words that are not allowed or got no reply are missing
 /// @param silence why the server did not reply at all; empty if it did
+/// @param timedOut whether the reason is a timeout
 /// @param refusal present if it runs, but TLS keeps it from replying
 public record RunningServer(
-        ServerAddress address, Map<String, String> answers, String silence, Optional<Refusal> refusal) {
+        ServerAddress address,
+        Map<String, String> answers,
+        String silence,
+        boolean timedOut,
+        Optional<Refusal> refusal) {
     private static final int TIMEOUT_MILLIS = 3_000;
 
     /// Only words that change nothing.
@@ -41,7 +47,7 @@ public record RunningServer(
 
     /// A server that has not refused the client.
     public RunningServer(ServerAddress address, Map<String, String> answers, String silence) {
-        this(address, answers, silence, Optional.empty());
+        this(address, answers, silence, false, Optional.empty());
     }
 
     /// Sends all servers every word at once; blocks until they have replied or timed out.
@@ -87,9 +93,12 @@ public record RunningServer(
         try {
             answers.put("srvr", probe.srvr(address, timeoutMillis));
         } catch (RefusedException refused) {
-            return new RunningServer(address, Map.of(), refused.refusal().reason(), Optional.of(refused.refusal()));
+            return new RunningServer(
+                    address, Map.of(), refused.refusal().reason(), false, Optional.of(refused.refusal()));
         } catch (IOException failure) {
-            return new RunningServer(address, Map.of(), Objects.requireNonNullElse(failure.getMessage(), "no answer"));
+            String why = Objects.requireNonNullElse(failure.getMessage(), "no answer");
+            return new RunningServer(
+                    address, Map.of(), why, failure instanceof SocketTimeoutException, Optional.empty());
         }
         boolean quorate = answers.getOrDefault("srvr", "").contains("quorate");
         for (String word : words) {
@@ -101,7 +110,7 @@ public record RunningServer(
                 // The server is stopping; its earlier replies count.
             }
         }
-        answers.values().removeIf(answer -> answer.contains("is not in the whitelist"));
+        answers.values().removeIf(FourLetterWord::isNotAllowed);
         return new RunningServer(address, answers, "");
     }
 
@@ -121,7 +130,7 @@ public record RunningServer(
     public RunningServer with(String word, String answer) {
         Map<String, String> more = new LinkedHashMap<>(answers);
         more.put(word, answer);
-        return new RunningServer(address, more, silence, refusal);
+        return new RunningServer(address, more, silence, timedOut, refusal);
     }
 
     public String name() {

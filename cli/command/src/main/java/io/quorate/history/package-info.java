@@ -1,4 +1,4 @@
-/// `quorate history` and `quorate cleanup`: reads the changes of znodes from a server's files, and purges these.
+/// `quorate history`: reads the changes of znodes from a server's files.
 @NullMarked
 package io.quorate.history;
 

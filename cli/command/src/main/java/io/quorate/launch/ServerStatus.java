@@ -1,5 +1,6 @@
 package io.quorate.launch;
 
+import io.quorate.probe.FourLetterWord;
 import io.quorate.probe.RunningServer;
 import java.util.Locale;
 import java.util.OptionalInt;
@@ -67,7 +68,7 @@ record ServerStatus(State state, OptionalLong epoch, OptionalLong zxid, Optional
             return of(State.UNKNOWN, "srvr is not in its 4lw.commands.whitelist");
         }
         String reply = server.answers().getOrDefault("srvr", "");
-        if (reply.contains("not currently serving")) {
+        if (FourLetterWord.isNotServing(reply)) {
             return of(State.LOOKING, "");
         }
         if (!server.isServing()) {

@@ -25,8 +25,9 @@ import picocli.CommandLine.Spec;
         name = "compare",
         mixinStandardHelpOptions = true,
         description = {
-            "Prints where two snapshots, Quorate's or Apache's, differ in size: level by level, the znodes that only one has,",
-            "and those with larger subtrees in one of them. To compare data, use diff in the shell."
+            "Prints where two snapshots, Quorate's or Apache's, differ in size.",
+            "Level by level, it lists the znodes that only one has, and those with larger subtrees in one of them.",
+            "To compare data, use diff in the shell."
         })
 public final class CompareCommand implements Callable<Integer> {
     @Spec

@@ -1,4 +1,4 @@
-/// `quorate log`, `quorate snapshot` and `quorate compare`: print log files and snapshots.
+/// `quorate log`, `quorate snapshot`, `quorate compare` and `quorate cleanup`: print and purge log files and snapshots.
 ///
 /// Promises the output of ZooKeeper's own tools, which scripts parse.
 @NullMarked

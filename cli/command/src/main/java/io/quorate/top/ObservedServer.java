@@ -2,11 +2,11 @@ package io.quorate.top;
 
 import io.quorate.client.ServerAddress;
 import io.quorate.model.Zxid;
+import io.quorate.probe.FourLetterWord;
 import io.quorate.probe.RunningServer;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.Set;
@@ -121,7 +121,7 @@ final class ObservedServer {
             return Health.REFUSED;
         }
         if (!server.answersAtAll()) {
-            return server.silence().toLowerCase(Locale.ROOT).contains("timed out") ? Health.NO_REPLY : Health.DOWN;
+            return server.timedOut() ? Health.NO_REPLY : Health.DOWN;
         }
         return server.isServing() ? Health.SERVING : Health.NOT_SERVING;
     }
@@ -154,7 +154,7 @@ final class ObservedServer {
             return "srvr is not in its 4lw.commands.whitelist";
         }
         String reply = server.answers().getOrDefault("srvr", "").strip();
-        return reply.isEmpty() || reply.contains("not currently serving")
+        return reply.isEmpty() || FourLetterWord.isNotServing(reply)
                 ? "serves no clients: it has no leader"
                 : "not a reply to srvr: " + cut(reply);
     }

@@ -1,6 +1,7 @@
 package io.quorate.top;
 
 import io.quorate.client.ServerAddress;
+import io.quorate.probe.FourLetterWord;
 import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
 import java.io.IOException;
@@ -152,7 +153,7 @@ final class ServerPoll implements AutoCloseable {
         private Reply ask(String word) {
             try {
                 String text = probe.ask(address, word, TIMEOUT_MILLIS);
-                return new Reply(text.contains("is not in the whitelist") ? null : text, false);
+                return new Reply(FourLetterWord.isNotAllowed(text) ? null : text, false);
             } catch (IOException ignored) {
                 // The next round shows whether the server still replies.
                 return new Reply(null, true);

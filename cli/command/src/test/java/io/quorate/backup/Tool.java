@@ -2,11 +2,11 @@ package io.quorate.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.history.CleanupCommand;
 import io.quorate.runtime.disk.TreeRecovery;
 import io.quorate.storage.DataDirectory;
 import io.quorate.storage.RealDisk;
 import io.quorate.storage.StorageSettings;
+import io.quorate.toolkit.CleanupCommand;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TtlForms;
 import java.io.PrintWriter;

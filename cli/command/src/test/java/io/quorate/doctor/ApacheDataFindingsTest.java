@@ -15,9 +15,11 @@ import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.Request;
+import org.apache.zookeeper.server.persistence.FileTxnLog;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 import org.apache.zookeeper.txn.CreateTxn;
 import org.apache.zookeeper.txn.TxnHeader;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +30,12 @@ final class ApacheDataFindingsTest {
 
     private final DataTree tree = new DataTree();
     private final Map<Long, Integer> sessions = new ConcurrentHashMap<>();
+
+    /// By default, each of Apache's log files takes 64 MiB.
+    @BeforeAll
+    static void useSmallLogFiles() {
+        FileTxnLog.setPreallocSize(64 * 1024);
+    }
 
     private Path files() {
         return temporary.resolve("version-2");

@@ -16,7 +16,6 @@ import io.quorate.storage.RealDisk;
 import io.quorate.storage.StorageSettings;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -161,40 +160,5 @@ final class HistoryCommandTest {
         assertThat(run(new HistoryCommand(), "/a")).isEqualTo(2);
         assertThat(err.toString()).startsWith("Whose files?");
         assertThat(run(new HistoryCommand(), "a", "--data", data.toString())).isEqualTo(2);
-    }
-
-    @Test
-    void aCleanupKeepsWhatAStartNeeds() throws Exception {
-        assertThat(run(new CleanupCommand(), "-n", "2", "--data", data.toString()))
-                .isEqualTo(1);
-        assertThat(err.toString()).startsWith("count should be greater than or equal to 3");
-        List<Path> before = files();
-        assertThat(run(new CleanupCommand(), "-n", "3", "--data", data.toString()))
-                .isZero();
-        assertThat(files()).isEqualTo(before);
-        try (DataDirectory directory = DataDirectory.open(new RealDisk(), data, data, StorageSettings.defaults())) {
-            for (int i = 0; i < 5; i++) {
-                var tree = StorageWork.recover(directory).tree();
-                assertThat(directory.writeSnapshot(tree)).isTrue();
-                directory.log().append(TxnCodec.seal(header(), create("/s" + i, "", false), null));
-                directory.log().roll();
-            }
-        }
-        assertThat(run(new CleanupCommand(), "-n", "3", "--data", data.toString()))
-                .isZero();
-        assertThat(out.toString())
-                .contains("Removing file: ", "snapshot.0", "log.100000009")
-                .doesNotContain("log.10000000a");
-        assertThat(files().stream().filter(file -> file.toString().contains("snapshot.")))
-                .hasSize(3);
-        try (DataDirectory directory = DataDirectory.open(new RealDisk(), data, data, StorageSettings.defaults())) {
-            assertThat(StorageWork.recover(directory).tree().find("/s4")).isNotNull();
-        }
-    }
-
-    private List<Path> files() throws Exception {
-        try (Stream<Path> files = Files.list(data.resolve("version-2"))) {
-            return files.sorted().toList();
-        }
     }
 }

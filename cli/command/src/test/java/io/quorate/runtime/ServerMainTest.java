@@ -112,6 +112,7 @@ final class ServerMainTest {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
                 // What operators get, instead of what tests are content with.
                 "-Dlogback.configurationFile=logback.xml",
                 "-cp",

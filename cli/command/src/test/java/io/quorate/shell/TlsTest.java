@@ -51,28 +51,29 @@ final class TlsTest {
                     "SAN=ip:127.0.0.1",
                     "-keystore",
                     store.toString());
-            keytool(
-                    "-exportcert",
-                    "-rfc",
-                    "-alias",
-                    who,
-                    "-keystore",
-                    store.toString(),
-                    "-file",
-                    directory.resolve(who + ".crt.pem").toString());
+            Files.writeString(
+                    directory.resolve(who + ".crt.pem"),
+                    pem("CERTIFICATE", load(who).getCertificate(who).getEncoded()));
         }
-        KeyStore store = load("client");
-        String key = Base64.getMimeEncoder()
-                .encodeToString(store.getKey("client", PASSWORD.toCharArray()).getEncoded());
         Files.writeString(
                 directory.resolve("client.pem"),
-                "-----BEGIN PRIVATE KEY-----\n" + key + "\n-----END PRIVATE KEY-----\n"
+                pem(
+                                "PRIVATE KEY",
+                                load("client")
+                                        .getKey("client", PASSWORD.toCharArray())
+                                        .getEncoded())
                         + Files.readString(directory.resolve("client.crt.pem")));
+    }
+
+    private static String pem(String label, byte[] content) {
+        return "-----BEGIN %s-----\n%s\n-----END %1$s-----\n"
+                .formatted(label, Base64.getMimeEncoder().encodeToString(content));
     }
 
     private static void keytool(String... arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString()));
+        command.addAll(List.of("-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC"));
         command.addAll(List.of(arguments));
         command.addAll(List.of("-storepass", PASSWORD, "-storetype", "PKCS12"));
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
@@ -126,7 +127,7 @@ final class TlsTest {
         }
     }
 
-    private Outcome connect(int port, String... lines) throws Exception {
+    private Outcome connect(int port, int timeoutMillis, String... lines) throws Exception {
         Path file = directory.resolve("client.properties");
         Files.writeString(file, "zookeeper.client.secure=true\n" + String.join("\n", lines) + "\n");
         return Outcome.of(
@@ -135,7 +136,7 @@ final class TlsTest {
                 "-client-configuration",
                 file.toString(),
                 "-timeout",
-                "3000",
+                Integer.toString(timeoutMillis),
                 "-waitforconnection",
                 "version");
     }
@@ -153,6 +154,7 @@ final class TlsTest {
         try (SSLServerSocket server = serve()) {
             Outcome stores = connect(
                     server.getLocalPort(),
+                    60_000,
                     property("keyStore.location", file("client.p12")),
                     property("keyStore.password", PASSWORD),
                     property("trustStore.location", file("server.crt.pem")));
@@ -161,6 +163,7 @@ final class TlsTest {
             Path passwordFile = Files.writeString(directory.resolve("password"), PASSWORD + "\n");
             Outcome files = connect(
                     server.getLocalPort(),
+                    60_000,
                     property("keyStore.location", file("server.p12")),
                     property("client.keyStore.location", file("client.pem")),
                     property("client.keyStore.passwordPath", passwordFile.toString()),
@@ -175,6 +178,7 @@ final class TlsTest {
         try (SSLServerSocket server = serve()) {
             Outcome outcome = connect(
                     server.getLocalPort(),
+                    3000,
                     property("keyStore.location", file("client.p12")),
                     property("keyStore.password", PASSWORD),
                     property("trustStore.location", file("client.crt.pem")));
@@ -187,6 +191,7 @@ final class TlsTest {
     void storeThatCannotBeOpenedIsNamed() throws Exception {
         Outcome outcome = connect(
                 1,
+                3000,
                 property("keyStore.location", file("client.p12")),
                 property("keyStore.password", "wrong"),
                 property("trustStore.location", file("server.crt.pem")));

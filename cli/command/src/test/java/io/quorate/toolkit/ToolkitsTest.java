@@ -37,6 +37,7 @@ import org.apache.zookeeper.txn.ErrorTxn;
 import org.apache.zookeeper.txn.SetACLTxn;
 import org.apache.zookeeper.txn.SetDataTxn;
 import org.apache.zookeeper.txn.TxnHeader;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,6 +52,12 @@ final class ToolkitsTest {
 
     private Path log = Path.of("");
     private Path snapshot = Path.of("");
+
+    /// By default, each of Apache's log files takes 64 MiB.
+    @BeforeAll
+    static void useSmallLogFiles() {
+        FileTxnLog.setPreallocSize(64 * 1024);
+    }
 
     @BeforeEach
     void letApacheWrite() throws Exception {

@@ -111,7 +111,7 @@ final class TopScreenTest {
         Refusal refusal = Refusal.TLS_REQUIRED;
         for (ServerAddress address : addresses) {
             ensemble.replied(
-                    new RunningServer(address, Map.of(), refusal.reason(), Optional.of(refusal)), nanos, time());
+                    new RunningServer(address, Map.of(), refusal.reason(), false, Optional.of(refusal)), nanos, time());
         }
 
         assertThat(line("zk1")).isEqualTo("zk1:2181  REFUSED  the port requires TLS; see --client-configuration");

@@ -29,7 +29,8 @@ final class AclLines {
             }
             if (!entry.unknownLetters().isEmpty()) {
                 throw new HttpErrorException(
-                        400, "'" + entry.unknownLetters().charAt(0) + "' is not a permission; expected c, d, r, w or a.");
+                        400,
+                        "'" + entry.unknownLetters().charAt(0) + "' is not a permission; expected c, d, r, w or a.");
             }
             list.add(entry.acl());
         }

@@ -72,8 +72,8 @@ record SubtreeChanges(Client client, int maxRequestBytes) {
 
     /// Sends as few requests as possible. If one fails, the earlier ones have been applied, and the error says so.
     private Fields apply(String path, List<Request> requests) throws InterruptedException, HttpErrorException {
-        MultiPipeline multis =
-                new MultiPipeline(client, 1, MultiPipeline.DEFAULT_OPERATIONS, maxRequestBytes, MultiPipeline.Handler.FAIL);
+        MultiPipeline multis = new MultiPipeline(
+                client, 1, MultiPipeline.DEFAULT_OPERATIONS, maxRequestBytes, MultiPipeline.Handler.FAIL);
         try {
             for (Request request : requests) {
                 multis.add(request);

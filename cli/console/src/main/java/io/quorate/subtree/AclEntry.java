@@ -22,7 +22,9 @@ public record AclEntry(Identity identity, String letters) {
     /// Null unless the text has a scheme and only valid letters.
     public static @Nullable Acl parse(String text) {
         AclEntry entry = split(text);
-        return entry == null || entry.identity.scheme().isEmpty() || !entry.unknownLetters().isEmpty()
+        return entry == null
+                        || entry.identity.scheme().isEmpty()
+                        || !entry.unknownLetters().isEmpty()
                 ? null
                 : entry.acl();
     }
@@ -34,7 +36,9 @@ public record AclEntry(Identity identity, String letters) {
     /// Servers replace password hashes by `x` for clients that may not change the ACL. A copy of such an ACL would
     /// lock everybody out.
     public static boolean hidesDigests(List<Acl> acl) {
-        return acl.stream().map(Acl::identity).anyMatch(id -> id.scheme().equals("digest") && id.id().endsWith(":x"));
+        return acl.stream()
+                .map(Acl::identity)
+                .anyMatch(id -> id.scheme().equals("digest") && id.id().endsWith(":x"));
     }
 
     public String unknownLetters() {

@@ -74,7 +74,10 @@ public final class SubtreeWalk {
         for (Found found = walk.next(); found != null; found = walk.next()) {
             all.add(found);
         }
-        return all.stream().sorted(Comparator.comparingInt(Found::depth)).map(Found::path).toList();
+        return all.stream()
+                .sorted(Comparator.comparingInt(Found::depth))
+                .map(Found::path)
+                .toList();
     }
 
     /// The next znode; null at the end.
@@ -116,7 +119,8 @@ public final class SubtreeWalk {
                 return;
             }
         }
-        levels.push(new Siblings(ZnodePath.child(path, ""), children.stream().sorted().toList(), depth));
+        levels.push(new Siblings(
+                ZnodePath.child(path, ""), children.stream().sorted().toList(), depth));
     }
 
     private final class Siblings {

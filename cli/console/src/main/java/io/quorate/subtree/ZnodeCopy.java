@@ -28,7 +28,8 @@ public record ZnodeCopy(String path, byte[] data, List<Acl> acl, Stat stat) {
     /// @param subtree the znode `from` and all below it, parents before their children
     public static List<Request> copyRequests(List<ZnodeCopy> subtree, String from, String to) {
         return subtree.stream()
-                .<Request>map(znode -> znode.at(ZnodePaths.moved(znode.path, from, to)).createRequest())
+                .<Request>map(znode ->
+                        znode.at(ZnodePaths.moved(znode.path, from, to)).createRequest())
                 .toList();
     }
 

@@ -117,6 +117,43 @@ final class SubtreeTransferTest {
     }
 
     @Test
+    void aSubtreeIsCopiedMovedProtectedAndDeleted() throws Exception {
+        for (String path : List.of("/tree", "/tree/a", "/tree/a/b", "/tree/c")) {
+            create(path, new byte[600_000], Acl.OPEN);
+        }
+        assertThat(succeeded("POST", "copy?path=/tree&to=/twin", "")).contains("\"count\" : 4");
+        isTooLarge(send("POST", "move?path=/twin&to=/moved", BodyPublishers.noBody()), "TOO_LARGE_TO_MOVE");
+        assertThat(succeeded("POST", "move?path=/twin/c&to=/twin/a/c", "")).contains("\"count\" : 1");
+        assertThat(succeeded("PUT", "acl?path=/twin&below=true", "world:anyone:dra"))
+                .contains("\"count\" : 4");
+        assertThat(Client.await(client.getAcl("/twin/a/c")).acl())
+                .extracting(Acl::letters)
+                .containsExactly("dra");
+        // The copy of the top allows no children.
+        assertThat(send("POST", "copy?path=/twin&to=/third", BodyPublishers.noBody())
+                        .body())
+                .contains("PARTLY", "Only 1 of 4");
+        assertThat(succeeded("DELETE", "subtree?path=/twin", "")).contains("\"count\" : 4");
+        assertThat(Client.await(client.exists("/twin", false))).isEmpty();
+    }
+
+    @Test
+    void aZnodeThatCannotBeReadFailsTheWholeRequest() throws Exception {
+        Acl owner = new Acl(Acl.ALL, new Identity("digest", "owner:hash"));
+        create("/closed", new byte[0], Acl.OPEN);
+        create("/closed/hidden", new byte[0], List.of(owner, Acl.READ_ONLY.getFirst()));
+        assertThat(send("GET", "export?path=/closed", BodyPublishers.noBody()).body())
+                .contains("HIDDEN_ACL");
+        create("/closed/denied", new byte[0], List.of(owner));
+        assertThat(send("GET", "export?path=/closed", BodyPublishers.noBody()).body())
+                .contains("NO_AUTH");
+        assertThat(send("DELETE", "subtree?path=/closed", BodyPublishers.noBody())
+                        .body())
+                .contains("NO_AUTH");
+        assertThat(Client.await(client.getAllChildrenNumber("/closed"))).isEqualTo(2);
+    }
+
+    @Test
     void anAclWithALineEndIsSavedAsItIs() throws Exception {
         create("/acl", new byte[0], Acl.OPEN);
         succeeded("PUT", "acl?path=/acl", "[\"world:anyone:cdrwa\", \"digest:a\\nb:c:r\"]");

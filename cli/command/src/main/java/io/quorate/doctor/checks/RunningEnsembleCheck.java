@@ -5,6 +5,7 @@ import io.quorate.doctor.findings.Severity;
 import io.quorate.installation.ConfiguredServer;
 import io.quorate.installation.ServerRelease;
 import io.quorate.model.Zxid;
+import io.quorate.probe.FourLetterWord;
 import io.quorate.probe.RunningServer;
 import io.quorate.probe.ServerEntry;
 import java.util.HashMap;
@@ -75,7 +76,7 @@ public final class RunningEnsembleCheck {
                         "Does it run? Is the port right, and is there a firewall between?");
             } else if (!server.isServing()) {
                 String answer = server.answers().getOrDefault("srvr", "").strip();
-                boolean looking = answer.contains("not currently serving");
+                boolean looking = FourLetterWord.isNotServing(answer);
                 findings.error(
                         server.name(),
                         looking

@@ -117,7 +117,9 @@ final class AclCommands {
         } else {
             Stat stat = shell.await(shell.client().setAcl(path, acl, arguments.version()));
             Output output = new Output(shell);
-            output.changed("Changed the ACL of " + path, json -> json.text("path", path).stat(stat));
+            output.changed(
+                    "Changed the ACL of " + path,
+                    json -> json.text("path", path).stat(stat));
             if (arguments.has("s")) {
                 output.stat(path, stat);
             }

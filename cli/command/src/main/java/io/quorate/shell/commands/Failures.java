@@ -2,10 +2,10 @@ package io.quorate.shell.commands;
 
 import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
+import io.quorate.command.PrintableText;
 import io.quorate.shell.format.FailureAdvice;
 import io.quorate.shell.format.FailureText;
 import io.quorate.shell.format.JsonLine;
-import io.quorate.shell.format.TerminalText;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.CommandFailedException;
 import io.quorate.shell.session.ExitCode;
@@ -102,7 +102,7 @@ final class Failures {
                 json.text("message", message);
             }));
         } else {
-            shell.err().println(TerminalText.of(message));
+            shell.err().println(PrintableText.lines(message));
         }
     }
 }

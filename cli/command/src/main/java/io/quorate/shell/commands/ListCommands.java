@@ -25,33 +25,34 @@ final class ListCommands {
     private ListCommands() {}
 
     static List<Command> all() {
-        return List.of(
-                new Command(
-                        "ls",
-                        "[-s] [-w] [-R] path",
-                        "list the children of a znode",
-                        1,
-                        List.of(Flag.of("s", "show the stat too"), Flag.of("w", "leave a watch"), Flag.of("R", "all znodes below it, one path per line")),
-                        ListCommands::ls));
+        return List.of(new Command(
+                "ls",
+                "[-s] [-w] [-R] path",
+                "list the children of a znode",
+                1,
+                List.of(
+                        Flag.of("s", "show the stat too"),
+                        Flag.of("w", "leave a watch"),
+                        Flag.of("R", "all znodes below it, one path per line")),
+                ListCommands::ls));
     }
 
     static List<Command> own() {
-        return List.of(
-                new Command(
-                                "ls",
-                                "[-l] [-t|-S] [-r] [-R] [-s] [-w] [path...]",
-                                "list the children of znodes, one per line",
-                                0,
-                                List.of(
-                                        Flag.of("l", "a table: children, bytes, time of the last change, owner, name"),
-                                        Flag.of("t", "the last changed first"),
-                                        Flag.of("S", "the largest first"),
-                                        Flag.of("r", "in reverse order"),
-                                        Flag.of("R", "all znodes below, one path per line"),
-                                        Flag.of("s", "show the stat of the znode too"),
-                                        Flag.of("w", "leave a watch")),
-                                ListCommands::ls)
-                        .with(Command.ANY, "ls /app", "ls -l /app", "ls -lt /app"));
+        return List.of(new Command(
+                        "ls",
+                        "[-l] [-t|-S] [-r] [-R] [-s] [-w] [path...]",
+                        "list the children of znodes, one per line",
+                        0,
+                        List.of(
+                                Flag.of("l", "a table: children, bytes, time of the last change, owner, name"),
+                                Flag.of("t", "the last changed first"),
+                                Flag.of("S", "the largest first"),
+                                Flag.of("r", "in reverse order"),
+                                Flag.of("R", "all znodes below, one path per line"),
+                                Flag.of("s", "show the stat of the znode too"),
+                                Flag.of("w", "leave a watch")),
+                        ListCommands::ls)
+                .with(Command.ANY, "ls /app", "ls -l /app", "ls -lt /app"));
     }
 
     private static void ls(Arguments arguments, ShellSession shell) throws InterruptedException {

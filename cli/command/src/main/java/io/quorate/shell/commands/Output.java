@@ -1,5 +1,6 @@
 package io.quorate.shell.commands;
 
+import io.quorate.command.PrintableText;
 import io.quorate.model.Acl;
 import io.quorate.model.Stat;
 import io.quorate.shell.format.AclText;
@@ -7,7 +8,6 @@ import io.quorate.shell.format.DataText;
 import io.quorate.shell.format.JsonLine;
 import io.quorate.shell.format.StatTable;
 import io.quorate.shell.format.StatText;
-import io.quorate.shell.format.TerminalText;
 import io.quorate.shell.session.ShellSession;
 import java.util.List;
 
@@ -15,7 +15,7 @@ import java.util.List;
 /// a result too, `zkCli.sh` uses its format.
 record Output(ShellSession shell) {
     void line(String text) {
-        shell.out().println(shell.isTerminal() ? TerminalText.of(text) : text);
+        shell.out().println(shell.isTerminal() ? PrintableText.lines(text) : text);
     }
 
     void result(String text, JsonLine.Content json) {
@@ -83,7 +83,7 @@ record Output(ShellSession shell) {
     }
 
     void note(String text) {
-        shell.err().println(TerminalText.of(text));
+        shell.err().println(PrintableText.lines(text));
     }
 
     /// On stderr, like an error.
@@ -98,7 +98,7 @@ record Output(ShellSession shell) {
         if (shell.isZkCli()) {
             shell.out().println(DataText.text(data));
         } else if (shell.isTerminal() && !shell.printsRaw()) {
-            String text = TerminalText.of(data);
+            String text = PrintableText.lines(data);
             shell.out().print(text.endsWith("\n") && !ends ? text : text + System.lineSeparator());
         } else {
             shell.out().write(data, 0, data.length);

@@ -5,6 +5,7 @@ import io.quorate.client.ConnectString;
 import io.quorate.client.RequestException;
 import io.quorate.client.ServerAddress;
 import io.quorate.model.Stat;
+import io.quorate.probe.FourLetterWord;
 import io.quorate.probe.ServerEntry;
 import io.quorate.protocol.client.Response;
 import io.quorate.shell.format.DataText;
@@ -59,7 +60,7 @@ final class OwnerCommand {
         for (ServerAddress server : servers(shell)) {
             try {
                 String reply = shell.probe().ask(server, "cons", TIMEOUT_MILLIS);
-                if (reply.contains("not in the whitelist")) {
+                if (FourLetterWord.isNotAllowed(reply)) {
                     silent.add(server + " does not allow cons (4lw.commands.whitelist)");
                 }
                 Optional<Owner> owner = find(session, reply, server);

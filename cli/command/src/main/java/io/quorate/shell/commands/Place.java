@@ -51,8 +51,7 @@ record Place(Client client, @Nullable String servers, String path) implements Au
     boolean contains(Place other) throws InterruptedException {
         String here = client.chroot().outward(path);
         String there = other.client.chroot().outward(other.path);
-        return ZnodePaths.isWithin(there, here)
-                && (client == other.client || shares(here, other));
+        return ZnodePaths.isWithin(there, here) && (client == other.client || shares(here, other));
     }
 
     /// Whether the other ensemble has the same znode, created in the same txn. The root is created in none, so one of

@@ -123,7 +123,8 @@ final class ReadCommands {
         byte[] bytes = stored == null ? "null".getBytes(StandardCharsets.UTF_8) : stored;
         byte[] data = arguments.has("z") ? unpacked(path, bytes) : bytes;
         if (shell.printsJson()) {
-            shell.say(json -> json.text("path", path).data(stored == null ? null : data).stat(stat));
+            shell.say(json ->
+                    json.text("path", path).data(stored == null ? null : data).stat(stat));
             return;
         }
         Output output = new Output(shell);
@@ -178,7 +179,10 @@ final class ReadCommands {
 
     private static void getAllChildrenNumber(Arguments arguments, ShellSession shell) throws InterruptedException {
         int count = shell.await(shell.client().getAllChildrenNumber(arguments.path(0)));
-        new Output(shell).result(Integer.toString(count), json -> json.text("path", arguments.path(0)).number("count", count));
+        new Output(shell)
+                .result(
+                        Integer.toString(count),
+                        json -> json.text("path", arguments.path(0)).number("count", count));
     }
 
     private static void getEphemerals(Arguments arguments, ShellSession shell) throws InterruptedException {

@@ -25,7 +25,12 @@ final class RemoveCommands {
     static List<Command> all() {
         return List.of(
                 new Command(
-                        "delete", "[-v version] path", "delete a znode", 1, List.of(WriteCommands.VERSION), RemoveCommands::remove),
+                        "delete",
+                        "[-v version] path",
+                        "delete a znode",
+                        1,
+                        List.of(WriteCommands.VERSION),
+                        RemoveCommands::remove),
                 new Command(
                         "deleteall",
                         "path [-b batch size]",
@@ -71,7 +76,11 @@ final class RemoveCommands {
         String size = arguments.value("b");
         return size == null
                 ? MultiPipeline.DEFAULT_OPERATIONS
-                : Arguments.number(size, shell.isZkCli() ? "-b argument must be an int value" : "-b is \"" + size + "\"; expected a number of znodes");
+                : Arguments.number(
+                        size,
+                        shell.isZkCli()
+                                ? "-b argument must be an int value"
+                                : "-b is \"" + size + "\"; expected a number of znodes");
     }
 
     private static void remove(Arguments arguments, ShellSession shell) throws InterruptedException {
@@ -138,7 +147,8 @@ final class RemoveCommands {
         String top = arguments.path(0);
         Client client = shell.client();
         List<String> paths = SubtreeWalk.pathsByLevel(client, top).reversed();
-        var multis = new MultiPipeline(client, MAX_IN_FLIGHT, batch, MultiPipeline.DEFAULT_BYTES, MultiPipeline.Handler.FAIL);
+        var multis = new MultiPipeline(
+                client, MAX_IN_FLIGHT, batch, MultiPipeline.DEFAULT_BYTES, MultiPipeline.Handler.FAIL);
         try {
             for (String path : paths) {
                 multis.add(new Request.Delete(path, Client.ANY_VERSION));

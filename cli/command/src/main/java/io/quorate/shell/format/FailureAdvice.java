@@ -14,6 +14,7 @@ public final class FailureAdvice {
             return String.valueOf(e.getMessage());
         }
         String path = e.path() == null ? "the request" : e.path();
+        String detail = e.detail() == null ? "" : " (" + e.detail() + ")";
         return switch (failure) {
             case NO_NODE -> "There is no znode " + path + ".";
             case NODE_EXISTS -> path + " exists already. `set` changes its data.";
@@ -31,11 +32,10 @@ public final class FailureAdvice {
             case QUOTA_EXCEEDED -> "This would exceed the quota for " + path + ". `listquota` shows it.";
             case UNIMPLEMENTED -> "The server does not support this request, or does not allow it.";
             case CONNECTION_LOSS ->
-                "The connection was lost before the server replied" + detail(e, failure)
+                "The connection was lost before the server replied" + detail
                         + ". If this was a change, check whether it was applied.";
-            case REQUEST_TIMEOUT -> "No reply in time" + detail(e, failure) + ".";
-            case SESSION_EXPIRED ->
-                "The session has ended" + detail(e, failure) + ". The next command opens a new one.";
+            case REQUEST_TIMEOUT -> "No reply in time" + detail + ".";
+            case SESSION_EXPIRED -> "The session has ended" + detail + ". The next command opens a new one.";
             case SESSION_CLOSED_REQUIRE_AUTH -> ClientConfiguration.AUTHENTICATION_ADVICE;
             case AUTH_FAILED ->
                 "The server rejects the credentials and has closed the session. `connect` opens a new one.";
@@ -52,12 +52,5 @@ public final class FailureAdvice {
                     SESSION_MOVED,
                     EPHEMERAL_ON_LOCAL_SESSION -> String.valueOf(e.getMessage());
         };
-    }
-
-    /// What the client adds to the message, such as the servers that do not answer.
-    private static String detail(RequestException e, Failure failure) {
-        String start = "KeeperErrorCode = " + failure.label() + (e.path() == null ? "" : " for " + e.path());
-        String message = String.valueOf(e.getMessage());
-        return message.startsWith(start) ? message.substring(start.length()) : "";
     }
 }

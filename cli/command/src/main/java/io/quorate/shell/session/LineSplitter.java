@@ -7,10 +7,10 @@ import java.util.List;
 public final class LineSplitter {
     private LineSplitter() {}
 
-    /// As in a POSIX shell, `\"` and `\\` are escapes in double quotes, and other backslashes are data. `zkCli.sh` has no
-    /// escapes. A quote within a word is data, so that JSON without blanks needs no quotes.
+    /// As in a POSIX shell, `\"` and `\\` are escapes in double quotes, and other backslashes are data. `zkCli.sh`
+    /// has no escapes. A quote within a word is data, so that JSON without blanks needs no quotes.
     ///
-    /// @throws CommandFailedException if a quote is not closed, or in `quorate shell` is followed by more than a blank
+    /// @throws CommandFailedException if a quote is not closed, or (not in `zkCli.sh`) is not followed by a blank
     public static List<String> split(String line, ShellStyle style) {
         boolean own = style == ShellStyle.QUORATE;
         List<String> words = new ArrayList<>();

@@ -30,32 +30,18 @@ public record Patience(int millis, boolean persistent) {
                 throw new CommandFailedException("The server rejected the credentials.");
             }
             boolean impatient = !persistent && client.server() == null;
-            if (state.isFinal() || leftMillis <= 0 || (impatient && allRefuse(client, target.servers()))) {
+            if (state.isFinal() || leftMillis <= 0 || (impatient && client.allServersDown())) {
                 throw new CommandFailedException(explain(client, target.servers()));
             }
         }
     }
 
-    private static boolean allRefuse(Client client, List<ServerAddress> servers) {
-        String reasons = client.unanswered();
-        return servers.stream()
-                .allMatch(server -> reasons.contains(server + ": Connection refused")
-                        || reasons.contains(server + ": unknown host"));
-    }
-
     private String explain(Client client, List<ServerAddress> servers) {
         String reasons = client.unanswered();
-        String prefix = servers.getFirst() + ": ";
-        if (servers.size() > 1 && !reasons.isEmpty()) {
-            return "Cannot connect to any server: " + reasons;
+        if (reasons.isEmpty()) {
+            List<String> names = servers.stream().map(ServerAddress::toString).toList();
+            return "Cannot connect to " + String.join(",", names) + ": no reply within " + millis + " ms";
         }
-        return "Cannot connect to "
-                + (reasons.startsWith(prefix)
-                        ? reasons
-                        : String.join(
-                                        ",",
-                                        servers.stream()
-                                                .map(ServerAddress::toString)
-                                                .toList()) + ": no reply within " + millis + " ms");
+        return "Cannot connect to " + (servers.size() > 1 ? "any server: " : "") + reasons;
     }
 }

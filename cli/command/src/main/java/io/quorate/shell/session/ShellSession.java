@@ -7,9 +7,9 @@ import io.quorate.client.ConnectionState;
 import io.quorate.client.RequestException;
 import io.quorate.client.ServerAddress;
 import io.quorate.client.WatchEvent;
+import io.quorate.command.PrintableText;
 import io.quorate.probe.Probe;
 import io.quorate.shell.format.JsonLine;
-import io.quorate.shell.format.TerminalText;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -132,7 +132,7 @@ public final class ShellSession implements AutoCloseable {
         if (questions == null) {
             return true;
         }
-        String answer = questions.apply(TerminalText.of(question) + " [y/N] ");
+        String answer = questions.apply(PrintableText.lines(question) + " [y/N] ");
         return answer != null
                 && (answer.strip().equalsIgnoreCase("y") || answer.strip().equalsIgnoreCase("yes"));
     }
@@ -368,7 +368,7 @@ public final class ShellSession implements AutoCloseable {
     }
 
     private void notice(String text) {
-        notices.accept(terminal ? TerminalText.of(text) : text);
+        notices.accept(terminal ? PrintableText.lines(text) : text);
     }
 
     private static void settle(Client open) {

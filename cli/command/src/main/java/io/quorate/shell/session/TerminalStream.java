@@ -1,11 +1,11 @@
 package io.quorate.shell.session;
 
-import io.quorate.shell.format.TerminalText;
+import io.quorate.command.PrintableText;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/// Prints all text as {@link TerminalText}, whichever command it comes from. Bytes are written as they are.
+/// Prints the text of all commands with {@link PrintableText#lines(String)}. Bytes are written as they are.
 final class TerminalStream extends PrintStream {
     TerminalStream(PrintStream terminal) {
         super(terminal, true, StandardCharsets.UTF_8);
@@ -16,7 +16,7 @@ final class TerminalStream extends PrintStream {
     public void print(@Nullable String text) {
         String[] lines = String.valueOf(text).split("\r\n", -1);
         for (int i = 0; i < lines.length; i++) {
-            super.print((i == 0 ? "" : "\r\n") + TerminalText.of(lines[i]));
+            super.print((i == 0 ? "" : "\r\n") + PrintableText.lines(lines[i]));
         }
     }
 

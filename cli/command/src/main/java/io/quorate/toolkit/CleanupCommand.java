@@ -1,4 +1,4 @@
-package io.quorate.history;
+package io.quorate.toolkit;
 
 import io.quorate.command.DataDirectoryOptions;
 import io.quorate.storage.Purge;

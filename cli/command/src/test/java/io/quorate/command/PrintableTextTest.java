@@ -1,13 +1,13 @@
-package io.quorate.shell.format;
+package io.quorate.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-final class TerminalTextTest {
+final class PrintableTextTest {
     private static String shown(String text) {
-        return TerminalText.of(text.getBytes(StandardCharsets.UTF_8));
+        return PrintableText.lines(text.getBytes(StandardCharsets.UTF_8));
     }
 
     @Test
@@ -23,7 +23,7 @@ final class TerminalTextTest {
 
     @Test
     void bytesThatAreNoTextAreVisible() {
-        assertThat(TerminalText.of(new byte[] {'a', (byte) 0xff, (byte) 0xc3, 'b', (byte) 0xe2, (byte) 0x82}))
+        assertThat(PrintableText.lines(new byte[] {'a', (byte) 0xff, (byte) 0xc3, 'b', (byte) 0xe2, (byte) 0x82}))
                 .isEqualTo("a\\xff\\xc3b\\xe2\\x82");
     }
 }

@@ -1,4 +1,0 @@
-@NullMarked
-package io.quorate.shell.format;
-
-import org.jspecify.annotations.NullMarked;

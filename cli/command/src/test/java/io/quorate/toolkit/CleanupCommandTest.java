@@ -1,0 +1,95 @@
+package io.quorate.toolkit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.model.Acl;
+import io.quorate.model.OpCode;
+import io.quorate.model.SessionId;
+import io.quorate.model.Zxid;
+import io.quorate.protocol.txn.Txn;
+import io.quorate.protocol.txn.TxnCodec;
+import io.quorate.protocol.txn.TxnHeader;
+import io.quorate.runtime.disk.StorageWork;
+import io.quorate.storage.DataDirectory;
+import io.quorate.storage.RealDisk;
+import io.quorate.storage.StorageSettings;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+final class CleanupCommandTest {
+    @TempDir
+    Path data;
+
+    private final StringWriter out = new StringWriter();
+    private final StringWriter err = new StringWriter();
+    private long counter;
+
+    @BeforeEach
+    void writeALog() {
+        try (DataDirectory directory = open()) {
+            StorageWork.recover(directory);
+            directory.epochs().save(1, 1);
+            for (int i = 0; i < 8; i++) {
+                create(directory, "/a" + i);
+            }
+            directory.log().flush();
+        }
+    }
+
+    private DataDirectory open() {
+        return DataDirectory.open(new RealDisk(), data, data, StorageSettings.defaults());
+    }
+
+    private void create(DataDirectory directory, String path) {
+        var header = new TxnHeader(new SessionId(1), 0, Zxid.of(1, ++counter), 0);
+        var create = new Txn.Create(OpCode.CREATE, path, new byte[0], Acl.OPEN, false, (int) counter, 0);
+        directory.log().append(TxnCodec.seal(header, create, null));
+    }
+
+    private int cleanUp(String retain) {
+        return new CommandLine(new CleanupCommand())
+                .setOut(new PrintWriter(out, true))
+                .setErr(new PrintWriter(err, true))
+                .execute("-n", retain, "--data", data.toString());
+    }
+
+    @Test
+    void aCleanupKeepsWhatAStartNeeds() throws Exception {
+        assertThat(cleanUp("2")).isEqualTo(1);
+        assertThat(err.toString()).startsWith("count should be greater than or equal to 3");
+        List<Path> before = files();
+        assertThat(cleanUp("3")).isZero();
+        assertThat(files()).isEqualTo(before);
+        try (DataDirectory directory = open()) {
+            for (int i = 0; i < 5; i++) {
+                var tree = StorageWork.recover(directory).tree();
+                assertThat(directory.writeSnapshot(tree)).isTrue();
+                create(directory, "/s" + i);
+                directory.log().roll();
+            }
+        }
+        assertThat(cleanUp("3")).isZero();
+        assertThat(out.toString())
+                .contains("Removing file: ", "snapshot.0", "log.100000009")
+                .doesNotContain("log.10000000a");
+        assertThat(files().stream().filter(file -> file.toString().contains("snapshot.")))
+                .hasSize(3);
+        try (DataDirectory directory = open()) {
+            assertThat(StorageWork.recover(directory).tree().find("/s4")).isNotNull();
+        }
+    }
+
+    private List<Path> files() throws Exception {
+        try (Stream<Path> files = Files.list(data.resolve("version-2"))) {
+            return files.sorted().toList();
+        }
+    }
+}

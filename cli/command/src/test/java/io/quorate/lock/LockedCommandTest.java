@@ -2,6 +2,7 @@ package io.quorate.lock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import io.quorate.apache.ApacheServer;
 import io.quorate.client.Client;
@@ -23,8 +24,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
 import picocli.CommandLine;
 
+/// The tests that wait for a session timeout run side by side, each with a server of its own.
 final class LockedCommandTest {
     private static final String PATH = "/locks/report";
 
@@ -87,6 +90,7 @@ final class LockedCommandTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void theCommandIsStoppedWhenNoServerConfirmsTheLock() throws Exception {
         try (ZnodeLock lock = acquired()) {
             server.stop();
@@ -114,6 +118,7 @@ final class LockedCommandTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void theCommandEndsWithItsOwnerAndTheNextOneRuns() throws Exception {
         Process first = lockInAProcess("echo $$; exec sleep 1000");
         try (BufferedReader output = first.inputReader()) {
@@ -191,6 +196,7 @@ final class LockedCommandTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void theCommandAndItsWorkersEndBeforeTheSessionOfAStoppedOwner() throws Exception {
         Process owner = lockInAProcess(STUBBORN);
         List<ProcessHandle> processes = processes(owner, 3);
@@ -201,6 +207,7 @@ final class LockedCommandTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void theCommandAndItsWorkersEndBeforeTheSessionOfAKilledOwner() throws Exception {
         Process owner = lockInAProcess(STUBBORN);
         List<ProcessHandle> processes = processes(owner, 3);

@@ -5,6 +5,7 @@ import io.quorate.client.ConnectString;
 import io.quorate.client.RequestException;
 import io.quorate.client.ServerAddress;
 import io.quorate.model.Stat;
+import io.quorate.probe.ConnectionLine;
 import io.quorate.probe.FourLetterWord;
 import io.quorate.probe.ServerEntry;
 import io.quorate.protocol.client.Response;
@@ -33,9 +34,6 @@ final class OwnerCommand {
     private static final int TIMEOUT_MILLIS = 3000;
     private static final Pattern SESSION = Pattern.compile("0x[0-9a-fA-F]{1,16}");
 
-    /// A connection in the reply to `cons`.
-    private static final Pattern CONNECTION = Pattern.compile("(?m)^\\s*/(\\S+?)\\[\\d+\\]\\((.*)\\)\\s*$");
-
     private OwnerCommand() {}
 
     static List<Command> all() {
@@ -49,9 +47,6 @@ final class OwnerCommand {
                 .with(1, "who /locks/lock-1", "who 0x100000a1b2c0000"));
     }
 
-    /// @param server to which the client is connected
-    private record Owner(String client, ServerAddress server, String establishedMillis, String timeoutMillis) {}
-
     private static void run(Arguments arguments, ShellSession shell) throws InterruptedException {
         String session = SESSION.matcher(arguments.word(0)).matches()
                 ? arguments.word(0).toLowerCase(Locale.ROOT)
@@ -63,9 +58,9 @@ final class OwnerCommand {
                 if (FourLetterWord.isNotAllowed(reply)) {
                     silent.add(server + " does not allow cons (4lw.commands.whitelist)");
                 }
-                Optional<Owner> owner = find(session, reply, server);
+                Optional<ConnectionLine> owner = ConnectionLine.in(reply).filter(line -> session.equals(line.fields().get("sid"))).findFirst();
                 if (owner.isPresent()) {
-                    print(session, owner.get(), shell);
+                    print(session, owner.get(), server, shell);
                     return;
                 }
             } catch (IOException e) {
@@ -128,35 +123,20 @@ final class OwnerCommand {
                 .toList();
     }
 
-    private static Optional<Owner> find(String session, String reply, ServerAddress server) {
-        Matcher connection = CONNECTION.matcher(reply);
-        while (connection.find()) {
-            String fields = "," + connection.group(2) + ",";
-            if (fields.contains(",sid=" + session + ",")) {
-                return Optional.of(new Owner(connection.group(1), server, field(fields, "est"), field(fields, "to")));
-            }
-        }
-        return Optional.empty();
-    }
-
-    private static String field(String fields, String name) {
-        int start = fields.indexOf("," + name + "=") + name.length() + 2;
-        return start < name.length() + 2 ? "0" : fields.substring(start, fields.indexOf(',', start));
-    }
-
-    private static void print(String session, Owner owner, ShellSession shell) {
-        long since = Long.parseLong(owner.establishedMillis());
+    private static void print(String session, ConnectionLine owner, ServerAddress server, ShellSession shell) {
+        long since = Long.parseLong(owner.fields().getOrDefault("est", "0"));
+        long timeoutMillis = Long.parseLong(owner.fields().getOrDefault("to", "0"));
         new Output(shell)
                 .result(
                         String.join(
                                 System.lineSeparator(),
-                                "session  " + session + ", timeout " + owner.timeoutMillis() + " ms",
-                                "client   " + owner.client(),
-                                "server   " + owner.server() + ", connected since " + TimeText.of(since)),
+                                "session  " + session + ", timeout " + timeoutMillis + " ms",
+                                "client   " + owner.address(),
+                                "server   " + server + ", connected since " + TimeText.of(since)),
                         json -> json.text("session", session)
-                                .text("client", owner.client())
-                                .text("server", owner.server().toString())
+                                .text("client", owner.address())
+                                .text("server", server.toString())
                                 .number("connectedSince", since)
-                                .number("timeoutMillis", Long.parseLong(owner.timeoutMillis())));
+                                .number("timeoutMillis", timeoutMillis));
     }
 }

@@ -11,9 +11,9 @@ public final class ZnodePaths {
         return path.equals(from) ? to : ZnodePath.child(to, path.substring(from.equals("/") ? 1 : from.length() + 1));
     }
 
-    /// Whether `path` is `top` or below it.
-    public static boolean isWithin(String path, String top) {
-        return path.equals(top) || path.startsWith(ZnodePath.child(top, ""));
+    /// Whether `znode` is `above` itself or one of its descendants.
+    public static boolean isWithin(String znode, String above) {
+        return znode.equals(above) || znode.startsWith(ZnodePath.child(above, ""));
     }
 
     public static boolean isSystem(String path) {

@@ -58,7 +58,9 @@ final class OwnerCommand {
                 if (FourLetterWord.isNotAllowed(reply)) {
                     silent.add(server + " does not allow cons (4lw.commands.whitelist)");
                 }
-                Optional<ConnectionLine> owner = ConnectionLine.in(reply).filter(line -> session.equals(line.fields().get("sid"))).findFirst();
+                Optional<ConnectionLine> owner = ConnectionLine.in(reply)
+                        .filter(line -> session.equals(line.fields().get("sid")))
+                        .findFirst();
                 if (owner.isPresent()) {
                     print(session, owner.get(), server, shell);
                     return;

@@ -59,8 +59,9 @@ public final class ZnodePath {
                 : null;
     }
 
-    /// Control characters, surrogates, the private use area and the specials (ZooKeeper's list).
-    private static boolean isForbidden(char c) {
+    /// Whether `c` is not allowed in a path. As in ZooKeeper, these are control characters, surrogates, the
+    /// private use area and the specials.
+    public static boolean isForbidden(char c) {
         return c <= '\u001F' || (c >= '\u007F' && c <= '\u009F') || (c >= 0xD800 && c <= 0xF8FF) || c >= 0xFFF0;
     }
 

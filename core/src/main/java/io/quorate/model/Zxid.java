@@ -3,7 +3,7 @@ package io.quorate.model;
 /// The id of a txn: the epoch of the leader that proposed it in the upper 32 bits, a counter in the
 /// lower 32 that starts at 1 in each epoch. Zxids are compared as signed numbers, as ZooKeeper does.
 public record Zxid(long value) implements Comparable<Zxid> {
-    /// Before the first txn.
+    /// The zxid before the first txn.
     public static final Zxid ZERO = new Zxid(0);
 
     /// Reported by a server whose data directory is empty but was not initialized as new.

@@ -24,7 +24,7 @@ record ChildrenPage(String parent, @Nullable String after) {
     /// Below the reply size that clients accept, and small enough not to delay other requests.
     private static final int MOST_BYTES = 256 << 10;
 
-    /// The default of `jute.maxbuffer` allows txns of 2 MiB.
+    /// With the default maximum txn size of 2 MiB, this gives pages of about 256 KiB.
     private static final int SHARE_OF_TXN = 8;
 
     private static final String MARK = "/zookeeper_children";

@@ -7,7 +7,7 @@ import io.quorate.protocol.client.Response;
 import io.quorate.tree.Znode;
 import io.quorate.watch.Watches;
 
-/// getData.
+/// getData: returns the data and stat of a znode, and optionally sets a data watch.
 final class GetData {
     private GetData() {}
 

@@ -4,7 +4,7 @@ import io.quorate.model.ErrorCode;
 import io.quorate.protocol.client.Request;
 import io.quorate.watch.Watches;
 
-/// removeWatches.
+/// removeWatches: removes the connection's watches of the given type on the path.
 final class RemoveWatches {
     private RemoveWatches() {}
 

@@ -24,7 +24,7 @@ final class TxnSize {
         return ENVELOPE_BYTES + bound(txn) <= limitBytes || of(txn) <= limitBytes;
     }
 
-    /// The exact size, by encoding.
+    /// Returns the exact size of `txn` by encoding it.
     static int of(Txn txn) {
         return TxnCodec.encode(HEADER, txn, new TxnDigest(TxnDigest.VERSION, 0)).length;
     }

@@ -7,7 +7,7 @@ final class BTreeCursor {
     private final CopyOnWriteBTree<?> all;
     private final int stride;
 
-    /// The page of each level, and the index in it.
+    /// For each level, the current page; the next field holds the entry index within it.
     private final Object[][] pages;
 
     private final int[] at;

@@ -129,7 +129,7 @@ public final class Znode {
         return children;
     }
 
-    /// Empty for the root.
+    /// The last component of the path; empty for the root.
     ZnodeName name() {
         return ZnodeRecord.name(record);
     }

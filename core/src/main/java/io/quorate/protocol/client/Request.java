@@ -17,10 +17,10 @@ public sealed interface Request {
         return null;
     }
 
-    /// Becomes a txn, except for multiRead, which is a {@link Multi}, too.
+    /// A request that becomes a txn. The exception is multiRead, which shares the {@link Multi} record.
     sealed interface Write extends Request {}
 
-    /// Answered from the state of the server that receives it.
+    /// A request that the receiving server answers from its local state.
     sealed interface Read extends Request {}
 
     /// A request that is not executed but always answered with {@link #error()}.

@@ -16,21 +16,21 @@ public sealed interface Response {
     /// A reply without a body.
     record Empty() implements Brief {}
 
-    /// create, createIfNotExists, sync.
+    /// The reply to create, createIfNotExists and sync.
     record Path(@Nullable String path) implements Brief {}
 
-    /// create2, createContainer, createTTL.
+    /// The reply to create2, createContainer and createTTL.
     record Created(String path, Stat stat) implements Brief {}
 
-    /// exists, setData, setACL.
+    /// The reply to exists, setData and setACL.
     record StatOnly(Stat stat) implements Brief {}
 
-    /// getData, reconfig. `data` must not be modified.
+    /// The reply to getData and reconfig. `data` must not be modified.
     record Data(byte @Nullable [] data, Stat stat) implements Response {}
 
     record AclAndStat(List<Acl> acl, Stat stat) implements Response {}
 
-    /// getChildren, getEphemerals, listRecursive.
+    /// The reply to getChildren, getEphemerals and listRecursive.
     record Names(List<String> names) implements Response {}
 
     record NamesAndStat(List<String> names, Stat stat) implements Response {}

@@ -16,6 +16,7 @@ import io.quorate.protocol.client.Response;
 import io.quorate.protocol.client.ServerMessage;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -70,6 +71,18 @@ final class UnwillingServersTest {
         WatchEvent event = events.poll(10, TimeUnit.SECONDS);
         assertThat(event).isNotNull();
         return event.state();
+    }
+
+    /// The text of the exception depends on the locale of the system.
+    @Test
+    void aRefusedConnectionIsRecognizedInAnyLanguage() throws Exception {
+        Dialer refusing = (_, _) -> {
+            throw new ConnectException("Verbindungsaufbau abgelehnt");
+        };
+        try (Client client = Client.open(ClientSettings.of(ConnectString.parse("127.0.0.1:1")), refusing, _ -> {})) {
+            assertThat(client.exists("/", false)).failsWithin(Duration.ofMinutes(1));
+            assertThat(client.allServersDown()).isTrue();
+        }
     }
 
     @Test

@@ -64,7 +64,7 @@ final class HistoryPage {
         for (int i = 0; i < changes.size(); i++) {
             ZnodeChange change = changes.get(i);
             List<Acl> acl = acls.get(i);
-            isCurrent &= !change.what().equals("deleted");
+            isCurrent &= change.kind() != ZnodeChange.Kind.DELETED;
             boolean readable = acl == null ? isCurrent : visitor.may(Acl.READ, acl);
             isCurrent &= change.acl() == null;
             if (!exists && !readable) {
@@ -94,7 +94,7 @@ final class HistoryPage {
             acl = change.acl() == null ? acl : change.acl();
             acls.add(acl);
             // A znode that is created again has an ACL of its own.
-            acl = change.what().equals("deleted") ? null : acl;
+            acl = change.kind() == ZnodeChange.Kind.DELETED ? null : acl;
         }
         return acls.reversed();
     }

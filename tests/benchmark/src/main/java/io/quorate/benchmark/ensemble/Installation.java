@@ -5,21 +5,24 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
-/// A build of a checkout, laid out as operators unpack it. It is a copy: whoever goes on working in that checkout does
-/// not pull the jars from under the servers that are being measured.
+/// Copies the build of a checkout into the layout of a distribution, so that a rebuild of the checkout cannot change
+/// the jars of the servers under test.
 public final class Installation {
     private Installation() {}
 
-    /// @param from a checkout, or an unpacked distribution, which is taken as it is
+    /// @param from a checkout, or an unpacked distribution, which is used unchanged
     /// @param libraries the jars of the checkout's last build
-    /// @param to is created
+    /// @param to the directory to create
     /// @return the home of the installation
     public static Path of(Path from, Path libraries, Path to) throws IOException {
         if (Files.exists(from.resolve("bin/quorate"))) {
             return from.toAbsolutePath();
         }
         copy(from.resolve("dist/src/main/bin"), to.resolve("bin"));
-        Files.copy(from.resolve("quorate"), to.resolve("bin/quorate"), StandardCopyOption.COPY_ATTRIBUTES);
+        if (!Files.exists(to.resolve("bin/quorate"))) {
+            // In older checkouts, the top-level script is also the shipped one.
+            Files.copy(from.resolve("quorate"), to.resolve("bin/quorate"), StandardCopyOption.COPY_ATTRIBUTES);
+        }
         copy(libraries, to.resolve("lib"));
         return to;
     }

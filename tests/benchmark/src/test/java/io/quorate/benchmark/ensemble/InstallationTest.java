@@ -16,7 +16,7 @@ final class InstallationTest {
     }
 
     @Test
-    void aCheckoutIsLaidOutAsADistribution() throws Exception {
+    void anOlderCheckoutIsLaidOutAsADistribution() throws Exception {
         file("checkout", "quorate");
         file("checkout/dist/src/main/bin", "java.sh");
         file("launch/lib-7", "core.jar");
@@ -24,9 +24,18 @@ final class InstallationTest {
                 temporary.resolve("checkout"), temporary.resolve("launch/lib-7"), temporary.resolve("home"));
         assertThat(home.resolve("bin/quorate")).exists();
         assertThat(home.resolve("bin/java.sh")).exists();
-        // Whatever happens to the build.
+        // The copy survives a rebuild.
         Files.delete(temporary.resolve("launch/lib-7/core.jar"));
         assertThat(home.resolve("lib/core.jar")).hasContent("core.jar");
+    }
+
+    @Test
+    void theShippedScriptIsPreferredToTheTopLevelOne() throws Exception {
+        file("checkout/dist/src/main/bin", "quorate");
+        Files.writeString(temporary.resolve("checkout/quorate"), "builds the checkout");
+        file("lib", "core.jar");
+        Path home = Installation.of(temporary.resolve("checkout"), temporary.resolve("lib"), temporary.resolve("home"));
+        assertThat(home.resolve("bin/quorate")).hasContent("quorate");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.quorate.client;
 
+import static io.quorate.model.ZnodePath.isForbidden;
 import static io.quorate.model.ZnodePath.isValid;
 
 /// Checks a path by the servers' rules before anything is sent. The messages are those of ZooKeeper's client.
@@ -42,7 +43,7 @@ public final class ZnodePath {
 
     private static String problemOfName(String name, int start) {
         for (int i = 0; i < name.length(); i++) {
-            if (!isValid("/a" + name.charAt(i))) {
+            if (isForbidden(name.charAt(i))) {
                 return (name.charAt(i) == 0 ? "null character not allowed @" : "invalid character @") + (start + i);
             }
         }

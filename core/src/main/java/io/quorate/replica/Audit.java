@@ -1,10 +1,10 @@
 package io.quorate.replica;
 
-/// What a server reports of its clients for the audit log.
+/// Which client operations a server reports for the audit log.
 public enum Audit {
     NOTHING,
-    /// What they change or try to change.
+    /// Writes, including failed ones.
     CHANGES,
-    /// And what they read.
+    /// Writes and reads.
     READS_AS_WELL
 }

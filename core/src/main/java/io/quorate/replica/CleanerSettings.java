@@ -1,15 +1,15 @@
 package io.quorate.replica;
 
-/// How a leader looks for containers and znodes with a TTL that are to go.
+/// How the leader checks for containers and TTL znodes that are due for deletion.
 ///
-/// @param checkIntervalMillis from one look to the next
-/// @param maxPerMinute how many may be removed a minute, one at a time; above 60,000 there is no limit
-/// @param maxNeverUsedMillis how long a container may wait for its first child; 0 for ever
+/// @param checkIntervalMillis the time between two checks
+/// @param maxPerMinute the maximum number of deletions per minute; above 60,000 there is no limit
+/// @param maxNeverUsedMillis how long a container that never had a child is kept; 0 keeps it forever
 public record CleanerSettings(int checkIntervalMillis, int maxPerMinute, long maxNeverUsedMillis) {
-    /// As ZooKeeper 3.9 is without configuration.
+    /// The defaults of ZooKeeper 3.9.
     public static final CleanerSettings DEFAULT = new CleanerSettings(60_000, 10_000, 0);
 
-    /// ZooKeeper's rule, rounded down as there.
+    /// The pause between two deletions, rounded down as in ZooKeeper.
     public int pauseMillis() {
         return 60_000 / maxPerMinute;
     }

@@ -1,4 +1,4 @@
 package io.quorate.replica;
 
-/// A client's connection to this server; never reused while the process lives.
+/// Identifies a client connection to this server. A process never reuses an id.
 public record ConnectionId(long value) {}

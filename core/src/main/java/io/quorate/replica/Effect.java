@@ -20,137 +20,139 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// What this replica wants done. Effects of one kind are carried out in order; storage effects form one queue, each
-/// connection and each link another.
+/// An action that the replica asks its runtime to perform. Order is preserved within each queue: there is one
+/// queue for storage commands, one for each client connection and one for each link.
 public sealed interface Effect {
     // ---- clients
 
     record Say(ConnectionId connection, ServerMessage message) implements Effect {}
 
-    /// Close the connection once everything said before has been written.
+    /// Close the connection after all earlier messages have been written.
     ///
-    /// @param detail what exactly happened, with the values, for the log; empty if the reason says all
+    /// @param detail more information for the log; empty if `reason` is enough
     record HangUp(ConnectionId connection, HangUpReason reason, String detail) implements Effect {}
 
-    /// Judge a client's token of SASL: {@link Event.Negotiated} follows. The first of a connection begins an exchange.
+    /// Evaluate a client's SASL token and respond with {@link Event.SaslEvaluated}. The first token on a
+    /// connection starts the exchange.
     record Negotiate(ConnectionId connection, int xid, byte[] token) implements Effect {}
 
-    /// The client is gone in the middle of an exchange, which can be forgotten.
+    /// Release the state of a SASL exchange, because the client has disconnected.
     record EndNegotiation(ConnectionId connection) implements Effect {}
 
     // ---- the election port
 
-    /// The newest state of this server for `to`; it replaces one that has not been sent yet. Dials if need be.
+    /// Send this server's state and vote to `to`, connecting if necessary. Replaces an earlier unsent notification.
     record Notify(ServerId to, ElectionNotification notification) implements Effect {}
 
     // ---- the quorum port
 
-    /// Connect to the quorum port of `leader`: {@link Event.LeaderDialled} or {@link Event.LinkLost} follows. Retries
-    /// until `timeoutMillis` has passed.
+    /// Connect to the quorum port of `leader`, retrying for up to `timeoutMillis`. The result is
+    /// {@link Event.LeaderConnected} or {@link Event.LinkLost}.
     record DialLeader(LinkId link, ServerId leader, long timeoutMillis) implements Effect {}
 
-    /// The same, to the port on which the follower `master` serves observers.
+    /// Like {@link ConnectToLeader}, but connects to the observer master port of the follower `master`.
     record DialObserverMaster(LinkId link, ServerId master, long timeoutMillis) implements Effect {}
 
-    /// Open (or close) the port on which this follower serves observers.
+    /// Open or close this follower's observer master port.
     record AcceptObservers(boolean open) implements Effect {}
 
-    /// Open (or close) this server's quorum port.
+    /// Open or close this server's quorum port.
     record AcceptLearners(boolean open) implements Effect {}
 
     record Send(LinkId link, PeerMessage message) implements Effect {}
 
-    /// Stream the tree on the link, in its place among the messages; SNAP has been sent before.
+    /// Stream the tree on the link, in order with the other messages. The SNAP packet has already been sent.
     ///
-    /// @param held is left out, if the stream begins with it; otherwise the link is closed
+    /// @param alreadyReceived the part that the learner has from an interrupted transfer. It is skipped if the
+    /// stream starts with it; otherwise the link is closed
     record SendSnapshot(LinkId link, Tree tree, SnapshotPart held) implements Effect {
         public SendSnapshot(LinkId link, Tree tree) {
             this(link, tree, SnapshotPart.NONE);
         }
     }
 
-    /// Find out whether the log files hold this server's history from `learners` on, where the learner's ends, up to
-    /// `upTo`, which is applied: {@link Event.LogSurveyed} or {@link Event.LogUnproven} follows.
+    /// Check whether the log files contain all txns from `learnerZxid`, the learner's last zxid, to the applied
+    /// txn `upTo`. The result is {@link Event.LogPositionFound} or {@link Event.LogUnavailable}.
     ///
-    /// @param mostBytes if more would have to be sent, it is not worth it
+    /// @param maxBytes the search fails if the txns to send are larger than this
     record SurveyLog(LinkId link, Zxid learners, Zxid upTo, long mostBytes) implements Effect {}
 
-    /// Stream the txns after `from` up to `upTo`, each with its commit, from the log files, in their place among the
-    /// messages. {@link Event.LogSent} or {@link Event.LogUnproven} follows.
+    /// Stream the txns after `from` up to `upTo` from the log files, each followed by its COMMIT, in order with
+    /// the other messages. The result is {@link Event.LogSent} or {@link Event.LogUnavailable}.
     record SendLog(LinkId link, Zxid from, Zxid upTo) implements Effect {}
 
     record DropLink(LinkId link) implements Effect {}
 
     // ---- storage
 
-    /// What concerns the disk. Carried out one after the other; an answer is told only once it is durable.
+    /// A disk operation. Commands run one at a time, and their completion is reported only when they are durable.
     sealed interface StorageOrder extends Effect {}
 
     record Append(LoggedTxn txn) implements StorageOrder {}
 
     record SaveEpochs(long acceptedEpoch, long currentEpoch) implements StorageOrder {}
 
-    /// Cut the log behind `zxid`, forget snapshots newer than it, and load the state again.
+    /// Truncate the log after `zxid`, discard newer snapshots, and reload the state.
     record TruncateLog(Zxid zxid) implements StorageOrder {}
 
-    /// Remember which configurations count; from now on peers are found where these say. Not answered: whatever is
-    /// ordered later is durable later.
+    /// Persist the configurations, and use their peer addresses from now on. There is no completion event: a
+    /// later command never becomes durable before this one.
     record SaveConfigurations(Configurations configurations) implements StorageOrder {}
 
-    /// Remember how long txns may be that each server can read, for the time when it is away. 0 stands for a
-    /// server that does not say it. Not answered.
+    /// Persist the maximum txn size of each server, so that the limit also applies while that server is down. 0
+    /// means that the server reports no limit. There is no completion event.
     record SaveReaders(Map<ServerId, Integer> bytes) implements StorageOrder {
         public SaveReaders {
             bytes = Map.copyOf(bytes);
         }
     }
 
-    /// Make `tree` the whole of what is on disk.
+    /// Replace all data on disk with `tree`.
     record InstallSnapshot(Tree tree) implements StorageOrder {}
 
-    /// The same, on an operator's word: what was there is set aside and not deleted.
+    /// Replace all data on disk with `tree` for an operator's restore. The old files are moved aside, not deleted.
     record ReplaceState(Tree tree) implements StorageOrder {}
 
-    /// Write a snapshot in the background and begin a new log file; all of `tree` is committed.
+    /// Write a snapshot in the background and roll the log. All txns in `tree` are committed.
     record TakeSnapshot(Tree tree) implements StorageOrder {}
 
-    // ---- reports, for the log and the counters
+    // ---- reports for logs and metrics
 
     sealed interface Report extends Effect {}
 
-    /// What happens in an election, told for people: who votes for whom and why, when a majority stands.
+    /// Describes a step of an election for operators, such as a changed vote and its reason.
     record ElectionNews(Sentence sentence) implements Report {}
 
     record StateChanged(ServerState state, String detail) implements Report {}
 
-    /// Another configuration is in force.
+    /// A new configuration is active.
     record Reconfigured(EnsembleConfig config) implements Report {}
 
     record Synchronised(ServerId learner, String how, Zxid zxid) implements Report {}
 
     record SessionExpired(SessionId session, int timeoutMillis) implements Report {}
 
-    /// Of those that only this server knew.
+    /// A local session has expired.
     record LocalSessionExpired(SessionId session) implements Report {}
 
-    /// A write was refused, since not every server could read the txn that it would have become.
+    /// A write was rejected because its txn would exceed the size limit of a server.
     ///
-    /// @param reader the server that reads least
+    /// @param limitedBy the server with the lowest limit
     record TxnTooLarge(SessionId session, int limitBytes, ServerId reader) implements Report {}
 
-    /// A container or a znode with a TTL seems to have served its time; its deletion is under way.
+    /// The leader is trying to delete an empty container or an expired TTL znode.
     record Cleaning(String path) implements Report {}
 
-    /// A write goes beyond a limit of a quota; it need not be refused for that.
+    /// A write exceeds a quota. This report does not imply that the write is rejected.
     record QuotaExceeded(String sentence) implements Report {}
 
-    /// A write to `path` fails, since it goes beyond a limit of a quota.
+    /// A write to `path` is rejected because it exceeds a quota.
     record QuotaRefused(String path) implements Report {}
 
-    /// A client is told how what it asked for has ended. For the audit log.
+    /// The outcome of a client request, for the audit log.
     ///
-    /// @param users what the client is known as, by names for people
-    /// @param result of a write that became a txn, else null
+    /// @param users the display names of the client's identities
+    /// @param result the txn's result, or null if the request created no txn
     record Answered(
             SessionId session,
             List<String> users,
@@ -160,15 +162,15 @@ public sealed interface Effect {
             @Nullable TxnResult result)
             implements Report {}
 
-    /// The ephemeral znodes of a session have gone with it, here as on every server. For the audit log.
+    /// Closing a session has deleted its ephemeral znodes. Every server reports this for its audit log.
     record EphemeralsGone(SessionId session, List<String> paths) implements Report {}
 
-    /// What an operator wanted restored is in force, or never will be.
+    /// The final outcome of an operator's restore.
     ///
-    /// @param zxid that the restored state has got
-    /// @param objection why it is not in force; empty if it is
+    /// @param zxid the zxid assigned to the restored state
+    /// @param failure why the restore failed; empty on success
     record Restored(Zxid zxid, String objection) implements Report {}
 
-    /// Something an operator should look at.
+    /// A problem that needs an operator's attention.
     record Warning(String sentence) implements Report {}
 }

@@ -3,7 +3,7 @@ package io.quorate.replica;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Collects what one or more steps want done, in order.
+/// Collects the effects of one or more steps, in order.
 public final class Effects {
     private final List<Effect> all = new ArrayList<>();
 
@@ -11,7 +11,7 @@ public final class Effects {
         all.add(effect);
     }
 
-    /// Hands over what has been collected and starts anew.
+    /// Returns the collected effects and empties this collection.
     public List<Effect> drain() {
         List<Effect> drained = List.copyOf(all);
         all.clear();

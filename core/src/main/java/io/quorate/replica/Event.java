@@ -12,36 +12,35 @@ import io.quorate.tree.Tree;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What has happened, in the order this replica learns of it.
+/// An input of the replica. Events are processed one at a time, in order.
 public sealed interface Event {
-    /// Handled by the replica itself, whatever its role is. Most roles have nothing to add.
+    /// An event that the replica handles itself, in every role. Most roles ignore it.
     sealed interface ForEveryRole extends Event {}
 
-    /// Sent by a client, or the end of its connection. The order of these events matters.
+    /// A message from a client, or its disconnection. The order of these events matters.
     sealed interface FromClient extends ForEveryRole {
         ConnectionId connection();
     }
 
-    /// About a link of the quorum port, as a learner or as the leader. Handled by the role alone.
+    /// An event on a link between a learner and its leader. The current role handles it.
     sealed interface OfLink extends Event {
         LinkId link();
     }
 
-    /// Only a learner waits for it.
+    /// An event that only a learner expects.
     sealed interface ForLearner extends Event {}
 
-    /// Time has passed. `nowNanos` is monotonic, `wallMillis` is since 1970; both belong to the
-    /// runtime, the core owns no clock. Sent before every batch of other events, and when {@link
-    /// Replica#wakeAtNanos} is reached.
+    /// Sets the replica's time; the core has no clock of its own. `nowNanos` is monotonic time, and `wallMillis`
+    /// is Unix time. Sent before each batch of other events, and at {@link Replica#wakeAtNanos}.
     record Tick(long nowNanos, long wallMillis) implements Event {}
 
     // ---- clients
 
-    /// A connection said its first frame.
+    /// A client has sent its connect request.
     ///
-    /// @param address the client's IP address as text, without port
-    /// @param subject of the certificate that the client has proved to be its own; null without one
-    /// @param own whether the server has opened the connection itself, for a visitor of its console
+    /// @param address the client's IP address, without the port
+    /// @param subject the subject of the client's verified certificate, or null if it has none
+    /// @param internal whether the server opened the connection itself, for a user of the web console
     record ClientHandshake(
             ConnectionId connection,
             ConnectRequest request,
@@ -60,34 +59,31 @@ public sealed interface Event {
 
     record ClientRequest(ConnectionId connection, int xid, Request request) implements FromClient {}
 
-    /// The answer to {@link Effect.Negotiate}, under the same xid.
+    /// The result of {@link Effect.EvaluateSaslToken}, with the same xid.
     record Negotiated(ConnectionId connection, int xid, Negotiation outcome) implements ForEveryRole {}
 
-    /// A connection that has said its handshake is gone; nothing can be said on it any more.
+    /// A connection was closed after its connect request. Nothing more can be sent on it.
     record ClientGone(ConnectionId connection) implements FromClient {}
 
     // ---- the election port
 
     record NotificationReceived(ServerId from, ElectionNotification notification) implements ForEveryRole {}
 
-    /// The connection on which `peer` spoke has ended: most probably so has its process, and
-    /// nothing will come from it for a while.
+    /// The election connection from `peer` was closed. Its process has probably ended, so no vote is expected soon.
     record PeerLost(ServerId peer) implements ForEveryRole {}
 
-    /// The oracle of an ensemble of two has been asked, at `askedAtNanos` of the clock of {@link
-    /// Tick}, whether this server may go on without the other one. It is asked all the time: an old
-    /// answer counts for nothing.
+    /// The oracle of a two-server ensemble was asked whether this server may lead alone. `readAtNanos` uses the
+    /// clock of {@link Tick}. The oracle is polled continuously, and old results expire.
     record OracleSpoke(boolean mayGoOnAlone, long askedAtNanos) implements ForEveryRole {}
 
     // ---- the quorum port, as a learner
 
-    /// The link that {@link Effect.DialLeader} asked for stands.
+    /// The connection requested by {@link Effect.ConnectToLeader} is established.
     record LeaderDialled(LinkId link) implements OfLink, ForLearner {}
 
     record FromLeader(LinkId link, PeerMessage.FromLeader message) implements OfLink, ForLearner {}
 
-    /// The stream behind a SNAP packet has arrived and was decoded, off this thread, into a tree at the
-    /// packet's zxid.
+    /// The snapshot after a SNAP packet has arrived. Another thread has decoded it into a tree at the packet's zxid.
     record SnapshotReceived(LinkId link, Tree tree) implements OfLink, ForLearner {}
 
     // ---- the quorum port, as the leader
@@ -96,36 +92,36 @@ public sealed interface Event {
 
     record FromLearner(LinkId link, PeerMessage.FromLearner message) implements OfLink {}
 
-    /// What the log files hold for a learner.
+    /// The result of reading the log files for a learner.
     sealed interface OfLog extends OfLink {}
 
-    /// The learner's history ends between these two txns of this server's, or at the first, and from there on the files
-    /// hold all that it lacks.
+    /// The learner's last zxid is at least `before` and lower than `next`, which are consecutive txns of this
+    /// server. The log files contain all txns from `next` on.
     record LogSurveyed(LinkId link, Zxid before, Zxid next) implements OfLog {}
 
-    /// The files do not hold what the learner lacks, or not to the end.
+    /// The log files cannot supply all txns that the learner is missing.
     record LogUnproven(LinkId link, String why) implements OfLog {}
 
-    /// All that {@link Effect.SendLog} asked for is on its way.
+    /// All txns requested by {@link Effect.SendLog} have been written to the link.
     record LogSent(LinkId link) implements OfLog {}
 
-    /// Of either side: closed, failed, or never established.
+    /// The link was closed, failed, or could not be established. Sent to leaders and to learners.
     record LinkLost(LinkId link) implements OfLink {}
 
-    /// Of either side: a part of something long has come in, or the other side has made room for more of what waits
-    /// for it. It is alive, though no message has ended. Told now and then while bytes move.
+    /// Part of a large message was received or sent, so the peer is alive although no message is complete yet.
+    /// Sent periodically during a transfer, to leaders and to learners.
     record BytesMoved(LinkId link) implements OfLink {}
 
-    // ---- storage, in the order of the effects that asked for it
+    // ---- storage completions, in the order of their commands
 
     /// Every txn up to and including `zxid` is on stable storage.
     record LogFlushed(Zxid zxid) implements ForEveryRole {}
 
     record EpochsSaved(long acceptedEpoch, long currentEpoch) implements Event {}
 
-    /// The log ends at the zxid asked for, and the state was loaded again from disk.
+    /// The log was truncated to the requested zxid, and the state was reloaded from disk.
     ///
-    /// @param recent the last txns of the log, oldest first, without a hole
+    /// @param recent the last txns of the log, oldest first, without gaps
     record LogTruncated(Tree tree, List<LoggedTxn> recent) implements ForLearner {
         @Override
         public String toString() {
@@ -133,19 +129,19 @@ public sealed interface Event {
         }
     }
 
-    /// The zxid to cut at is not in the log; nothing was changed.
+    /// The log does not contain the zxid to truncate to. Nothing was changed.
     record TruncationRefused(Zxid zxid) implements ForLearner {}
 
-    /// The received snapshot is durable and the only thing on disk.
+    /// The received snapshot is durable and has replaced all other data on disk.
     record SnapshotInstalled(Zxid zxid) implements ForEveryRole {}
 
     record SnapshotTaken(Zxid zxid) implements ForEveryRole {}
 
     // ---- operators
 
-    /// An operator ends the session of a client that is connected here.
+    /// An operator closes the session of a client that is connected to this server.
     record SessionTerminated(SessionId session) implements ForEveryRole {}
 
-    /// An operator wants `tree` in the place of all that this ensemble has: {@link Effect.Restored} follows.
+    /// An operator asks to replace the ensemble's state with `tree`. The result is {@link Effect.Restored}.
     record RestoreWanted(Tree tree) implements ForEveryRole {}
 }

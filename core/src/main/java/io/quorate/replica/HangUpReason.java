@@ -1,31 +1,30 @@
 package io.quorate.replica;
 
-/// Why this server ends a client's connection. A client is told of few of these; its operator finds the others in the
-/// log and in the counters.
+/// Why this server closes a client connection. Only some reasons are sent to the client; operators find the
+/// others in the log and in the metrics.
 public enum HangUpReason {
-    /// The client closed its session and has heard so.
+    /// The client closed its session and was sent the reply.
     CLOSED_BY_CLIENT,
-    /// The session's time was up, or somebody else closed it.
+    /// The session expired or was closed from elsewhere.
     SESSION_OVER,
-    /// The client asked to go on with a session that does not exist any more, or did not know its password. It has
-    /// heard so.
+    /// The client tried to resume a session that no longer exists, or sent a wrong password. It was sent a rejection.
     SESSION_REFUSED,
-    /// The session goes on over a newer connection to this server.
+    /// The session was resumed on a newer connection to this server.
     SESSION_RESUMED,
-    /// The session goes on at another server.
+    /// The session has moved to another server.
     SESSION_MOVED,
     /// There is no quorum, or this server is not part of it.
     NOT_SERVING,
-    /// There is no leader, and the client or its session asks for more than reading.
+    /// There is no leader, and the client or its session does not allow read-only mode.
     READ_ONLY,
-    /// The client has seen what this server has not.
+    /// The client has seen a newer zxid than this server has.
     CLIENT_AHEAD,
-    /// An operation that nobody knows or that clients may not ask for. The client has heard so.
+    /// The opcode is unknown or not allowed for clients. The client was sent an error.
     UNKNOWN_OPERATION,
-    /// Credentials that prove nothing. The client has heard so, unless they could not even be decoded.
+    /// The credentials are invalid. The client was sent an error, unless they could not be decoded.
     AUTH_FAILED,
-    /// The operator wants clients to prove who they are, and this one has not. The client has heard so.
+    /// Authentication is required, and the client has not authenticated. It was sent an error.
     AUTH_MISSING,
-    /// The client named an ensemble that this is not.
+    /// The client asked for an ensemble with a different name.
     WRONG_ENSEMBLE
 }

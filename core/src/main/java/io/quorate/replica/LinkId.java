@@ -1,5 +1,5 @@
 package io.quorate.replica;
 
-/// A connection between a leader and a learner, as this server numbers it; never reused while the process lives.
-/// Links that this server dials are numbered by the core (negative), accepted ones by the transport (positive).
+/// Identifies a link: a connection between a leader and a learner. A process never reuses an id. The core assigns
+/// negative ids to outgoing links, and the transport assigns positive ids to accepted links.
 public record LinkId(long value) {}

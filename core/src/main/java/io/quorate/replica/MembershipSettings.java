@@ -1,15 +1,15 @@
 package io.quorate.replica;
 
-/// What an operator decides about who belongs to the ensemble.
+/// The settings for ensemble membership.
 ///
-/// @param reconfigurable whether the configuration may change while the ensemble runs; must be alike on all members
-/// @param aloneIsStandalone whether a last voter would run without elections, so that a change must leave two
-/// @param severalAddresses whether a server may get more than one address
+/// @param reconfigurable whether dynamic reconfiguration is enabled; must be the same on all members
+/// @param aloneIsStandalone whether a single voter runs standalone; if so, a reconfiguration must leave two voters
+/// @param severalAddresses whether a server may have more than one address
 public record MembershipSettings(
         boolean reconfigurable, boolean aloneIsStandalone, boolean severalAddresses, ObserverSettings observers) {
     public static final MembershipSettings DEFAULT = new MembershipSettings(false, true, ObserverSettings.DEFAULT);
 
-    /// Servers may get several addresses.
+    /// Allows several addresses per server.
     public MembershipSettings(boolean reconfigurable, boolean aloneIsStandalone, ObserverSettings observers) {
         this(reconfigurable, aloneIsStandalone, true, observers);
     }

@@ -2,14 +2,14 @@ package io.quorate.replica;
 
 import org.jspecify.annotations.Nullable;
 
-/// What came of a client's token of SASL.
+/// The result of evaluating a client's SASL token.
 public sealed interface Negotiation {
-    /// There is more to say.
+    /// The exchange needs another round; `token` is the next challenge.
     record Continued(byte @Nullable [] token) implements Negotiation {}
 
-    /// The client is `user`. The last token proves to it that it talks to the right server.
+    /// The client is authenticated as `user`. The final token authenticates the server to the client.
     record Proved(byte @Nullable [] token, String user) implements Negotiation {}
 
-    /// `why` is for the log and holds no credentials.
+    /// Authentication failed. `reason` is for the log and contains no credentials.
     record Failed(String why) implements Negotiation {}
 }

@@ -1,11 +1,11 @@
 package io.quorate.replica;
 
-/// What a session is when it begins.
+/// Whether new sessions are global or local.
 public enum NewSessions {
     /// A txn makes it known to all servers.
     GLOBAL,
-    /// Known to its server alone, for good; it cannot own ephemeral znodes.
+    /// Only the session's server ever knows it. It cannot own ephemeral znodes.
     LOCAL,
-    /// Local until it is about to own its first ephemeral znode.
+    /// Local until it creates its first ephemeral znode, then global.
     UPGRADABLE
 }

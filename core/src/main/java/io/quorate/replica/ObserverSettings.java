@@ -1,11 +1,11 @@
 package io.quorate.replica;
 
-/// How observers find somebody to follow.
+/// How observers choose a server to follow.
 ///
-/// @param delayMillis an observer that has lost whom it followed waits up to this long before it looks for a leader
-/// @param masters whether followers serve observers, so that observers turn to them and not to the leader
-/// @param roundDelayMillis an observer that has tried every master waits up to this long before it begins again
+/// @param delayMillis the maximum random delay before an observer that lost its link looks for a leader again
+/// @param masters whether observers connect to followers (observer masters) instead of the leader
+/// @param roundDelayMillis the maximum additional delay after an observer has tried all observer masters
 public record ObserverSettings(int delayMillis, boolean masters, int roundDelayMillis) {
-    /// ZooKeeper's.
+    /// ZooKeeper's defaults.
     public static final ObserverSettings DEFAULT = new ObserverSettings(200, false, 0);
 }

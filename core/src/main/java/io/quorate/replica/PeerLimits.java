@@ -1,14 +1,14 @@
 package io.quorate.replica;
 
-/// How patient a server is with the others, and how much it does for them at a time.
+/// Timeouts and limits for communication between servers.
 ///
-/// @param connectTicks how long a learner tries to reach its leader; 0 for as long as `initLimit`
-/// @param minRepeatMillis after this time a vote that has decided nothing is told again; the time doubles
-/// @param maxRepeatMillis until it is this long
-/// @param epochWaitMillis so long a new leader waits for those who have elected it, at least; then it
-/// gives up once one of them looks for a leader again. -1: it waits as long as `initLimit`
-/// @param epoch how many txns an epoch may have
-/// @param syncs how many learners are brought to the leader's history at a time
+/// @param connectTicks how long a learner tries to connect to its leader; 0 means `initLimit`
+/// @param minRepeatMillis the first interval after which a looking server resends its vote; it doubles each time
+/// @param maxRepeatMillis the maximum of that interval
+/// @param epochWaitMillis after this time in discovery, a new leader steps down if a server that elected it is
+/// looking again. With -1 it waits for `initLimit`
+/// @param epoch the maximum number of txns in an epoch
+/// @param syncs the limits for synchronizing learners
 public record PeerLimits(
         int connectTicks,
         int minRepeatMillis,
@@ -16,7 +16,7 @@ public record PeerLimits(
         int epochWaitMillis,
         EpochLimits epoch,
         SyncLimits syncs) {
-    /// ZooKeeper's.
+    /// ZooKeeper's defaults.
     public static final PeerLimits DEFAULT =
             new PeerLimits(0, 200, 60_000, -1, EpochLimits.DEFAULT, SyncLimits.DEFAULT);
 

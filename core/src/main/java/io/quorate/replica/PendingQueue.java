@@ -7,19 +7,19 @@ import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What waits for its turn on a connection. Very many connections are idle or wait for one thing at a time: that one
-/// takes no memory beside this object. The room for more is returned once a large burst has been worked off; an
-/// {@link ArrayDeque} alone would keep it for as long as the connection lives.
+/// A memory-saving queue for one connection. Most connections have at most one pending element, which is stored
+/// in a field. The deque for further elements is released after a large burst; a plain {@link ArrayDeque} would
+/// keep its capacity for the lifetime of the connection.
 public final class PendingQueue<E> extends AbstractQueue<E> {
-    /// An empty one keeps room for no more than this.
+    /// An empty queue releases its deque if the deque has held more elements than this.
     static final int KEPT = 64;
 
     private @Nullable E first;
 
-    /// What waits behind the first; null until two have waited together.
+    /// The elements after the first; null until the queue has held two elements at once.
     private @Nullable ArrayDeque<E> others;
 
-    /// How many others there have been at a time since their room was made.
+    /// The largest size of `others` since it was allocated.
     private int most;
 
     @Override
@@ -68,7 +68,7 @@ public final class PendingQueue<E> extends AbstractQueue<E> {
         return first;
     }
 
-    /// The one that came last; null if nothing waits.
+    /// The newest element, or null if the queue is empty.
     public @Nullable E peekLast() {
         return others == null || others.isEmpty() ? first : others.peekLast();
     }
@@ -92,7 +92,7 @@ public final class PendingQueue<E> extends AbstractQueue<E> {
         return (first == null ? 0 : 1) + (others == null ? 0 : others.size());
     }
 
-    /// Over what waits at this moment.
+    /// Iterates over a copy of the current elements.
     @Override
     public Iterator<E> iterator() {
         List<E> all = new ArrayList<>(size());

@@ -6,13 +6,13 @@ import io.quorate.tree.Tree;
 import java.util.List;
 import java.util.Map;
 
-/// What was found on disk at the start.
+/// The state that was recovered from disk at startup.
 ///
 /// @param tree the newest valid snapshot with the whole log replayed
-/// @param recent the last txns of the log, oldest first, without a hole, ending at the tree's zxid; possibly none
-/// @param mayVote false for an empty directory that was not declared to be a new one
-/// @param replayed how much of the log was behind the snapshot
-/// @param readers what the servers of the ensemble can read, see {@link Effect.SaveReaders}
+/// @param recent the last txns of the log, oldest first, without gaps, ending at the tree's zxid; may be empty
+/// @param mayVote false if the data directory is empty and was not initialized for a new server
+/// @param replayed the amount of log that was replayed after the snapshot
+/// @param peerTxnLimits the maximum txn size of each server; see {@link Effect.SavePeerTxnLimits}
 public record Recovered(
         Tree tree,
         List<LoggedTxn> recent,
@@ -25,12 +25,12 @@ public record Recovered(
         readers = Map.copyOf(readers);
     }
 
-    /// @param bytes of the txns
+    /// @param bytes the total size of the replayed txns
     public record Replayed(long txns, long bytes) {
         public static final Replayed NOTHING = new Replayed(0, 0);
     }
 
-    /// With nothing in the log that the snapshot lacks.
+    /// A state for which no txns were replayed.
     public Recovered(Tree tree, List<LoggedTxn> recent, long acceptedEpoch, long currentEpoch, boolean mayVote) {
         this(tree, recent, acceptedEpoch, currentEpoch, mayVote, Replayed.NOTHING, Map.of());
     }

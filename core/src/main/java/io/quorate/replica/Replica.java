@@ -25,12 +25,12 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// One server of the ensemble: events in, effects out. It is driven by one thread and owns all
+/// One server of the ensemble as a state machine: events in, effects out. It is driven by one thread and owns all
 /// replicated state.
 ///
-/// Standalone is an ensemble of one: the same path, with a quorum of one.
+/// A standalone server runs the same code with a quorum of one.
 public final class Replica {
-    /// With fewer znodes, looking ahead costs more than it saves.
+    /// With fewer znodes, prefetching costs more than it saves.
     private static final int LARGE_TREE = 200_000;
 
     private final ServerContext self;
@@ -38,11 +38,11 @@ public final class Replica {
     private final SnapshotSchedule snapshotPace;
     private Role role;
 
-    /// The zxid of what an operator has sent, until somebody leads with it or without.
+    /// The zxid of a restore whose result is not known yet. It is known when the next epoch is established.
     private @Nullable Zxid restored;
 
-    /// @param startMillis the time of day, since 1970, or later: never one at which this server has
-    /// begun before. The ids of new sessions are made from it
+    /// @param startMillis the current Unix time or later, and different from all earlier starts of this server.
+    /// New session ids are derived from it
     public Replica(Settings settings, Configurations configurations, Recovered recovered, long startMillis) {
         self = new ServerContext(settings, configurations, recovered, startMillis);
         self.election().reads(new PeerTxnLimits(settings.self(), settings.txns(), recovered.readers()));
@@ -55,7 +55,7 @@ public final class Replica {
         role = new Looking(self, pipeline);
     }
 
-    /// Begins to look for a leader. Called once, before the first {@link #step}.
+    /// Starts leader election. Call once, before the first {@link #step}.
     public void start(Event.Tick now, Effects effects) {
         self.collectInto(effects);
         self.timeIs(now.nowNanos(), now.wallMillis());
@@ -65,8 +65,8 @@ public final class Replica {
         self.disk().check();
     }
 
-    /// Looks for what `events`, the next ones to be taken in, are going to need of a tree that no cache of the
-    /// processor holds: together that takes less time than one by one. Changes nothing else.
+    /// Prefetches the znodes that the upcoming `events` need, if the tree is too large for the CPU caches.
+    /// Fetching them together is faster than one at a time. Changes no state.
     public void lookAhead(List<Event> events) {
         Tree tree = self.history().tree();
         if (tree.znodeCount() < LARGE_TREE || !pipeline.isServing()) {
@@ -82,19 +82,19 @@ public final class Replica {
                     case Request.SetData(String path, var data, int version) when path != null -> written.add(path);
                     case Request.Delete(String path, int version) when path != null -> written.add(path);
                     default -> {
-                        // Needs nothing of the tree, or more than one znode.
+                        // The request needs no znode, or several.
                     }
                 }
             }
         }
-        // Only reads ask the tree that clients see. For writes, it is enough that the memory has been fetched.
+        // Writes use the prepared tree, not this one, but they also benefit once the memory is cached.
         read.addAll(written);
         if (read.size() > 1) {
             tree.lookAhead(read);
         }
     }
 
-    /// Takes in one event. What it wants done is added to `effects`, to be carried out in order.
+    /// Processes one event and appends its effects to `effects`. The caller must execute them in order.
     public void step(Event event, Effects effects) {
         self.collectInto(effects);
         takeIn(event);
@@ -111,7 +111,7 @@ public final class Replica {
         }
     }
 
-    /// Whatever the role is: time, clients, the answers of the storage, and the election's messages.
+    /// The processing that is the same in all roles: time, clients, storage completions and election notifications.
     private void takeIn(Event event) {
         History history = self.history();
         switch (event) {
@@ -127,7 +127,7 @@ public final class Replica {
             case Event.NotificationReceived(var from, var notification) -> {
                 hear(from, notification.readsBytes());
                 if (learnsConfig(notification)) {
-                    // Before the vote is counted: this server may have one now, or have lost it.
+                    // Before the vote is counted, as the new configuration may add or remove this server as a voter.
                     become(role.step(event));
                 }
                 if (!(role instanceof Looking looking && looking.isWithdrawn())) {
@@ -147,12 +147,12 @@ public final class Replica {
             case Event.RestoreWanted(var tree) -> restore(tree);
             case Event.FromLearner(var ignored, PeerMessage.LearnerInfo info) -> hear(info.server(), info.readsBytes());
             case Event.OfLink ignored -> {
-                // The role's business.
+                // The role handles it.
             }
         }
     }
 
-    /// A server has said how long a txn it can read, or nothing of it.
+    /// Records the maximum txn size that a server has reported; 0 if it reported none.
     private void hear(ServerId server, int readsBytes) {
         PeerTxnLimits readers = self.election().peerTxnLimits();
         if (readers.heard(server, readsBytes, self.configurations())) {
@@ -171,7 +171,7 @@ public final class Replica {
         }
     }
 
-    /// Once somebody leads again, it shows whose history counts.
+    /// A restore has succeeded if this server leads the next epoch.
     private void tellWhatIsRestored() {
         if (restored != null) {
             String objection = role instanceof Leading ? "" : "the other servers went on with what they had";
@@ -180,8 +180,10 @@ public final class Replica {
         }
     }
 
-    /// While nobody leads, a server that was away hears from the others who belongs to the ensemble
-    /// now. What shows another configuration is in force there: it was committed.
+    /// During an election, adopts a newer configuration from another server's notification. Notifications carry
+    /// only committed configurations.
+    ///
+    /// @return whether the active configuration has changed
     private boolean learnsConfig(ElectionNotification notification) {
         if (!self.election().isSearching() || !self.settings().membership().reconfigurable()) {
             return false;
@@ -190,7 +192,7 @@ public final class Replica {
         if (theirs == null || theirs.version() <= self.config().version()) {
             return false;
         }
-        // They may have been away for long. What this server's own history has replaced must not decide alone.
+        // The sender may be outdated too. If this server's history has a newer configuration, both need a quorum.
         self.membership().proposeWhatWasFound();
         if (!self.membership().activate(theirs)) {
             return false;
@@ -208,18 +210,17 @@ public final class Replica {
         }
     }
 
-    /// When a {@link Event.Tick} is due, in the nanoseconds of its clock; `Long.MAX_VALUE` if nothing
-    /// waits for time.
+    /// When the next {@link Event.Tick} is due, in monotonic nanoseconds; `Long.MAX_VALUE` if no timer is pending.
     public long wakeAtNanos() {
         return Math.min(self.disk().wakeAtNanos(), Math.min(role.wakeAtNanos(), pipeline.wakeAtNanos()));
     }
 
-    /// Whether a write has been waiting for `syncLimit` without any answer of the disk.
+    /// Whether a write is pending and the disk has completed nothing for `syncLimit`.
     public boolean isDiskStalled() {
         return self.disk().isStalled();
     }
 
-    /// The state after everything applied here. Immutable, so any thread may go on reading it.
+    /// The state after all applied txns. It is immutable, so any thread may read it.
     public Tree tree() {
         return self.history().tree();
     }
@@ -255,7 +256,7 @@ public final class Replica {
                 tree.pastDigests());
     }
 
-    /// More than {@link #status()} tells, and at a price: every session and every watch is looked at.
+    /// Lists all sessions and watches. This visits each of them, so it is much more expensive than {@link #status()}.
     public Survey survey() {
         boolean hasLocal = self.settings().service().newSessions() != NewSessions.GLOBAL;
         return new Survey(
@@ -265,7 +266,7 @@ public final class Replica {
                 pipeline.watched());
     }
 
-    /// What a clock says that does not go back, in the time of day.
+    /// Converts the keys from monotonic time to wall-clock time.
     private SortedMap<Long, List<SessionId>> onTheWall(SortedMap<Long, List<SessionId>> expiries) {
         SortedMap<Long, List<SessionId>> shifted = new TreeMap<>();
         expiries.forEach((millis, sessions) -> shifted.put(millis - self.nowMillis() + self.wallMillis(), sessions));

@@ -2,14 +2,14 @@ package io.quorate.replica;
 
 import io.quorate.operation.ReadSettings;
 
-/// How a server is there for its clients.
+/// How a server serves its clients.
 ///
-/// @param leaderServes whether it serves them while it leads
-/// @param linearizableReads whether every read is preceded by a sync of its own
-/// @param watchHistoryBytes what may be kept of changes for watchers that were away; 0: nothing
-/// @param newSessions what the sessions are that begin here
-/// @param readOnlyMode whether clients that are content to read are served while there is no leader
-/// @param reads how much reads may gather
+/// @param leaderServes whether the server accepts clients while it is the leader
+/// @param linearizableReads whether every read is preceded by an implicit sync
+/// @param watchHistoryBytes the memory for recent changes, which are replayed to reconnecting watchers; 0 disables it
+/// @param newSessions whether new sessions are global or local
+/// @param readOnlyMode whether read-only clients are served while there is no leader
+/// @param reads the limits on the size of read responses
 public record ServiceSettings(
         boolean leaderServes,
         boolean linearizableReads,
@@ -22,7 +22,7 @@ public record ServiceSettings(
     public static final ServiceSettings DEFAULT =
             new ServiceSettings(true, false, USUAL_WATCH_HISTORY_BYTES, NewSessions.GLOBAL, false);
 
-    /// Reads may gather as much as they like.
+    /// Without limits on read responses.
     public ServiceSettings(
             boolean leaderServes,
             boolean linearizableReads,

@@ -5,12 +5,12 @@ import io.quorate.model.ServerId;
 import io.quorate.operation.WriteSettings;
 import io.quorate.zab.election.TxnLimits;
 
-/// What a replica is told at construction and never changes.
+/// The immutable settings of a replica.
 ///
-/// @param snapshots what is logged between two of them, at most; how much exactly is drawn from `seed`
-/// @param txnCacheBytes the most that the `recentTxns` kept for learners may take
-/// @param txns how long they may be
-/// @param seed for the choices that should differ between servers, such as when to take a snapshot
+/// @param snapshots the maximum amount of log between two snapshots; the exact amount is randomized with `seed`
+/// @param txnCacheBytes the maximum size of the `recentTxns` that are cached for learners
+/// @param txns the size limits of txns
+/// @param seed for random choices that should differ between servers, such as when to take a snapshot
 public record Settings(
         ServerId self,
         boolean standalone,
@@ -32,7 +32,7 @@ public record Settings(
         long seed) {
     public static final long MIN_TXN_CACHE_BYTES = 8L << 20;
 
-    /// Where all servers read the same, with the smallest cache.
+    /// Uses the same txn size limit for all servers, and the minimum txn cache.
     public Settings(
             ServerId self,
             boolean standalone,
@@ -72,7 +72,7 @@ public record Settings(
                 seed);
     }
 
-    /// The longest txn that this server proposes, whatever the others read.
+    /// The maximum size of a txn that this server proposes. The limits of other servers may be lower.
     public int maxTxnBytes() {
         return txns.proposedBytes();
     }

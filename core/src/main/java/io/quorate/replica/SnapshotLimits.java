@@ -1,19 +1,19 @@
 package io.quorate.replica;
 
-/// After how much that is logged a server wants another snapshot, at most: whichever is reached first.
+/// The maximum amount of log between two snapshots. The limit that is reached first applies.
 ///
-/// @param txns at least 2. With the {@linkplain #USUAL_TXNS usual number}, a large tree may take more: a snapshot of it
-/// costs more, and a start takes so long to read it that the replay of those txns hardly shows
-/// @param bytes of txns; 0 for no limit
+/// @param txns at least 2. The {@linkplain #USUAL_TXNS default} is raised for a large tree: its snapshots are
+/// expensive to write, and loading one takes much longer than replaying the txns
+/// @param bytes the total size of the txns; 0 for no limit
 public record SnapshotLimits(int txns, long bytes) {
-    /// If an operator says nothing else.
+    /// The default for `txns`.
     public static final int USUAL_TXNS = 100_000;
 
     /// A start replays a txn in the time in which it reads about seven znodes, so the replay takes less than a
     /// quarter of the time for the snapshot.
     private static final int ZNODES_PER_TXN = 30;
 
-    /// By the number of txns alone.
+    /// A limit on the number of txns only.
     public static SnapshotLimits txns(int txns) {
         return new SnapshotLimits(txns, 0);
     }

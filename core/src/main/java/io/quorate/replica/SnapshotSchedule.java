@@ -3,16 +3,15 @@ package io.quorate.replica;
 import io.quorate.model.Zxid;
 import java.util.SplittableRandom;
 
-/// When to take the next snapshot: after a random number of txns between half of the limit and all of
-/// it, or of bytes likewise, whichever comes first. So the servers of an ensemble do not all write at
-/// the same time. Both are drawn anew for each snapshot. What a start had to replay counts as well:
-/// otherwise a server that is started again and again would never take one, and would have more to
-/// replay each time.
+/// Decides when to take the next snapshot: after a random number of txns or bytes, between half of the limit and
+/// the limit. The thresholds are drawn again for each snapshot, so that the servers of an ensemble do not all
+/// write at once. Txns replayed at startup count too; otherwise a server that restarts often would never take a
+/// snapshot.
 ///
-/// Where many txns go to a large tree, one snapshot would follow the other. So each is followed by a
-/// rest, in proportion to the time that it took.
+/// Each snapshot is followed by a pause proportional to its duration. Without it, a large tree under heavy write
+/// load would be snapshotted continuously.
 final class SnapshotSchedule {
-    /// How many times as long as a snapshot the rest takes.
+    /// The pause after a snapshot, as a multiple of the snapshot's duration.
     private static final int REST = 3;
 
     private final SnapshotLimits limits;
@@ -24,7 +23,7 @@ final class SnapshotSchedule {
     private long begunAtNanos;
     private long restsUntilNanos = Long.MIN_VALUE;
 
-    /// @param znodes of the tree at the start
+    /// @param znodes the number of znodes at startup
     SnapshotSchedule(SnapshotLimits limits, int znodes, Recovered.Replayed replayed, SplittableRandom random) {
         this.limits = limits;
         this.random = random;
@@ -32,10 +31,10 @@ final class SnapshotSchedule {
         txnsLeft -= replayed.txns();
     }
 
-    /// Called after every step; counts the steps in which the state moved on, and the txns they applied if they are of
-    /// one epoch.
+    /// Called after every step. Counts the txns applied since the last call; a change of epoch counts as one txn.
+    /// If the result is true, the caller must take a snapshot.
     ///
-    /// @param loggedBytes of all txns logged since the start
+    /// @param loggedBytes the total size of all txns logged since startup
     boolean isDue(Zxid zxid, int znodes, long loggedBytes, long nowNanos) {
         if (!zxid.equals(seen)) {
             txnsLeft -= seen.epoch() == zxid.epoch() ? zxid.value() - seen.value() : 1;

@@ -10,16 +10,16 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// An immutable summary of a replica, for people and monitors.
+/// An immutable summary of a replica, for operators and monitoring.
 ///
-/// @param phase the part of the protocol: `election`, `discovery`, `synchronization` or `broadcast`
-/// @param serving whether clients are served by a server that has a leader, or is one
-/// @param readOnly whether only clients are served that are content to read, as there is no leader
-/// @param leader null while looking, and at an observer that follows a follower
-/// @param master whom an observer follows, be it the leader or a follower; null for all others
+/// @param phase the Zab phase: `election`, `discovery`, `synchronization` or `broadcast`
+/// @param serving whether the server serves clients as a leader or learner
+/// @param readOnly whether the server has no leader and serves only read-only clients
+/// @param leader null while looking, and on an observer that is connected to an observer master
+/// @param master the leader or follower that this observer is connected to; null on other servers
 /// @param epoch the current epoch
-/// @param config the configuration in force
-/// @param pastDigests what the tree added up to after certain txns
+/// @param config the active configuration
+/// @param pastDigests the tree's digests after selected txns
 public record Status(
         ServerState state,
         String phase,
@@ -35,12 +35,12 @@ public record Status(
         int outstandingProposals,
         EnsembleConfig config,
         PastDigests pastDigests) {
-    /// The configuration in force as clients see it.
+    /// The active configuration as clients see it.
     public String configText() {
         return config.text();
     }
 
-    /// What the tree added up to after certain txns, oldest first.
+    /// The tree's digests after selected txns, oldest first.
     public List<DigestAt> digests() {
         return pastDigests.list();
     }
@@ -55,12 +55,12 @@ public record Status(
         return config.isObserver(server);
     }
 
-    /// Who is connected to a leader, or to a follower that serves observers, and, of these, how many of each kind are
-    /// in step.
+    /// The learners of a leader or observer master. All components except `connected` count only synchronized
+    /// learners.
     ///
-    /// @param followers with a vote
-    /// @param nonVoting followers that have no vote, or not yet
-    /// @param observing the observers by their links
+    /// @param followers the number of voting followers
+    /// @param nonVoting the number of followers that are not voters, or not yet
+    /// @param observing the observers, by link
     public record Learners(int connected, int followers, int nonVoting, Map<LinkId, ServerId> observing) {
         public static final Learners NONE = new Learners(0, 0, 0, Map.of());
 
@@ -72,18 +72,18 @@ public record Status(
             return observing.size();
         }
 
-        /// How many are being brought into step.
+        /// The number of learners that are still synchronizing.
         public int pending() {
             return connected - followers - nonVoting - observers();
         }
     }
 
-    /// What the tree and the tables hold.
+    /// Counts of znodes, watches, sessions and connections.
     ///
-    /// @param sessions those that every server knows
-    /// @param localSessions those that only this one knows
-    /// @param watchers how many connections have a watch
-    /// @param watchedPaths how many paths have one
+    /// @param sessions the number of global sessions
+    /// @param localSessions the number of sessions that only this server knows
+    /// @param watchers the number of connections with a watch
+    /// @param watchedPaths the number of paths with a watch
     public record Counts(
             int znodes,
             int watches,

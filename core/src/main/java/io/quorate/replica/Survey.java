@@ -8,26 +8,25 @@ import java.util.Map;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
-/// All that a server knows of its sessions and watches at one moment, for people who ask. Immutable.
+/// An immutable view of a server's sessions and watches, for admin commands.
 ///
-/// @param tree who owns which ephemeral znodes, and every session that all servers know
-/// @param expiries when those sessions end unless they are heard of again, in milliseconds since 1970; null where
-///     another server looks after them
-/// @param localExpiries the same of the sessions that only this server knows; null where there can be none
-/// @param watches in no particular order, each pair of session and path once
+/// @param tree contains the global sessions and their ephemeral znodes
+/// @param expiries the global sessions by expiry time, in Unix milliseconds; null unless this server is the leader
+/// @param localExpiries the local sessions by expiry time; null if local sessions are disabled
+/// @param watches each pair of session and watched path once, in no particular order
 public record Survey(
         Tree tree,
         @Nullable SortedMap<Long, List<SessionId>> expiries,
         @Nullable SortedMap<Long, List<SessionId>> localExpiries,
         List<Watch> watches) {
-    /// The sessions that all servers know with their timeouts in milliseconds, in ascending order.
+    /// The timeout of each global session in milliseconds, ordered by session id.
     public Map<SessionId, Integer> timeouts() {
         Map<SessionId, Integer> timeouts = new LinkedHashMap<>();
         tree.sessions().forEach(session -> timeouts.put(session.getKey(), session.getValue()));
         return timeouts;
     }
 
-    /// The paths of the ephemeral znodes of each session that has some, in ascending order.
+    /// The ephemeral paths of each session that owns any, in ascending order.
     public Map<SessionId, List<String>> ephemerals() {
         Map<SessionId, List<String>> ephemerals = new LinkedHashMap<>();
         tree.ephemeralOwners()
@@ -35,6 +34,6 @@ public record Survey(
         return ephemerals;
     }
 
-    /// Some watch on `path`, of a client that is connected here.
+    /// A watch of any type on `path`, set by a client of this server.
     public record Watch(SessionId session, String path) {}
 }

@@ -1,15 +1,15 @@
 package io.quorate.replica;
 
-/// How much a leader does at a time to bring learners to its history.
+/// The leader's limits for synchronizing learners.
 ///
-/// @param snapshotsOnly whether every learner is sent the whole state, whatever it has
-/// @param snapshots how many learners are sent the whole state at a time
-/// @param differences how many are sent what they miss
-/// @param recentBytes how much of the history is kept in memory for them, if that is more than `commitLogCount` txns
-/// @param logFactor how many times as long as a snapshot txns from the log files may be; negative if none are
-/// to be sent
+/// @param snapshotsOnly whether every learner gets a snapshot, regardless of its last zxid
+/// @param snapshots the maximum number of concurrent SNAP synchronizations
+/// @param differences the maximum number of concurrent DIFF and TRUNC synchronizations
+/// @param recentBytes the size of the txn cache for learners; at least `commitLogCount` txns are kept
+/// @param logFactor the maximum size of the txns sent from log files, as a multiple of the snapshot size; a
+/// negative value disables sending from log files
 public record SyncLimits(boolean snapshotsOnly, int snapshots, int differences, long recentBytes, double logFactor) {
-    /// ZooKeeper's, apart from the last: whatever is shorter than a snapshot is worth it.
+    /// ZooKeeper's defaults, except `logFactor`: txns are sent whenever they are smaller than a snapshot.
     public static final SyncLimits DEFAULT = new SyncLimits(false, 10, 100, 8L << 20, 1);
 
     /// With the default limits for txns from memory and from log files.

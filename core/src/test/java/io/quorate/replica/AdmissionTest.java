@@ -24,8 +24,7 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/// What is done for clients only once they have proved who they are, or not at all. Three servers, of
-/// which 3 leads.
+/// Authentication and ACL checks, in an ensemble of three that server 3 leads.
 class AdmissionTest {
     private static final Request.Auth ALICE = new Request.Auth(0, "digest", "alice:pw".getBytes(UTF_8));
 
@@ -76,7 +75,7 @@ class AdmissionTest {
         return new Request.Create(OpCode.CREATE, path, null, acl, 0, 0);
     }
 
-    // ---- who must prove something
+    // ---- required authentication
 
     @Test
     void withoutProofTheFirstRequestIsTheLast() {
@@ -184,11 +183,11 @@ class AdmissionTest {
 
         assertThat(tokens).hasSize(1);
         assertThat(client.isConnected()).isFalse();
-        // The answer finds nobody.
+        // The result arrives after the connection was closed.
         judge(new Negotiation.Proved(null, "alice"));
     }
 
-    // ---- who wants another ensemble
+    // ---- the ensemble scheme
 
     @Test
     void whoWantsAnotherEnsembleIsSentOnWithoutAWord() {
@@ -206,7 +205,7 @@ class AdmissionTest {
         assertThat(hangUps).containsExactly(HangUpReason.WRONG_ENSEMBLE);
     }
 
-    // ---- who may change the top
+    // ---- a closed root
 
     @Test
     void aTreeThatBeginsClosedIsClosedBeforeTheFirstClientComes() {
@@ -331,7 +330,7 @@ class AdmissionTest {
         assertThat(errorOf(owner, new Request.SetAcl("/mine", Acl.READ_ONLY, -1)))
                 .isEqualTo(ErrorCode.OK);
         owner.heard.clear();
-        // By the tree of the follower, which lags behind, nobody may write.
+        // In the follower's tree, the znode is read-only.
         owner.send(create("/first", Acl.OPEN));
         owner.send(new Request.SetData("/mine", null, -1));
 

@@ -6,8 +6,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/// What clients change is told for the audit log by the server that they asked, once, and whether they wait for the
-/// answer or not.
+/// The client's server reports each write once for the audit log, even if the client disconnects before the reply.
 final class AuditReporterTest {
     private final TestEnsemble ensemble = new TestEnsemble(3, new Random(17));
 

@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/// A server alone that looks every second; containers and znodes with a TTL come and go.
+/// A standalone server that scans for empty containers and expired TTL znodes every second.
 class ContainerCleanerTest {
     private static final int LOOK_MILLIS = 1000;
 
-    /// Until a look has surely come and has had its effect.
+    /// Long enough for one scan and its deletions.
     private static final int ONE_LOOK = LOOK_MILLIS + 200;
 
     private final TestEnsemble alone = new TestEnsemble(1, new Random(1));
@@ -58,7 +58,7 @@ class ContainerCleanerTest {
         return alone.server(1).running().tree().find(path) != null;
     }
 
-    /// Time passes, with signs of life of the client.
+    /// Advances time while the client keeps its session alive.
     private void pass(int millis) {
         for (int passed = 0; passed < millis; passed += 100) {
             client.ping();

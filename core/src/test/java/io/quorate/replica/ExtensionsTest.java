@@ -14,8 +14,7 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// Extension operations are there where the operator wants them, and as txns only under a leader that makes them: the
-/// third server leads.
+/// Extension operations exist only if enabled, and extension writes only if the leader supports them. Server 3 leads.
 class ExtensionsTest {
     private static final WriteSettings WITH = new WriteSettings(false, false, true);
     private static final Request REMOVE = new Request.RemoveRecursive("/t", -1);
@@ -122,7 +121,7 @@ class ExtensionsTest {
         assertThat(hungUp).isFalse();
     }
 
-    /// Such a leader might be a ZooKeeper, which would not answer at all.
+    /// Such a leader might run ZooKeeper, which would never reply.
     @Test
     void underALeaderWithoutThemOnlyReadsAreLeft() {
         started(1, 2);
@@ -137,7 +136,7 @@ class ExtensionsTest {
         assertThat(hungUp).isTrue();
     }
 
-    /// The two services do not agree on how a part says that it has failed.
+    /// ZooKeeper and ClickHouse Keeper encode a failed part of a multi-read differently.
     @Test
     void aConnectionThatHasReadTheFlagsIsToldOfReadsInOtherWords() {
         started(1, 2, 3);
@@ -183,7 +182,7 @@ class ExtensionsTest {
                         20))
                 .isTrue();
         assertThat(flags(connected(1))).containsExactly(0b1111_1111, 0b1111_0110);
-        // It comes back with another configuration.
+        // Server 3 restarts with extensions enabled.
         ensemble.writes = WITH;
         ensemble.start(3);
         assertThat(ensemble.runUntil(ensemble::allServe, 20)).isTrue();

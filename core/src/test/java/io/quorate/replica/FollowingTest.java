@@ -22,7 +22,7 @@ import java.util.OptionalLong;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/// One follower, and a leader that is played by the test.
+/// One follower; the test acts as its leader.
 final class FollowingTest {
     private static final Zxid START = Zxid.startOf(1);
     private static final SessionId SESSION = new SessionId(0x300000000000001L);
@@ -95,7 +95,7 @@ final class FollowingTest {
                         && sentence.toString().contains("40-bit counters"));
     }
 
-    /// It cannot tell the epoch of such a zxid, so it must not promise, log or acknowledge any.
+    /// The follower cannot extract the epoch from such a zxid, so it must not accept, log or acknowledge anything.
     @Test
     void aLeaderWithLongCountersIsNotFollowed() {
         LinkId link = follow();
@@ -128,7 +128,7 @@ final class FollowingTest {
         return TxnCodec.seal(header, new Txn.CreateSession(TIMEOUT_MILLIS), null);
     }
 
-    /// However long a difference is, no more of it is in memory than the disk still lacks.
+    /// Only the unflushed part of a DIFF stays in memory, however long the DIFF is.
     @Test
     void whatWasMissedIsAppliedWhileMoreIsComing() {
         LinkId link = promise();
@@ -158,7 +158,7 @@ final class FollowingTest {
         assertThat(effects).contains(new Effect.DropLink(link));
     }
 
-    /// Such a leader hangs up on servers that do not know long counters. Its vote shows that it has them.
+    /// Such a leader disconnects servers that do not support 40-bit counters. Its vote reveals that it uses them.
     @Test
     void whoIsRefusedForLongCountersSaysSo() {
         LinkId link = follow(new Vote(new ServerId(3), new Zxid((6L << 40) + 12), 1, 6));
@@ -167,8 +167,8 @@ final class FollowingTest {
         assertThat(isToldOfLongCounters()).isTrue();
     }
 
-    /// Apache's leaders ping a follower while it is being synchronised, and hang up on one that says anything but that
-    /// it has adopted what it was sent.
+    /// ZooKeeper's leader pings during synchronization, but closes the link if it then receives anything other
+    /// than the ACK of NEWLEADER.
     @Test
     void onlyWhoIsUpToDateAnswersPings() {
         LinkId link = follow();
@@ -200,7 +200,7 @@ final class FollowingTest {
         assertThat(effects).anyMatch(Effect.Notify.class::isInstance);
     }
 
-    /// The session may have gone on elsewhere in between, and what it says here would come too late.
+    /// The session may have moved to another server between the two revalidations.
     @Test
     void aClientThatComesBackWaitsForTheAnswerToItsOwnQuestion() {
         LinkId link = followInStep();
@@ -217,7 +217,7 @@ final class FollowingTest {
         assertThat(welcomed()).containsExactly(second);
     }
 
-    /// It was made at another server, and the client has come here faster than the txn.
+    /// Another server created the session, and the client arrives here before the txn does.
     @Test
     void theBeginningOfASessionIsNoAnswerToAClientThatWantsToGoOnWithIt() {
         LinkId link = followInStep();
@@ -236,7 +236,7 @@ final class FollowingTest {
         assertThat(welcomed()).containsExactly(client);
     }
 
-    /// The leader says first that the session may go on at the observer. By then its client has come here.
+    /// The leader answers the observer's revalidation first. By then the client has reconnected to this server.
     @Test
     void aClientThatHasComeFromAnObserverIsNotSentAwayByTheAnswerToTheObserver() {
         LinkId link = followInStep();

@@ -13,8 +13,8 @@ import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// While clients have left too much unread, reads that may gather much wait, and their clients' later requests with
-/// them. Whoever asks for anything else notices nothing.
+/// While response memory is exhausted, large reads and later requests of the same client are deferred. Other
+/// clients are not affected.
 final class LargeReadThrottleTest {
     private static final Request LISTING =
             new Request.Multi(OpCode.MULTI_READ, List.of(new Request.Watchable(OpCode.GET_CHILDREN, "/", false)));

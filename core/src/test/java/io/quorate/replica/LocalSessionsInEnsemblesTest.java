@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Three servers, of which the third leads; a test says at which one its client is.
+/// Local sessions in an ensemble of three that server 3 leads.
 class LocalSessionsInEnsemblesTest {
     private static final long FOLLOWER = 1;
     private static final long OTHER = 2;
@@ -245,8 +245,7 @@ class LocalSessionsInEnsemblesTest {
         assertThat(client.expired).isOne();
     }
 
-    /// The leader cannot tell a session of which only another server knows from one that is over, except by
-    /// remembering.
+    /// The leader must remember closed sessions to distinguish them from local sessions of other servers.
     @Test
     void whatAnUpgradedSessionAskedIsRefusedOnceItIsOver() {
         begin(NewSessions.UPGRADABLE);

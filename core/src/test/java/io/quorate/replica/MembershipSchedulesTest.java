@@ -24,9 +24,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Servers join, leave, get and lose their votes, and hand over, while clients write and servers crash and lose one
-/// another, as a seed decides. Afterwards the members of the last configuration agree on it, and hold all that was
-/// acknowledged.
+/// Random schedules of reconfigurations, writes, crashes and partitions. In the end, the members of the last
+/// configuration agree on it and have all acknowledged writes.
 class MembershipSchedulesTest {
     private static final int POOL = 6;
     private static final int MOST_VOTERS = 5;
@@ -54,7 +53,7 @@ class MembershipSchedulesTest {
                 .hasEntrySatisfying("observed", count -> assertThat(count).isGreaterThan(seeds / 4));
     }
 
-    /// One ensemble, from its first three servers to its last configuration.
+    /// One schedule, from the initial configuration to the last.
     private static final class Life {
         private final int seed;
         private final Map<String, Integer> seen;
@@ -162,7 +161,7 @@ class MembershipSchedulesTest {
             clients.stream().filter(TestClient::isConnected).forEach(client -> client.lostWith(ensemble.server(id)));
         }
 
-        /// Whoever takes over a whole state must not wake up with it and without the configuration that belongs to it.
+        /// A server that installs a snapshot must have saved the snapshot's configuration first.
         private void noteState(TestEnsemble.Server server) {
             Tree base = server.disk.base();
             if (base.equals(bases.put(server.id.value(), base))) {
@@ -179,7 +178,7 @@ class MembershipSchedulesTest {
             }
         }
 
-        /// A version is that of one configuration, wherever it is in force, and none goes back.
+        /// Checks that a version identifies the same configuration on all servers, and tracks the newest one.
         private void note() {
             for (TestEnsemble.Server server : ensemble.servers.values()) {
                 noteState(server);

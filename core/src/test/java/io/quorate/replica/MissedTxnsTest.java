@@ -13,7 +13,7 @@ import java.util.OptionalLong;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/// A follower that was away for longer than the leader's memory reaches back.
+/// A follower that has missed more txns than the leader's txn cache holds.
 class MissedTxnsTest {
     private static final int MISSED = 40;
 
@@ -184,7 +184,7 @@ class MissedTxnsTest {
         return ensemble.server(id).running().tree().zxid();
     }
 
-    /// In what way the leader brought it into step at last.
+    /// The leader's description of the follower's last synchronization.
     private String how() {
         String line = ensemble.trace.stream()
                 .filter(each -> each.contains("Synchronised[learner=" + away + ","))

@@ -12,7 +12,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 class ObserverMasterChoiceTest {
-    /// Who is asked if the last server leads.
+    /// The masters that an observer tries, in order, if the last server leads.
     private static List<ServerId> turns(int servers, int count) {
         EnsembleConfig config = new TestEnsemble(servers, new Random(1)).config;
         var masters = new ObserverMasterChoice(new SplittableRandom(1));
@@ -23,8 +23,8 @@ class ObserverMasterChoiceTest {
         return turns;
     }
 
-    /// No follower serves observers before the leader has its quorum, and that may wait for this very observer: by a
-    /// change that it has missed it may have a vote.
+    /// No follower serves observers until the leader has a quorum. The quorum may need this observer, if a missed
+    /// reconfiguration made it a voter.
     @Test
     void theLeaderHasItsTurnWhenNoFollowerWasOfUse() {
         List<ServerId> turns = turns(3, 6);

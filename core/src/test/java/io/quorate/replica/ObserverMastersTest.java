@@ -16,7 +16,7 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// Observers that follow followers, in whole ensembles.
+/// Ensembles in which observers connect to followers.
 class ObserverMastersTest {
     private static final String LINES = """
             server.1=h1:2881:3881
@@ -125,7 +125,7 @@ class ObserverMastersTest {
         TestClient client = connected("c", 4);
         int written = 0;
         for (long next : new long[] {masterOf(4), 4, 5, leader(), 5, masterOf(5), 4}) {
-            // A server that is behind what the client has seen would not let it in.
+            // A server rejects a client that has seen a newer zxid.
             assertThat(ensemble.runUntil(this::areAlike, 5)).isTrue();
             client.connect(ensemble.server(next));
             assertThat(ensemble.runUntil(() -> hasHandshakes(client), 5)).isTrue();
@@ -146,7 +146,7 @@ class ObserverMastersTest {
                 server.4=h4:2881:3881:observer
                 server.5=h5:2881:3881:observer
                 """, 1);
-        // One follower, so both observers are its.
+        // There is only one follower, so both observers connect to it.
         assertThat(masterOf(4)).isEqualTo(masterOf(5));
         TestClient client = connected("c", 4);
         TestClient shadow = new TestClient("shadow");
@@ -161,8 +161,8 @@ class ObserverMastersTest {
         assertThat(ensemble.server(4).running().tree().find("/late")).isNull();
     }
 
-    /// A session that only the first observer knows is wanted at another, in vain. Meanwhile its master keeps what it
-    /// writes, but not its syncs.
+    /// A client tries in vain to resume the first observer's local session on another observer. Meanwhile the
+    /// master holds back the session's writes, but not its syncs.
     @Test
     void aSyncIsAnsweredAlsoWhenItIsDoneBeforeAnEarlierWrite() throws MalformedConfigException {
         for (int seed = 0; seed < 50; seed++) {
@@ -200,15 +200,13 @@ class ObserverMastersTest {
         assertThat(client.expired).isZero();
     }
 
-    // ----
-
     private static List<ServerMessage> handshakes(TestClient client) {
         return client.heard.stream()
                 .filter(ServerMessage.Handshake.class::isInstance)
                 .toList();
     }
 
-    /// One for each time that the client has connected.
+    /// Whether each of the client's connect requests has been answered.
     private static boolean hasHandshakes(TestClient client) {
         return handshakes(client).size() == client.connects;
     }

@@ -14,7 +14,7 @@ import io.quorate.zab.quorum.MalformedConfigException;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/// Servers without a vote, and servers whose votes weigh differently, in whole ensembles.
+/// Ensembles with observers, groups and weights.
 class ObserversTest {
     private TestEnsemble ensemble = new TestEnsemble(3, new Random(7));
 
@@ -97,7 +97,8 @@ class ObserversTest {
         }
     }
 
-    /// As who had a vote, began to lead and died, and has none now. It could follow nobody else.
+    /// For example, a former voter that crashed while it started an epoch. It could not follow a leader of a
+    /// lower epoch.
     @Test
     void theLeaderGivesWayToAnObserverThatHasPromisedALaterEpoch() throws MalformedConfigException {
         begin("""
@@ -156,7 +157,7 @@ class ObserversTest {
                 group.3=7:8:9
                 """);
         settle();
-        // Two of each of two groups are a quorum, though they are only four of nine.
+        // Two servers in each of two groups form a quorum, although they are only four of nine.
         for (long down : new long[] {3, 6, 7, 8, 9}) {
             ensemble.crash(down);
         }
@@ -183,8 +184,6 @@ class ObserversTest {
         ensemble.crash(3);
         assertThat(ensemble.runUntil(() -> leader() == 2, 60)).isTrue();
     }
-
-    // ----
 
     private void begin(String lines) throws MalformedConfigException {
         EnsembleConfig config = ConfigLines.parse(lines);

@@ -11,7 +11,7 @@ import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// Two servers, and something outside that tells one of them whether it may go on alone.
+/// Two servers and an oracle that may permit one of them to continue alone.
 class OracleTest {
     private TestEnsemble ensemble = new TestEnsemble(2, new Random(5));
     private final TestClient client = new TestClient("c");
@@ -127,7 +127,7 @@ class OracleTest {
         for (long id = 1; id <= 2; id++) {
             ensemble.start(id);
         }
-        // The ensemble of the test fails if two servers lead in one epoch.
+        // TestEnsemble fails if two servers lead in the same epoch.
         ensemble.run(5_000);
         tell(false, false);
         ensemble.heal();
@@ -145,8 +145,6 @@ class OracleTest {
         ensemble.run(5_000);
         assertThat(ensemble.leader()).isNull();
     }
-
-    // ----
 
     private void tell(boolean... mayGoOnAlone) {
         for (int i = 0; i < mayGoOnAlone.length; i++) {

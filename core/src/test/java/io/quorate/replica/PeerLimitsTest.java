@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// What a leader does for its learners at a time, and how long it waits for them.
+/// The leader's limits on concurrent synchronizations, and its timeouts for learners.
 class PeerLimitsTest {
     private TestEnsemble ensemble = new TestEnsemble(3, new Random(7));
 

@@ -21,16 +21,16 @@ import java.util.Objects;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/// No txn is proposed that a server of the ensemble could not read. Here, a ZooKeeper is a server that does not
-/// say what it reads.
+/// No txn is proposed that exceeds the size limit of any server. A server that reports no limit stands in for
+/// ZooKeeper.
 class PeerTxnLimitsTest {
     private static final int USUAL = 10_000;
     private static final int LARGE = 40_000;
 
-    /// `jute.maxbuffer` is in the file, of which ZooKeeper's servers take no notice.
+    /// `jute.maxbuffer` is set in the configuration file, where ZooKeeper ignores it.
     private static final TxnLimits BY_FILE = new TxnLimits(LARGE, LARGE, USUAL);
 
-    /// It is an option of the JVM, which they have as well.
+    /// `jute.maxbuffer` is set as a JVM option, which ZooKeeper also has.
     private static final TxnLimits BY_OPTION = new TxnLimits(LARGE, LARGE, LARGE);
 
     private static final TxnLimits ZOOKEEPER = new TxnLimits(LARGE, 0, LARGE);
@@ -57,7 +57,7 @@ class PeerTxnLimitsTest {
                 .isTrue();
     }
 
-    /// What becomes of a large write whose client is connected to `server`.
+    /// The result of a large write by a client of `server`.
     private ErrorCode write(long server) {
         return ask(server, new Request.SetData("/", new byte[2 * USUAL], -1));
     }
@@ -99,7 +99,7 @@ class PeerTxnLimitsTest {
         assertThat(write(1)).isEqualTo(ErrorCode.OK);
     }
 
-    /// A leader of ZooKeeper's would hang up on whoever forwards it.
+    /// ZooKeeper's leader would close the link to the follower that forwards the request.
     @Test
     void whatALeaderCannotReadIsNotSentThere() {
         start(BY_FILE, BY_FILE, ZOOKEEPER);
@@ -137,7 +137,7 @@ class PeerTxnLimitsTest {
         assertThat(write(2)).isEqualTo(ErrorCode.OK);
     }
 
-    /// Its stack would overflow as soon as it writes a snapshot, and again at each start.
+    /// ZooKeeper's stack would overflow when it writes a snapshot, and again at each start.
     @Test
     void treesGetNoDeeperThanAZooKeeperBears() {
         String deepest = "/a".repeat(1500);
@@ -164,7 +164,7 @@ class PeerTxnLimitsTest {
         assertThat(ask(3, deeper)).isEqualTo(ErrorCode.OK);
     }
 
-    /// A server that is to become a member follows before, and would never be one after a txn that it cannot read.
+    /// A new server follows before it becomes a member. It could never join after a txn that it cannot read.
     @Test
     void whoFollowsCountsBeforeItIsAMember() {
         Configurations members = Configurations.of(TestEnsemble.participants(3));
@@ -181,7 +181,7 @@ class PeerTxnLimitsTest {
         assertThat(readers.silent(members)).isNull();
     }
 
-    /// On its way back to ZooKeeper, say.
+    /// For example, after a rollback to ZooKeeper.
     @Test
     void whoComesBackReadingLessIsHeard() {
         start(BY_FILE, BY_FILE, BY_FILE);

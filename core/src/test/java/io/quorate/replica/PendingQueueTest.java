@@ -39,7 +39,7 @@ final class PendingQueueTest {
         assertThat(connections).allMatch(PendingQueue::isEmpty);
     }
 
-    /// One with room for all of them would have 64 KB.
+    /// A queue that kept its capacity would take 64 KB.
     private static PendingQueue<Integer> afterABurst() {
         PendingQueue<Integer> pending = new PendingQueue<>();
         IntStream.range(0, MANY).forEach(i -> pending.add(i % 100));

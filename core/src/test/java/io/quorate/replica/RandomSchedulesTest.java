@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Clients write while servers crash, restart and lose one another, as a seed decides. Afterwards
-/// everything acknowledged is there, and all servers hold the same.
+/// Random schedules of writes, crashes, restarts and partitions. In the end, all servers have the same state,
+/// with all acknowledged writes.
 class RandomSchedulesTest {
     private static final int SEEDS_PER_TEST = 40;
 
@@ -63,7 +63,7 @@ class RandomSchedulesTest {
             ensemble.step();
             act(ensemble, clients, random);
         }
-        // Notifications that were lost are repeated after a minute at the latest.
+        // Lost notifications are resent within a minute.
         ensemble.heal();
         ensemble.servers.forEach((id, server) -> {
             if (server.replica == null) {
@@ -117,7 +117,7 @@ class RandomSchedulesTest {
         if (what < 2) {
             crash(ensemble, clients, anyone);
         } else if (what < 3) {
-            // The power fails; some come back at once.
+            // A power failure; some servers restart immediately.
             ensemble.servers.keySet().forEach(id -> crash(ensemble, clients, id));
             ensemble.servers.keySet().stream()
                     .filter(_ -> random.nextInt(3) > 0)

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Three servers that have written something; then two of them crash, and the first is left alone.
+/// Three servers commit a write; then servers 2 and 3 crash, and server 1 has no quorum.
 class ReadOnlyTest {
     private static final long LEFT = 1;
     private static final int GRACE_MILLIS = 2000;
@@ -259,7 +259,7 @@ class ReadOnlyTest {
     @Test
     void whatNobodyElseHasIsNoReasonToTurnAClientAwayLater() {
         begin(NewSessions.LOCAL, true);
-        // It has logged what its leader could not commit, not even write down; it shows it while it is alone.
+        // Server 1 logs a txn that the leader neither commits nor flushes, and shows it in read-only mode.
         TestClient writer = connected("w3", 3, false);
         ensemble.isolate(2);
         ensemble.stuckDisks.add(3L);

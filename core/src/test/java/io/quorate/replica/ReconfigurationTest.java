@@ -34,7 +34,7 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// An ensemble whose members change while it runs, one scenario each.
+/// Scenarios of dynamic reconfiguration.
 class ReconfigurationTest {
     private TestEnsemble ensemble = reconfigurable(3, 7);
 
@@ -103,7 +103,7 @@ class ReconfigurationTest {
         create(1, "/without-it");
     }
 
-    /// Server 1 may meet the former leader where the new one is to be, and must not follow it any more.
+    /// Server 1 may reach the former leader at the new leader's address, and must not follow it again.
     @Test
     void whoeverLeavesALeaderForOneThatTakesItsPlaceIsDoneWithItsEpoch() {
         ensemble.startAll();
@@ -166,7 +166,7 @@ class ReconfigurationTest {
         assertThat(error(1, null, "3", null, -1)).isEqualTo(ErrorCode.NO_AUTH);
     }
 
-    /// Whether it is still alive shows only later, and without it the change would hold up everybody for ever.
+    /// Servers without `multiAddress.enabled` could not parse such a configuration.
     @Test
     void severalAddressesAreRefusedWhereTheyAreNotExpected() {
         String two = "server.1=a:1:2|b:1:2;3,server.2=127.0.0.1:2882:3882;2182,server.3=127.0.0.1:2883:3883;2183";
@@ -181,7 +181,8 @@ class ReconfigurationTest {
         assertThat(error(1, null, null, two, -1)).isEqualTo(ErrorCode.OK);
     }
 
-    /// It could follow no leader with such a configuration. If there is a port of this kind already, all can read it.
+    /// An older ZooKeeper could not parse the configuration. If it already has a secure port, all servers can
+    /// parse it.
     @Test
     void aPortForTlsClientsIsRefusedWhileAServerMayBeAnOlderZooKeeper() throws Exception {
         String line = "server.2=127.0.0.1:2882:3882;2182;2282";
@@ -212,7 +213,7 @@ class ReconfigurationTest {
         return ensemble;
     }
 
-    /// Where reconfigurations are enabled, too: nobody else is to hear of a list.
+    /// This also holds if reconfiguration is enabled.
     @Test
     void aServerAloneKeepsNoConfiguration() {
         ensemble = reconfigurable(1, 3);
@@ -257,8 +258,8 @@ class ReconfigurationTest {
         sameEverywhere(1, 2, 3, 4);
     }
 
-    /// What NEWLEADER tells may be a configuration that is only proposed. Whoever went by it would
-    /// tell others of it, in elections, as of one in force.
+    /// NEWLEADER may carry a configuration that is only proposed. A server that activated it would advertise it
+    /// as committed in elections.
     @Test
     void aServerThatIsBroughtIntoStepDuringAChangeWaitsForItsCommit() {
         ensemble.startAll();
@@ -279,8 +280,8 @@ class ReconfigurationTest {
         sameEverywhere(1, 2, 3);
     }
 
-    /// The new configuration is on some disks only when its leader is lost: whoever leads next
-    /// either has it, and ends what was begun, or does not, and nobody remembers it.
+    /// The leader crashes when only some servers have logged the reconfiguration. The next leader either has it
+    /// and commits it, or does not have it, and all servers discard it.
     @Test
     void aChangeThatItsLeaderDidNotFinishIsFinishedOrForgotten() {
         for (int seed = 1; seed <= 30; seed++) {
@@ -303,7 +304,7 @@ class ReconfigurationTest {
         }
     }
 
-    /// The server that joins does not know yet that its vote is needed, and is in a later round.
+    /// The joining server does not know yet that its vote is needed, and is in a later round.
     @Test
     void whoIsAboutToGetAVoteHelpsToElectTheLeaderWhoKnows() {
         for (int seed = 1; seed <= 20; seed++) {
@@ -325,8 +326,8 @@ class ReconfigurationTest {
         }
     }
 
-    /// The only voter is about to get a second one, which has written down more when the power
-    /// fails. Nothing of that can be committed, since nothing ever was without the first.
+    /// The only voter is adding a second one, which has logged more txns when the power fails. These txns cannot
+    /// be committed, because every quorum includes the first voter.
     @Test
     void whatTheOnlyVoterDoesNotHoldIsGivenUp() {
         for (int seed = 1; seed <= 20; seed++) {
@@ -357,8 +358,8 @@ class ReconfigurationTest {
         }
     }
 
-    /// It once decided alone, and has been removed since. Its operator gives it a new file, and then it
-    /// hears of that time, from somebody who was away for longer. Its own history knows better.
+    /// Server 2 was once the only voter and was removed later. It restarts with a new configuration file, and an
+    /// outdated server sends it that old configuration. Its own history contains a newer one.
     @Test
     void whatItsHistoryHasReplacedLetsNobodyLeadAlone() {
         ensemble = reconfigurable(1, 5);
@@ -389,9 +390,8 @@ class ReconfigurationTest {
         assertThat(leader()).isEqualTo(1);
     }
 
-    /// The files of a configuration are written before the txn that proposes it. If nothing
-    /// followed, this server has agreed to nothing; as a leader it would put in force what is in no
-    /// history.
+    /// The configuration files are written before the reconfig txn. Without the txn, this server has acknowledged
+    /// nothing, and as a leader it must not activate a configuration that is in no history.
     @Test
     void aChangeWhoseTxnNeverCameIsForgottenAtTheNextStart() {
         ensemble.startAll();
@@ -414,7 +414,7 @@ class ReconfigurationTest {
         sameEverywhere(1, 2, 3);
     }
 
-    /// The learner has put the change in force, and the power failed before the leader had done so on its own disk.
+    /// The learner has activated the configuration, and the power failed before the leader had saved it as active.
     @Test
     void aLeaderTakesInWhoeverKnowsAChangeThatItKnowsAsProposed() {
         ServerId leader = new ServerId(3);
@@ -439,7 +439,7 @@ class ReconfigurationTest {
                 && Objects.requireNonNull(disk.configurations()).isChanging();
     }
 
-    /// It is elected once more, by those who do not know better, and by those who do: then it goes.
+    /// The leader is elected once more, commits the reconfiguration, and then steps down.
     @Test
     void aLeaderThatWasAboutToBeRemovedDoesNotLeadForLong() {
         doesNotLeadForLongAfter(new Request.Reconfig(null, "3", null, -1));
@@ -469,14 +469,12 @@ class ReconfigurationTest {
         }
     }
 
-    /// Server 4 has a vote by its own file; it gets a leader in any case.
+    /// Waits for a leader, whether or not server 4 has become a member.
     private void settleOrJoinless() {
         assertThat(ensemble.runUntil(() -> leader() > 0 && serves(1) && serves(2), 60))
                 .as("%s", String.join("\n", ensemble.trace))
                 .isTrue();
     }
-
-    // ----
 
     private void settle(long... ids) {
         assertThat(ensemble.runUntil(() -> LongStream.of(ids).allMatch(this::serves), 90))
@@ -556,7 +554,7 @@ class ReconfigurationTest {
                 .isTrue();
     }
 
-    /// @return the text of the configuration that was answered
+    /// @return the configuration text in the reply
     private String reconfig(long at, @Nullable String joining, @Nullable String leaving) {
         ServerMessage.Reply reply = asked(at, new Request.Reconfig(joining, leaving, null, -1));
         assertThat(reply.error()).as("%s", String.join("\n", ensemble.trace)).isEqualTo(ErrorCode.OK);

@@ -20,7 +20,7 @@ import java.util.SortedMap;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
-/// Whole ensembles in one thread, one scenario each.
+/// Basic scenarios, with whole ensembles in one thread.
 class ReplicaTest {
     private TestEnsemble ensemble = new TestEnsemble(3, new Random(7));
 
@@ -93,7 +93,7 @@ class ReplicaTest {
         assertThat(second.error()).isEqualTo(ErrorCode.OK);
     }
 
-    /// In many orders of events: at a leader that is alone, at one with followers, and at a follower.
+    /// Runs many event orders: on a standalone server, on a leader with followers, and on a follower.
     @Test
     void whatASessionWritesAfterASyncIsAnsweredAfterItAndNotSeenBefore() {
         for (int seed = 0; seed < 60; seed++) {
@@ -404,7 +404,7 @@ class ReplicaTest {
         assertThat(ensemble.server(3).disk.recover().tree().find("/kept")).isNotNull();
     }
 
-    /// As with the files of a server that did not write down when it started.
+    /// As with the data directory of a server that did not record its start time.
     @Test
     void idsBeginBehindThoseOfSessionsThatAreStillThere() {
         TestEnsemble alone = new TestEnsemble(1, new Random(1));
@@ -426,7 +426,7 @@ class ReplicaTest {
         return client.session;
     }
 
-    /// A promise can lie far ahead after an election that came to nothing, or because its file is damaged.
+    /// An accepted epoch can be far ahead after a failed election, or because its file is corrupt.
     @Test
     void aLeaderThatStepsDownForAPromiseKnowsItNextTime() {
         for (int seed = 0; seed < 50; seed++) {

@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/// An operator puts an older state in the place of everything: first on a server alone, then on an ensemble.
+/// An operator restores an older snapshot, on a standalone server and in an ensemble.
 class RestorationTest {
     private static final int EPHEMERAL = 1;
 
@@ -37,7 +37,7 @@ class RestorationTest {
         return client;
     }
 
-    /// Until the client is let in, or told that its session is over.
+    /// Connects and waits until the session is accepted or reported as expired.
     private void connect(TestClient client, long to) {
         int heard = client.heard.size();
         client.connect(ensemble.server(to));
@@ -165,8 +165,8 @@ class RestorationTest {
         assertThat(writer.expired).isOne();
     }
 
-    /// The leader fails once the state is on its disk, and before the others know of it. What was sent is of a later
-    /// epoch than all they have.
+    /// The leader crashes after it has saved the snapshot, but before any follower has it. The snapshot's own
+    /// zxid is of a later epoch than the followers' history.
     @Test
     void aRestorationThatCameToNothingDoesNotComeBack() {
         ensemble = new TestEnsemble(3, new Random(5));

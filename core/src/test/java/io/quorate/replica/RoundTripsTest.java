@@ -14,12 +14,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// How often something has to cross the distance between servers before a client has its answer. Where servers are far
-/// from each other, this is what a request takes.
+/// Counts the one-way network trips between servers that a request needs. They dominate the latency if the
+/// servers are far apart.
 final class RoundTripsTest {
     private final TestClient client = new TestClient("a");
 
-    /// The last server observes, and the one before it leads.
+    /// The last server is an observer, and the one before it leads.
     private static EnsembleConfig config(int voters) {
         var members = new TreeMap<>(TestEnsemble.participants(voters).members());
         Member observer = TestEnsemble.member(voters + 1, Member.Role.OBSERVER);
@@ -58,7 +58,8 @@ final class RoundTripsTest {
         assertThat(tripsOf(new Request.SetData("/", new byte[0], -1), ensemble)).isEqualTo(trips);
     }
 
-    /// A leader asks a quorum whether it still leads. Of three servers the follower that asks it completes one.
+    /// The leader confirms its leadership with a quorum. With three voters, the forwarding follower completes
+    /// that quorum.
     @ParameterizedTest
     @CsvSource({"3, 3, 2", "3, 1, 2", "3, 4, 4", "5, 5, 2", "5, 1, 4", "5, 6, 4"})
     void aSyncTakesOneRoundTripToAQuorumAndOneToTheLeader(int voters, int server, int trips) {
@@ -73,8 +74,8 @@ final class RoundTripsTest {
                 .isZero();
     }
 
-    /// The leader is gone, and everybody notices. Then follow two rounds of votes, the way to the new leader, its epoch
-    /// and its history: eight messages after the news, and no timeout.
+    /// All servers notice that the leader has crashed. Two rounds of votes, the connection, discovery and
+    /// synchronization then take eight more trips, and no timeout.
     @Test
     void anElectionWaitsForNothingButMessages() {
         TestEnsemble ensemble = connect(5, 6);

@@ -17,8 +17,8 @@ import java.util.OptionalLong;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/// Limits are for silence, not for what takes long: one server, whose peers are played by the test. `initLimit` is 10
-/// ticks and `syncLimit` 5.
+/// Timeouts limit inactivity, not the duration of a transfer. The test acts as the peers of one server.
+/// `initLimit` is 10 ticks and `syncLimit` is 5.
 final class SlowTransfersTest {
     private static final Zxid START = Zxid.startOf(1);
     private static final LinkId FIRST = new LinkId(1);
@@ -56,7 +56,7 @@ final class SlowTransfersTest {
         }
     }
 
-    /// So many ticks pass, with `sign` four times in each.
+    /// Advances time by `ticks`, and delivers `events` four times per tick.
     private void pass(Replica replica, int ticks, Event... signs) {
         for (int i = 0; i < 4 * ticks; i++) {
             nowNanos += TestEnsemble.TICK_MILLIS * 1_000_000L / 4;
@@ -175,7 +175,7 @@ final class SlowTransfersTest {
         assertThat(leader.status().state()).isEqualTo(ServerState.LOOKING);
     }
 
-    /// They would take it for dead, and it has nothing else to say.
+    /// Without pings the learner would time out, because the leader has nothing else to send.
     @Test
     void whoIsLoadingHearsThatTheLeaderIsThere() {
         Replica leader = elected();
@@ -218,7 +218,7 @@ final class SlowTransfersTest {
         assertThat(leader.status().serving()).isFalse();
     }
 
-    /// The first has acknowledged the history long before the second, and may have gone to another leader since.
+    /// The first follower acknowledged NEWLEADER long before the second, and may follow another leader by now.
     @Test
     void newLeaderAnswersClientsOnceItsQuorumIsHeardOf() {
         ensemble = new TestEnsemble(5, new Random(1));

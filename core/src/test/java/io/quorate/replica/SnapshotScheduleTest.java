@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/// Applies one txn after the other and notes the counters at which a snapshot is due; each is taken at once.
+/// Applies txns one by one and records the counters at which a snapshot is due. Snapshots take no time.
 class SnapshotScheduleTest {
     private static final int BYTES_OF_A_TXN = 100;
     private static final long NOW = 1;
@@ -52,7 +52,7 @@ class SnapshotScheduleTest {
         assertThat(pace.isDue(Zxid.of(1, 2), 10, 0, 1000)).isTrue();
         pace.taken(1100);
         assertThat(pace.isDue(Zxid.of(1, 9), 10, 0, 1399)).isFalse();
-        // Nothing has come since, but it is still wanted.
+        // There is no new txn, but the snapshot is still due.
         assertThat(pace.isDue(Zxid.of(1, 9), 10, 0, 1400)).isTrue();
     }
 

@@ -16,11 +16,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A disk stops answering while a write waits for it.
+/// A disk stalls while a write is pending.
 final class StalledDiskTest {
     private static final int SYNC_LIMIT_MILLIS = 5 * TestEnsemble.TICK_MILLIS;
 
-    /// For the write to reach the server.
+    /// The time that the write needs to reach the server.
     private static final int SLACK_MILLIS = 20;
 
     private TestEnsemble ensemble = new TestEnsemble(3, new Random(1));
@@ -45,8 +45,8 @@ final class StalledDiskTest {
         resume();
     }
 
-    /// The former leader's last word was that it leads. Together with a follower that has not
-    /// noticed yet, that would be a quorum.
+    /// The former leader's last state was LEADING. Together with a follower that has not noticed the failure yet,
+    /// that would look like a quorum.
     @Test
     void aFormerLeaderDoesNotClaimToLead() {
         startWithClientAt(1);
@@ -90,7 +90,7 @@ final class StalledDiskTest {
                 .isNotNull();
     }
 
-    /// The leader falls ever further behind its followers, but each flush ends within `syncLimit`.
+    /// The leader falls further and further behind its followers, but each flush completes within `syncLimit`.
     @Test
     void aSlowDiskCausesNoElection() {
         startWithClientAt(1);
@@ -110,7 +110,7 @@ final class StalledDiskTest {
         assertThat(status(1).epoch()).isEqualTo(epoch);
     }
 
-    /// After a pause, the time arrives before the disk's answer does.
+    /// After a pause, the tick arrives before the disk's completion.
     @Test
     void aPauseOfTheProcessIsNotAStall() {
         ensemble = new TestEnsemble(1, new Random(1));

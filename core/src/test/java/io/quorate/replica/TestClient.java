@@ -16,8 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// A client that creates one znode after the other, remembers which were acknowledged, and moves on when it is hung up
-/// on.
+/// A client that creates znodes and records which creates were acknowledged.
 final class TestClient {
     final List<String> acknowledged = new ArrayList<>();
     final List<ServerMessage> heard = new ArrayList<>();
@@ -62,7 +61,7 @@ final class TestClient {
                 "127.0.0.1"));
     }
 
-    /// Speaks on the connection of `other`, which does not notice that it has gone elsewhere.
+    /// Sends on the connection of `other`, to simulate late requests after the session has moved.
     void takeOver(TestClient other) {
         server = other.server;
         connection = other.connection;
@@ -70,7 +69,7 @@ final class TestClient {
         xid = other.xid + 1000;
     }
 
-    /// Waits for no answer any more.
+    /// Disconnects without waiting for outstanding replies.
     void hangUp() {
         if (server != null && connection != null) {
             server.post(new Event.ClientGone(connection));
@@ -83,7 +82,7 @@ final class TestClient {
         inFlight.clear();
     }
 
-    /// The server crashed, and the connection with it.
+    /// Loses the connection if it is to the crashed server.
     void lostWith(TestEnsemble.Server crashed) {
         if (server == crashed) {
             lost();

@@ -11,10 +11,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// A server's stable storage in memory. Orders wait in a queue until they are carried out; a crash
-/// forgets those that wait.
+/// A server's stable storage, in memory. Commands are queued until they are executed; a crash discards the queue.
 final class TestDisk {
-    /// Whether an empty disk is what the server began with.
+    /// False simulates an empty data directory that was not initialized for a new server.
     boolean mayVote = true;
 
     private Tree base = Tree.fresh();
@@ -27,7 +26,7 @@ final class TestDisk {
 
     void order(Effect.StorageOrder order) {
         if (order instanceof Effect.SaveReaders(var bytes)) {
-            // Nobody waits for it.
+            // This command has no completion event.
             readers = bytes;
         } else {
             waiting.add(order);
@@ -46,7 +45,7 @@ final class TestDisk {
         return log.isEmpty() ? base.zxid() : log.getLast().zxid();
     }
 
-    /// The state that the log begins with.
+    /// The snapshot that the log continues.
     Tree base() {
         return base;
     }
@@ -79,7 +78,7 @@ final class TestDisk {
         return new Event.LogSurveyed(order.link(), before, missed.getFirst().zxid());
     }
 
-    /// What the operator has written, unless something was saved since.
+    /// The saved configurations, or the `written` ones from the operator's files if none were saved.
     Configurations configurations(Configurations written) {
         if (configurations == null) {
             configurations = written;
@@ -87,7 +86,7 @@ final class TestDisk {
         return configurations;
     }
 
-    /// Its operator puts the configuration away; what is written next counts.
+    /// Simulates an operator who deletes the saved configuration, so that the next start uses a new one.
     void forgetConfigurations() {
         configurations = null;
     }
@@ -105,7 +104,7 @@ final class TestDisk {
         return tree;
     }
 
-    /// Carries out the oldest order; several appends in a row go in one flush of at most `batch`.
+    /// Executes the oldest command. Up to `batch` consecutive appends share one flush.
     @Nullable
     Event work(int batch) {
         return switch (waiting.removeFirst()) {

@@ -29,14 +29,14 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// Several replicas in one thread, with a network, disks and time that a seed decides on. What travels
-/// on one channel stays in order; between channels anything may overtake anything.
+/// Several replicas in one thread, with a network, disks and time that a seed controls. Each channel delivers in
+/// order; messages on different channels may be reordered.
 final class TestEnsemble {
     static final int TICK_MILLIS = 100;
 
     private static final long DIALLING_NANOS = 400_000_000L;
 
-    /// A replica with its disk; the replica is gone while the server is down.
+    /// A replica and its disk. The replica is null while the server is down.
     final class Server {
         final ServerId id;
         final TestDisk disk = new TestDisk();
@@ -91,37 +91,37 @@ final class TestEnsemble {
 
     Consumer<Effect.SendLog> onSendLog = _ -> {};
 
-    /// Until then nothing that is sent from log files comes to an end.
+    /// While this is false, no transfer from the log files completes.
     BooleanSupplier learnersHaveRead = () -> true;
 
-    /// Whoever surveys the log files never comes to an end.
+    /// If set, no search of the log files completes.
     boolean stuckSurveys;
 
-    /// What has been surveyed cannot be read any more.
+    /// If set, a search of the log files succeeds, but sending the txns fails.
     boolean logsAreDamaged;
 
-    /// How long txns may be, where a server differs from the others.
+    /// The txn size limits of the servers that do not use the default.
     final Map<Long, TxnLimits> txns = new TreeMap<>();
 
-    /// What an oracle tells each server, whether it may go on alone; empty if there is none.
+    /// Whether the oracle permits each server to lead alone; empty if there is no oracle.
     final Map<Long, Boolean> oracle = new TreeMap<>();
 
-    /// A disk gets its turn only every so many times that it could.
+    /// A disk makes progress in only one of this many steps, on average.
     int diskSlowness = 1;
 
-    /// Servers whose disks do nothing for the time being.
+    /// The servers whose disks are stalled.
     final Set<Long> stuckDisks = new TreeSet<>();
 
     private final RandomGenerator random;
     private final Map<String, ArrayDeque<Runnable>> channels = new TreeMap<>();
     private final Map<End, End> links = new HashMap<>();
 
-    /// Links that were given up while they were being dialled.
+    /// The links that were closed while they were connecting.
     private final Set<End> dropped = new HashSet<>();
 
     private final Set<Long> cut = new TreeSet<>();
 
-    /// Servers that say nothing more on their links, though these are still there: as after a power failure.
+    /// The servers whose links stay open but carry no more packets from them, as after a power failure.
     final Set<Long> mute = new TreeSet<>();
     private long nowNanos = 1_000_000_000L;
     private long nextLink;
@@ -162,7 +162,7 @@ final class TestEnsemble {
         return nowNanos / 1_000_000;
     }
 
-    /// Time jumps while nobody looks at anything, as in a long pause of the whole machine.
+    /// Advances time without running any server, as in a long pause of the whole machine.
     void sleep(int millis) {
         nowNanos += millis * 1_000_000L;
     }
@@ -173,7 +173,7 @@ final class TestEnsemble {
         start(id, config);
     }
 
-    /// @param config in its files, unless it has saved others since
+    /// @param config the configuration in the server's files; used unless the server has saved another one
     void start(long id, EnsembleConfig config) {
         Server server = servers.computeIfAbsent(id, Server::new);
         server.life++;
@@ -219,7 +219,7 @@ final class TestEnsemble {
         links.keySet().stream().filter(end -> end.server() == server).toList().forEach(this::breakLink);
     }
 
-    /// Nothing reaches or leaves the server until {@link #heal}.
+    /// Partitions the server from all others until {@link #heal}.
     void isolate(long id) {
         cut.add(id);
         links.keySet().stream()
@@ -250,7 +250,7 @@ final class TestEnsemble {
                         server.replica != null && server.replica.status().serving());
     }
 
-    /// Lets things happen until `done`, for at most so many seconds of the ensemble's time.
+    /// Runs until `done`, for at most `seconds` of simulated time.
     boolean runUntil(BooleanSupplier done, int seconds) {
         long end = nowNanos + seconds * 1_000_000_000L;
         while (!done.getAsBoolean()) {
@@ -269,7 +269,7 @@ final class TestEnsemble {
         }
     }
 
-    /// One thing happens: a message arrives, a disk finishes an order, or time passes.
+    /// Takes one random step: delivers a message, completes a storage command, or advances time.
     void step() {
         List<Runnable> possible = new ArrayList<>();
         channels.values().removeIf(ArrayDeque::isEmpty);
@@ -292,9 +292,9 @@ final class TestEnsemble {
         }
     }
 
-    /// Lets disks and processors need no time at all, and every message as long as any other.
+    /// Runs with disks and CPUs that take no time, and with the same delay for every message.
     ///
-    /// @return how many messages had to follow one upon the other until `done`, at most `most`
+    /// @return the number of consecutive one-way trips until `done`, at most `max`
     int tripsUntil(BooleanSupplier done, int most) {
         int trips = 0;
         finishDisks();
@@ -338,7 +338,7 @@ final class TestEnsemble {
         }
     }
 
-    // ---- carrying out effects
+    // ---- executing effects
 
     private void carryOut(Server server, List<Effect> effects) {
         for (Effect effect : effects) {
@@ -384,7 +384,7 @@ final class TestEnsemble {
         }
     }
 
-    /// What other threads find out.
+    /// Delivers the result of a background thread in a later step.
     private void inTime(Server server, Supplier<Event> answer) {
         int life = server.life;
         channel("log of " + server.id).add(() -> {
@@ -421,7 +421,7 @@ final class TestEnsemble {
         trace.add(nowMillis() + " " + server.id + " " + report);
         if (report instanceof Effect.StateChanged(ServerState _, String detail)
                 && detail.equals("leading - broadcast")) {
-            // The status is not published before the step is over, so the epoch is read from the disk's side.
+            // The status is published only after the step, so the epoch is read from the disk.
             long epoch = server.disk.recover().currentEpoch();
             ServerId former = leaders.put(epoch, server.id);
             Invariant.check(
@@ -444,8 +444,8 @@ final class TestEnsemble {
         return channels.computeIfAbsent(name, _ -> new ArrayDeque<>());
     }
 
-    /// Tries for a while, as the transport does: a leader that has been elected a moment later than its
-    /// follower needs it.
+    /// Retries for a while, as the transport does, because the leader may finish its election later than the
+    /// follower.
     private void dial(Server learner, LinkId link, ServerId leaderId, BooleanSupplier accepts, long untilNanos) {
         Server leader = server(leaderId.value());
         int life = learner.life;
@@ -503,8 +503,7 @@ final class TestEnsemble {
         }
     }
 
-    /// What was on its way is lost; the other end learns of it later, this end at once unless it asked
-    /// for it.
+    /// Discards the messages in flight. Both ends get LinkLost in a later step.
     private void breakLink(End near) {
         End far = links.remove(near);
         if (far == null) {

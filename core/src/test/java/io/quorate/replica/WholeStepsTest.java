@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// What an event makes possible is done in its own step. On an idle server the next event may be a second away.
+/// All work that an event enables is done in the same step, because the next event of an idle server may be a
+/// second away.
 class WholeStepsTest {
     private static final Request SYNC = new Request.PathOnly(OpCode.SYNC, "/");
     private static final Request READ = new Request.Watchable(OpCode.EXISTS, "/", false);
@@ -45,8 +46,8 @@ class WholeStepsTest {
         }
     }
 
-    /// After each event another one comes that says nothing new, at the same moment: nothing is left to be done, unless
-    /// the server has asked to be woken at once.
+    /// Each event is followed by a tick with the same time. It must have no effects, unless the server has asked
+    /// to be woken immediately.
     @ParameterizedTest
     @CsvSource({"1, 0, GLOBAL", "1, 0, UPGRADABLE", "3, 0, GLOBAL", "3, 0, UPGRADABLE", "3, 2, GLOBAL"})
     void aStepLeavesNothingToTheNext(int voters, int observers, NewSessions sessions) {

@@ -19,11 +19,11 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Tells the audit log what clients have done, if the operator wants to know.
+/// Reports client operations for the audit log, if auditing is enabled.
 final class AuditReporter {
     private final ServerContext self;
 
-    /// Clients that have gone while writes of theirs were under way, by their sessions.
+    /// Clients that disconnected with writes in flight, by session.
     private final Map<SessionId, List<Client>> gone = new HashMap<>();
 
     AuditReporter(ServerContext self) {
@@ -34,7 +34,7 @@ final class AuditReporter {
         return self.settings().service().audit();
     }
 
-    /// @param result of a write that became a txn, else null
+    /// @param result the txn's result, or null if the request created no txn
     void answered(Client client, Request request, ErrorCode error, @Nullable TxnResult result) {
         if (tells(request.op())) {
             List<String> users = client.identities().stream()
@@ -52,7 +52,7 @@ final class AuditReporter {
         };
     }
 
-    /// A client is gone. How its writes end is told all the same: nobody is to hide one by hanging up.
+    /// The outcome of writes in flight is still reported, so that a client cannot hide a write by disconnecting.
     void left(Client client) {
         if (wanted() != Audit.NOTHING && hasWritesUnderWay(client)) {
             gone.computeIfAbsent(client.session(), ignored -> new ArrayList<>()).add(client);
@@ -63,12 +63,12 @@ final class AuditReporter {
         return client.queue().stream().anyMatch(Client.Waiting::awaitsTxn);
     }
 
-    /// This server will not hear how they end.
+    /// Called when the server stops serving: it will not learn the outcome of the writes in flight.
     void forget() {
         gone.clear();
     }
 
-    /// Before whoever asked for the txn is answered.
+    /// Called before the txn's client gets its reply.
     void committed(LoggedTxn txn, Applied applied) {
         if (wanted() == Audit.NOTHING) {
             return;

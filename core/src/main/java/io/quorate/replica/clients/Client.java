@@ -15,17 +15,16 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A client on this server: its connection, session, identities, and the requests that wait for their
-/// turn.
+/// A client of this server: its connection, session, identities and pending requests.
 final class Client {
-    /// A request in the order of its session. `awaited` ones are done when the leader says so; the
-    /// others as soon as they are the first.
+    /// A pending request. If `awaitsLeader`, it completes when the leader has processed it; otherwise it
+    /// completes when it reaches the head of the queue.
     record Waiting(int xid, Request request, boolean awaited) {
         boolean awaitsTxn() {
             return awaited && request.op().kind() == OpCode.Kind.WRITE;
         }
 
-        /// A sync, or a read that is preceded by one.
+        /// Whether this is an incomplete sync, or a linearizable read whose implicit sync is incomplete.
         boolean awaitsSync() {
             return awaited && !awaitsTxn();
         }
@@ -51,8 +50,8 @@ final class Client {
     private boolean judged;
     private boolean hasNegotiated;
 
-    /// @param readOnly whether it is served although there is no leader
-    /// @param proved who it is by its certificate
+    /// @param certificateIdentities the identities from the client's certificate
+    /// @param readOnly whether the client is served in read-only mode
     Client(
             Event.ClientHandshake handshake,
             List<Identity> proved,
@@ -96,12 +95,12 @@ final class Client {
         return readOnly;
     }
 
-    /// Whether the server has opened the connection itself, for a visitor of its console.
+    /// Whether the server opened the connection itself, for a user of the web console.
     boolean isOwn() {
         return own;
     }
 
-    /// Whether the handshake has been answered.
+    /// Whether the connect response has been sent.
     boolean isOpen() {
         return open;
     }
@@ -110,7 +109,7 @@ final class Client {
         open = true;
     }
 
-    /// The session's last request is waiting for its turn.
+    /// The client has asked to close its local session. Later requests are ignored.
     void saysGoodbye() {
         leaving = true;
     }
@@ -119,13 +118,13 @@ final class Client {
         return leaving;
     }
 
-    /// It has read which extension operations there are.
+    /// The client has read the feature flags, which list the extension operations.
     void readFeatures() {
         knowsFeatures = true;
         caller = null;
     }
 
-    /// A token of SASL is being judged, or has been.
+    /// Records the start or the end of the evaluation of a SASL token.
     void judged(boolean now) {
         judged = now;
         hasNegotiated = true;
@@ -135,7 +134,7 @@ final class Client {
         return judged;
     }
 
-    /// Whether it has ever said anything of SASL.
+    /// Whether the client has ever sent a SASL token.
     boolean hasNegotiated() {
         return hasNegotiated;
     }
@@ -155,7 +154,8 @@ final class Client {
         return queue;
     }
 
-    /// The oldest of its syncs is done. Writes before it may still be under way, if an observer master has kept them.
+    /// Completes the client's oldest sync. Earlier writes may still be in flight if an observer master has held
+    /// them back.
     void synced() {
         ArrayDeque<Waiting> before = new ArrayDeque<>(1);
         while (!queue.isEmpty() && !queue.element().awaitsSync()) {

@@ -17,12 +17,13 @@ import io.quorate.replica.state.ServerContext;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Finds out who a client is: by auth packets, or by SASL. Both take effect at once, even before earlier requests
-/// have been executed.
+/// Authenticates clients by auth packets or SASL. Both take effect immediately, even before earlier requests have
+/// been executed.
 final class ClientAuthentication {
     private static final byte[] NOTHING = {};
 
-    /// Of one connection. They accompany each write to the leader, which closes the link at twice this size.
+    /// The limit for one connection. The identities are forwarded with each write, and the leader closes the link
+    /// if they reach twice this size.
     private static final int MAX_IDENTITY_BYTES = 512 << 10;
 
     private final ServerContext self;
@@ -33,9 +34,9 @@ final class ClientAuthentication {
         this.clients = clients;
     }
 
-    /// Turns away who has not proved what the operator wants proved.
+    /// Checks that the client has the required authentication. If not, sends an error and closes the connection.
     boolean admits(Client client, int xid) {
-        // A browser can give the console a password, but neither a certificate nor a Kerberos ticket.
+        // A browser can give the console a password, but no certificate or Kerberos ticket.
         if (self.settings().auth().admits(client.identities())
                 || (client.isOwn() && client.identities().contains(Identity.SUPER))) {
             return true;
@@ -66,7 +67,7 @@ final class ClientAuthentication {
         clients.hangUp(client, HangUpReason.AUTH_FAILED, "session %s: %s".formatted(client.session(), why));
     }
 
-    /// As they are sent to the leader.
+    /// The serialized size, as forwarded to the leader.
     private static int sizeBytes(List<Identity> identities) {
         JuteWriter out = new JuteWriter();
         for (Identity identity : identities) {
@@ -78,7 +79,8 @@ final class ClientAuthentication {
 
     // ---- SASL
 
-    /// Has a token judged; {@link #negotiated} follows. Clients wait for that before they say anything else.
+    /// Requests the evaluation of a token; the result arrives in {@link #onSaslEvaluated}. Clients wait for the
+    /// reply before they send anything else.
     void negotiate(Client client, int xid, Request.Sasl request) {
         if (!self.settings().auth().takesSasl()) {
             failed(client, xid, "SASL, which is not set up here");

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The clients that are connected to this server, what they watch, and how they are told of it.
+/// The clients that are connected to this server, and their watches.
 final class ConnectedClients {
     private final ServerContext self;
     private final AuditReporter audit;
@@ -42,7 +42,7 @@ final class ConnectedClients {
         return watches;
     }
 
-    /// What clients watch, for people who ask.
+    /// Lists all watches, for admin commands.
     List<Survey.Watch> watched() {
         List<Survey.Watch> watched = new ArrayList<>(watches.count());
         watches.forEach((watcher, path) -> {
@@ -96,7 +96,7 @@ final class ConnectedClients {
         }
     }
 
-    /// Whoever is connected must find another server.
+    /// Closes all connections, so that the clients move to another server.
     void dismissAll() {
         byConnection.values().stream()
                 .sorted(Comparator.comparingLong(client -> client.connection().value()))
@@ -110,7 +110,7 @@ final class ConnectedClients {
         watches = watches.another();
     }
 
-    /// Tells those who watch for it, and may know.
+    /// Sends watch events for a change to the watchers that have read permission.
     void fire(Change change, Zxid zxid) {
         if (watches.pathCount() == 0) {
             return;
@@ -124,7 +124,7 @@ final class ConnectedClients {
         });
     }
 
-    /// One instance for all watchers of an event, so that it is encoded once.
+    /// Returns the same instance for all watchers of an event, so that it is encoded only once.
     private static ServerMessage.Notification shared(
             List<ServerMessage.Notification> said, EventType type, String path, Zxid zxid) {
         for (ServerMessage.Notification notification : said) {

@@ -12,26 +12,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/// Requests that nobody has looked at yet, as their answers may be large and clients have left too many large ones
-/// unread. What a client asks behind such a request waits with it, so the order of a session stays.
+/// Back-pressure for large reads: defers requests that may have large responses while too many large responses
+/// are still unsent. Later requests of the same client are deferred too, to preserve the session's order.
 final class LargeReadThrottle {
-    /// When to look again whether there is room.
+    /// The interval at which deferred requests are retried.
     private static final long ROOM_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
-    /// Smaller answers are not counted: the room is for the others.
+    /// Smaller responses do not count towards the memory limit.
     private static final long LARGE_ANSWER_BYTES = 1 << 20;
 
     private final ResponseMemory room;
 
-    /// In the order of their turns.
+    /// The deferred requests of each client. Clients are served round-robin, in the order of this map.
     private final Map<Client, ArrayDeque<Asked>> waiting = new LinkedHashMap<>();
 
-    /// What a client has said.
     record Asked(int xid, Request request) {}
 
-    /// Hears what finds room.
+    /// Processes a request that is no longer deferred.
     interface Hearer {
-        /// @return whether the client is still here
+        /// @return whether the client is still connected
         boolean hear(Client client, Asked asked);
     }
 
@@ -39,8 +38,8 @@ final class LargeReadThrottle {
         this.room = room;
     }
 
-    /// Whether the client has to wait with this, which is kept then. Pings never wait: by them a client knows that its
-    /// server is there.
+    /// Queues the request if it must wait, and returns whether it did. Pings are never deferred, because clients
+    /// use them to detect a dead server.
     boolean concerns(Client client, int xid, Request request) {
         ArrayDeque<Asked> before = waiting.get(client);
         if (request.op() == OpCode.PING || (before == null && !lacksRoom(request))) {
@@ -61,7 +60,7 @@ final class LargeReadThrottle {
         };
     }
 
-    /// Has whoever finds room by now heard, one large answer each.
+    /// Passes deferred requests to `handler`, client by client, as long as response memory is available.
     void end(Hearer hearer) {
         List<Client> turns = waiting.isEmpty() ? List.of() : new ArrayList<>(waiting.keySet());
         for (Client client : turns) {
@@ -87,7 +86,7 @@ final class LargeReadThrottle {
         waiting.clear();
     }
 
-    /// An answer that leaves now takes its room.
+    /// Counts a large response towards the memory limit.
     void answered(Response response) {
         long bytes = Weight.of(response);
         if (bytes >= LARGE_ANSWER_BYTES) {
@@ -95,7 +94,7 @@ final class LargeReadThrottle {
         }
     }
 
-    /// When somebody has to look whether there is room; `Long.MAX_VALUE` if nobody waits.
+    /// When to retry the deferred requests; `Long.MAX_VALUE` if there are none.
     long wakeAtNanos(long nowNanos) {
         return waiting.isEmpty() ? Long.MAX_VALUE : nowNanos + ROOM_NANOS;
     }

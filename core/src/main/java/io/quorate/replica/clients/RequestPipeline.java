@@ -37,11 +37,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// The way of a client's request through this server: session, operation, proposal, commit, reply.
+/// Processes client requests on this server: session, operation, proposal, commit, reply.
 ///
-/// Requests of one session are answered in the order in which they came. A read waits only for earlier
-/// writes of its own session; a write goes to the leader at once, and its answer waits for the commit
-/// to be applied here.
+/// The requests of a session are answered in order. A read waits only for earlier writes of its own session. A
+/// write is sent to the leader immediately and is answered when its txn has been applied on this server.
 public final class RequestPipeline {
     private static final int PING_XID = -2;
     private static final Request SYNC_OF_A_READ = new Request.PathOnly(OpCode.SYNC, "/");
@@ -73,13 +72,13 @@ public final class RequestPipeline {
         ownFeatures = FeatureNodes.of(false, extendedTypes, reads.requestBytes());
     }
 
-    /// Starts to serve clients, with `upstream` for what they write.
+    /// Starts serving clients. Writes and syncs go to `upstream`.
     public void open(Upstream upstream) {
         this.upstream = upstream;
         local.renewAll(self.nowMillis());
     }
 
-    /// Stops serving: whoever is connected must find another server.
+    /// Stops serving and closes all client connections.
     public void close() {
         upstream = null;
         clients.dismissAll();
@@ -115,13 +114,13 @@ public final class RequestPipeline {
         }
     }
 
-    /// The leader's word on a session that wants to go on here.
+    /// Handles the leader's decision on whether a session may be resumed on this server.
     public void revalidated(SessionId session, boolean valid) {
         handshakes.revalidated(session, valid);
     }
 
-    /// The session goes on at an observer that this server serves. A client that waits here for the leader's word on it
-    /// has come later.
+    /// The session has moved to an observer of this server, so its old connection is closed. A connection that
+    /// still waits for revalidation is newer and stays open.
     public void moved(SessionId session) {
         Client client = clients.of(session);
         if (client != null && client.isOpen()) {
@@ -129,7 +128,7 @@ public final class RequestPipeline {
         }
     }
 
-    /// Time passes for the sessions that only this server knows, as long as it serves them.
+    /// Expires local sessions and retries deferred reads, but only while the server is serving.
     public void timePassed() {
         if (upstream != null) {
             handshakes.timePassed();
@@ -160,7 +159,7 @@ public final class RequestPipeline {
         }
     }
 
-    /// Ends the session of a client that is here, as if its time were up.
+    /// Closes the session of a connected client, as if it had expired.
     public void terminate(SessionId session) {
         Client client = clients.of(session);
         if (client == null || upstream == null || !client.isOpen() || client.hasSaidGoodbye()) {
@@ -199,7 +198,7 @@ public final class RequestPipeline {
                 hangUp(client, HangUpReason.AUTH_FAILED, "%s that cannot be read: %s".formatted(op, why));
             case Request.Sasl sasl -> authentication.negotiate(client, xid, sasl);
             case Request ignored when !authentication.admits(client, xid) -> {
-                // It has been told.
+                // The client was sent an error and disconnected.
             }
             case Request ignored
             when isHopeless(client, request, upstream) -> {
@@ -221,9 +220,8 @@ public final class RequestPipeline {
         authentication.negotiated(event);
     }
 
-    /// A server does not have extension operations unless its operator wants them, nor those that
-    /// become txns unless its leader has them: a leader that knows nothing of them would not answer at
-    /// all.
+    /// Treats an extension operation as unknown unless extensions are enabled. Extension writes also need the
+    /// leader's support, because a leader without it would never reply.
     private Request understood(Request asked, Upstream leader) {
         boolean known =
                 self.settings().writes().extensions() && (leader.takesExtensions() || !Extensions.needLeader(asked));
@@ -237,8 +235,8 @@ public final class RequestPipeline {
         return upstream.takesExtensions() ? allFeatures : ownFeatures;
     }
 
-    /// Whether the leader need not be bothered. Only while nothing of the client is under way: its own
-    /// writes could still give it the permission, and answers keep the order of the requests.
+    /// Whether the eager ACL check rejects the write without involving the leader. It applies only if the client
+    /// has no pending request: an earlier write could grant the permission, and replies must stay in order.
     private boolean isHopeless(Client client, Request request, Upstream leader) {
         AuthSettings auth = self.settings().auth();
         return auth.eager()
@@ -248,9 +246,11 @@ public final class RequestPipeline {
                         request, client.caller(), new ReadContext(self.history().tree(), clients.watches(), auth));
     }
 
-    /// Sends upstream what local state cannot answer.
+    /// Sends the request to the leader if local state cannot answer it.
+    ///
+    /// @return whether the reply must wait for the leader
     private boolean submit(Client client, int xid, Request request, Upstream leader) {
-        // What cannot be read is answered here, except that a multi takes a zxid whatever becomes of it.
+        // Throttled and malformed requests are answered locally, except that a malformed multi consumes a zxid.
         if (request instanceof Request.Throttled
                 || (request instanceof Request.Malformed && request.op() != OpCode.MULTI)) {
             return false;
@@ -286,7 +286,7 @@ public final class RequestPipeline {
         };
     }
 
-    /// A session that is about to own a znode becomes known to all servers, right before.
+    /// Upgrades a local session to a global one just before it creates an ephemeral znode.
     private void upgradeFor(Request request, Client client, Upstream leader) {
         SessionId session = client.session();
         if (self.settings().service().newSessions() == NewSessions.UPGRADABLE
@@ -296,13 +296,13 @@ public final class RequestPipeline {
         }
     }
 
-    /// Answers from local state; everything before it has been answered.
+    /// Replies from local state. All earlier requests of the client have been answered.
     private void answer(Client client, int xid, Request request) {
         if (request instanceof Request.Unknown) {
             say(client, ServerMessage.Reply.failed(xid, Zxid.UNKNOWN, ErrorCode.UNIMPLEMENTED));
             hangUp(client, HangUpReason.UNKNOWN_OPERATION, "xid %d of session %s".formatted(xid, client.session()));
         } else if (request.op() == OpCode.PING) {
-            // Whatever it was asked with.
+            // The reply always has the ping xid, regardless of the request's xid.
             say(client, new ServerMessage.Reply(PING_XID, zxid(), ErrorCode.OK, new Response.Empty()));
         } else if (client.hasSaidGoodbye() && request.op() == OpCode.CLOSE_SESSION) {
             local.end(client.session());
@@ -344,9 +344,9 @@ public final class RequestPipeline {
         }
     }
 
-    // ---- what comes back
+    // ---- results from the leader
 
-    /// So many of the oldest syncs are done.
+    /// Completes the `count` oldest syncs.
     public void synced(int count) {
         for (int i = 0; i < count; i++) {
             synced();
@@ -361,7 +361,7 @@ public final class RequestPipeline {
         }
     }
 
-    /// A txn has been applied: watchers hear of it first, then whoever asked for it.
+    /// A txn has been applied: sends the watch events first, then the reply.
     public void committed(LoggedTxn txn, Applied applied) {
         for (Change change : applied.changes()) {
             clients.fire(change, txn.zxid());
@@ -397,7 +397,7 @@ public final class RequestPipeline {
     private void reply(Client client, int cxid, TxnResult result) {
         Client.Waiting head = client.queue().peek();
         if (head == null || !head.awaitsTxn() || head.xid() != cxid) {
-            // Asked for through another server before the session came here.
+            // The request was sent through another server, before the session moved here.
             return;
         }
         if (result.error() == ErrorCode.SESSION_MOVED) {
@@ -412,26 +412,24 @@ public final class RequestPipeline {
         audit.answered(client, head.request(), error, result);
         say(client, new ServerMessage.Reply(cxid, zxid(), error, answer.response()));
         if (result.type() != OpCode.CLOSE_SESSION) {
-            // What was asked after the end of a session has nobody to be answered to.
+            // Requests that follow a closeSession get no reply.
             answerWhatWaited(client);
         }
     }
 
-    /// With the configuration that is in force here, as it would be read.
+    /// The reply to a reconfig: this server's active configuration, as a read would return it.
     private Answer reconfigured(TxnResult result) {
         byte[] text = self.membership().configText().getBytes(StandardCharsets.UTF_8);
         return Answer.of(new Response.Data(text, Invariant.present(result.stat(), "no stat in %s", result)));
     }
 
-    /// To Apache's leader a session that only this server knows is none when it asks for an ephemeral
-    /// znode.
+    /// ZooKeeper's leader reports an expired session when a local session tries to create an ephemeral znode.
+    /// This replaces that error with the accurate one.
     private ErrorCode explained(Client client, ErrorCode error) {
         return error == ErrorCode.SESSION_EXPIRED && local.contains(client.session())
                 ? ErrorCode.EPHEMERAL_ON_LOCAL_SESSION
                 : error;
     }
-
-    // ----
 
     private Zxid zxid() {
         return self.history().tree().zxid();

@@ -19,14 +19,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Lets clients in: with a new session, or with one that goes on. And shows them out when a session that only this
-/// server knows is over.
+/// Handles connect requests, which create or resume a session, and expires local sessions.
 final class SessionHandshakes {
     private final ServerContext self;
     private final ConnectedClients clients;
     private final LocalSessions local;
 
-    /// How often the leader has been asked whether a session may go on here, and has not answered.
+    /// The number of unanswered revalidation requests for each session.
     private final Map<SessionId, Integer> asked = new HashMap<>();
 
     SessionHandshakes(ServerContext self, ConnectedClients clients) {
@@ -35,12 +34,12 @@ final class SessionHandshakes {
         this.local = self.localSessions();
     }
 
-    /// Whatever has been asked will not be answered any more.
+    /// Forgets the pending revalidations, which the leader will no longer answer.
     void close() {
         asked.clear();
     }
 
-    /// The first frame of a client, at a server that serves.
+    /// Handles a connect request while the server is serving.
     void handshake(Event.ClientHandshake handshake, Upstream upstream) {
         ConnectRequest request = handshake.request();
         if (!upstream.takesWrites() && !request.readOnly()) {
@@ -50,8 +49,8 @@ final class SessionHandshakes {
         Zxid seen = request.lastZxidSeen();
         Zxid zxid = self.history().tree().zxid();
         if (seen.isAfter(zxid) && seen.epoch() >= self.history().currentEpoch()) {
-            // This server is behind what the client has seen; going back in time is not an option. Of earlier epochs it
-            // has all that has been committed: a client has seen more only where there was no leader to ask.
+            // The client has seen a newer zxid and must not read older state. Zxids of earlier epochs are exempt:
+            // this server has all their committed txns, so the client saw an uncommitted txn in read-only mode.
             turnAway(
                     handshake,
                     HangUpReason.CLIENT_AHEAD,
@@ -104,7 +103,7 @@ final class SessionHandshakes {
             return;
         }
         Client client = client(handshake, session, timeoutMillis, leader);
-        // The password first: who does not know it must not disturb the session's own connection.
+        // Check the password first: a client without it must not close the session's current connection.
         if (!Arrays.equals(session.password(), handshake.request().password())) {
             refuse(client, "wrong password");
             return;
@@ -122,22 +121,23 @@ final class SessionHandshakes {
         }
     }
 
-    /// Whether the client waits for its new session. One that goes on with a session may come here
-    /// before the news of how that began.
+    /// Whether the client waits for a new session. This is false for a client that resumes a session, even if it
+    /// arrives before the createSession txn.
     boolean isBeginning(Client client) {
         return !client.isOpen() && !asked.containsKey(client.session());
     }
 
-    /// Without a leader nobody can say whether a global session lives. Where sessions are local, one that is not known
-    /// here is taken for a local one of another server, as ZooKeeper does: its client begins anew.
+    /// Without a leader, the server cannot know whether a global session is alive. If local sessions are enabled,
+    /// an unknown session is assumed to be a local session of another server, as in ZooKeeper, and its client has
+    /// to create a new session.
     private boolean mayLiveElsewhere(SessionId session) {
         boolean global = self.history().tree().sessions().get(session) != null;
         boolean known = local.contains(session);
         return global || (!known && self.settings().service().newSessions() == NewSessions.GLOBAL);
     }
 
-    /// The leader's word on a session that wants to go on here. If it has been asked again since, for a newer
-    /// connection, only the last answer counts: in between the session may have gone on elsewhere.
+    /// Handles the leader's decision on whether a session may be resumed here. If a newer connection has asked
+    /// again, only the last reply counts, because the session may have moved to another server in between.
     void revalidated(SessionId session, boolean valid) {
         int unanswered = asked.getOrDefault(session, 1) - 1;
         if (unanswered > 0) {
@@ -170,7 +170,7 @@ final class SessionHandshakes {
         clients.hangUp(client, HangUpReason.SESSION_REFUSED, "session %s: %s".formatted(client.session(), why));
     }
 
-    /// Ends the local sessions whose time is up.
+    /// Expires local sessions.
     void timePassed() {
         for (SessionId session : local.expire(self.nowMillis())) {
             self.emit(new Effect.LocalSessionExpired(session));

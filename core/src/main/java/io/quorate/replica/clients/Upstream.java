@@ -5,29 +5,27 @@ import io.quorate.model.SessionId;
 import io.quorate.protocol.client.Request;
 import java.util.List;
 
-/// Where a server's clients' requests go that local state cannot answer: the leader, or this server if
-/// it leads.
+/// Receives the requests that local state cannot answer. It represents the leader, which may be this server.
 public interface Upstream {
-    /// Whether another server decides.
+    /// Whether the leader is another server.
     boolean isElsewhere();
 
-    /// Whether there is a leader to write to. If not, only {@link #revalidate} and {@link #touch} may
-    /// be called.
+    /// Whether there is a leader. If not, only {@link #revalidate} and {@link #touch} may be called.
     boolean takesWrites();
 
-    /// Becomes a txn; {@link RequestPipeline#committed} is called when it is applied here.
+    /// Submits a write. {@link RequestPipeline#onCommit} is called when its txn is applied on this server.
     void write(SessionId session, int cxid, Request request, List<Identity> identities);
 
-    /// {@link RequestPipeline#synced} is called once everything the leader had committed before has been
-    /// applied here. Answers come in the order of the calls.
+    /// Submits a sync. {@link RequestPipeline#onSyncsCompleted} is called when all txns that the leader had
+    /// committed before are applied on this server. Syncs complete in the order of the calls.
     void sync(SessionId session, int cxid, Request request, List<Identity> identities);
 
-    /// May the session go on here? {@link RequestPipeline#revalidated} is called with the answer.
+    /// Asks whether the session may be resumed here. {@link RequestPipeline#onRevalidated} is called with the result.
     void revalidate(SessionId session, int timeoutMillis);
 
-    /// Whether the leader makes txns of the extension operations.
+    /// Whether the leader supports extension operations that write.
     boolean takesExtensions();
 
-    /// The session has shown a sign of life.
+    /// Records activity of the session, which postpones its expiry.
     void touch(SessionId session, int timeoutMillis);
 }

@@ -36,8 +36,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// An established leader at work: every write becomes a txn here, is proposed, and is committed once a
-/// majority holds it.
+/// The leader's broadcast phase: turns each write into a txn, proposes it, and commits it when a quorum has
+/// acknowledged it.
 public final class Broadcast implements Upstream {
     /// The owner of a session whose client is connected to the leader itself.
     private static final long OWNER_SELF = 0;
@@ -89,9 +89,8 @@ public final class Broadcast implements Upstream {
         };
     }
 
-    /// The epoch is established. Every session gets a whole timeout from now, whatever the last leader
-    /// knew; sessions that own znodes without existing are closed by a txn, so that all servers forget
-    /// them alike.
+    /// Starts broadcasting in an established epoch. Every session gets a full timeout from now. Ephemeral znodes
+    /// whose session no longer exists are removed by a closeSession txn, so that all servers delete them.
     public void begin(long epoch) {
         History history = self.history();
         proposals.begin(history.tree().zxid());
@@ -110,7 +109,7 @@ public final class Broadcast implements Upstream {
             pipeline.open(this);
         }
         if (self.settings().auth().closedRoot() && tree.zxid().equals(Zxid.ZERO)) {
-            // The first txn of all, before any client can have asked for something.
+            // This is the very first txn, so no client request can precede it.
             append(SessionId.NONE, 0, new Txn.SetAcl("/", Acl.READ_ONLY, 1));
         }
         dead.forEach(this::closeSession);
@@ -146,12 +145,12 @@ public final class Broadcast implements Upstream {
         }
     }
 
-    /// A write on its way to become a txn.
+    /// A write that has not been turned into a txn yet.
     private record Asked(SessionId session, int cxid, Request request, List<Identity> identities) {}
 
     private void propose(Asked asked, GlobalSessions.Origin from) {
         if (proposals.isOver()) {
-            // Not even a session may seem to have begun here: whoever asked will find the next leader.
+            // Return before a new session is tracked. The client will reconnect under the next leader.
             return;
         }
         ErrorCode objection = sessions.objection(asked.session(), asked.request(), from);
@@ -182,7 +181,7 @@ public final class Broadcast implements Upstream {
         if (txn instanceof Txn.Failed(ErrorCode error)
                 && error == ErrorCode.MARSHALLING_ERROR
                 && !(request instanceof Request.Malformed)) {
-            // What could be decoded fails so for one reason only.
+            // A request that was decoded gets this error only if its txn is too large.
             self.emit(new Effect.TxnTooLarge(
                     asked.session(),
                     preparation.maxTxnBytes(),
@@ -191,7 +190,7 @@ public final class Broadcast implements Upstream {
         return txn;
     }
 
-    /// Without observers: they may be backups, which bear everything.
+    /// The connected followers. Observers are excluded, because they may be backups, which accept every txn.
     private List<ServerId> followers() {
         List<ServerId> followers = new ArrayList<>(learners.size());
         for (Learner learner : learners) {
@@ -205,11 +204,11 @@ public final class Broadcast implements Upstream {
 
     private void append(SessionId session, int cxid, Txn txn) {
         if (proposals.isOver()) {
-            // Whoever asked will find the next leader.
+            // The client will reconnect under the next leader.
             return;
         }
         if (next.counter() > self.settings().peers().epoch().last()) {
-            // Also what the leader itself wants must not spill over into the next epoch.
+            // No txn, not even one of the leader itself, may overflow the counter into the next epoch.
             failure = Sentence.of("the txns of epoch %d are used up", next.epoch());
             return;
         }
@@ -221,24 +220,24 @@ public final class Broadcast implements Upstream {
         proposals.propose(logged, applied);
     }
 
-    // ---- what becomes possible
+    // ---- commits and sync confirmations
 
-    /// Whether {@link #commit} or {@link #confirm} has something to do only when a peer, the disk or the time says so.
+    /// Whether {@link #commit} and {@link #confirmSyncs} have nothing to do until the next peer, disk or timer event.
     public boolean isAtRest() {
         return failure == null && !pendingSyncs.isAwaited();
     }
 
-    /// Commits and applies whatever has become possible, and answers it.
+    /// Commits the proposals that have a quorum, applies the durable ones, and sends their replies.
     public void commit() {
         proposals.advance(zxid -> tellSynced(pendingSyncs.othersDoneBefore(zxid)));
         self.history()
                 .apply(proposals.committed(), next -> pipeline.synced(pendingSyncs.ownDoneBefore(next)), this::applied);
     }
 
-    /// Answers the syncs that are done, and begins a round for the others. One that needs nobody else is confirmed at
-    /// once, so it begins before the answers: the next event may be long in coming.
+    /// Starts a ping round for unconfirmed syncs, then answers the completed syncs. The round starts first
+    /// because a leader that is a quorum by itself confirms it immediately, and the next event may be far away.
     ///
-    /// @return why this server can no longer lead, or null
+    /// @return the reason to step down, or null
     @Nullable
     public Sentence confirm() {
         pendingSyncs.observe(learners);
@@ -312,12 +311,12 @@ public final class Broadcast implements Upstream {
 
     // ---- time
 
-    /// @return why this server can no longer lead, or null
+    /// @return the reason to step down, or null
     @Nullable
     public Sentence timePassed() {
         long now = self.nowNanos();
         if (now >= pingAtNanos + self.ticksNanos(1)) {
-            // This server itself was asleep: what others said meanwhile is still waiting to be heard.
+            // This process was paused, so packets may be waiting unread. Postpone the timeouts by one tick.
             patientUntilNanos = now + self.ticksNanos(1);
         }
         boolean patient = now < patientUntilNanos;
@@ -346,8 +345,8 @@ public final class Broadcast implements Upstream {
         append(SessionId.NONE, 0, prepare(new Asked(SessionId.NONE, 0, delete, List.of())));
     }
 
-    /// Long before the counters are used up, and only when nobody waits for anything: the others
-    /// have all there is, so the next epoch begins at once.
+    /// Steps down long before the zxid counter is exhausted, when no proposal is outstanding. The followers are
+    /// then up to date, so the next epoch starts quickly.
     private @Nullable Sentence quietHandOver() {
         long limit = self.settings().peers().epoch().handOver();
         return next.counter() > limit && proposals.outstanding() == 0
@@ -355,7 +354,7 @@ public final class Broadcast implements Upstream {
                 : null;
     }
 
-    /// Tells those who are not in step yet that the leader is still there.
+    /// Pings the learners that are still synchronizing, so that they do not time out.
     public void reassure() {
         supervision.reassure();
     }

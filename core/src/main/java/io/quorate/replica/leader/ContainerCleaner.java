@@ -12,9 +12,8 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 
-/// Finds the znodes that nobody deletes: containers that have served their time, and znodes whose time to live has
-/// passed. From time to time it looks at all of them, and then lets those that may go follow one another with
-/// pauses between. Works for one leader during one epoch.
+/// Finds empty containers and expired TTL znodes. It scans them periodically and returns the candidates for
+/// deletion at a limited rate. Each instance serves one leader for one epoch.
 final class ContainerCleaner {
     private static final long NEVER = Long.MIN_VALUE;
 
@@ -39,7 +38,7 @@ final class ContainerCleaner {
         return found.isEmpty() ? Math.max(lookAtNanos, nextAtNanos) : nextAtNanos;
     }
 
-    /// The paths to remove now. The first look comes an interval after the leader has begun.
+    /// The paths to delete now. The first scan runs one interval after the epoch starts.
     List<String> due() {
         long now = self.nowNanos();
         if (lookAtNanos == NEVER) {
@@ -54,7 +53,7 @@ final class ContainerCleaner {
         while (!found.isEmpty() && now >= nextAtNanos) {
             String path = found.remove();
             Znode znode = self.history().preparedTree().find(path);
-            // Much may have happened since it was found.
+            // The znode may have changed since the scan.
             if (znode != null && mayGo(znode)) {
                 due.add(path);
                 nextAtNanos = now + pauseNanos;
@@ -78,8 +77,8 @@ final class ContainerCleaner {
         }
     }
 
-    /// A container that never had children stays, unless it is to be used within some time. Ages count from the last
-    /// change of the data, by the wall clock of whoever leads.
+    /// A container that never had children is kept, unless `maxNeverUsedMillis` is set. A znode's age is the time
+    /// since its mtime, by the leader's wall clock.
     private boolean mayGo(Znode znode) {
         if (znode.childCount() > 0) {
             return false;

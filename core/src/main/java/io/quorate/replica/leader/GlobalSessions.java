@@ -13,18 +13,19 @@ import io.quorate.tree.Tree;
 import java.util.List;
 import java.util.SortedMap;
 
-/// The sessions that all servers know, in the care of the leader: who is alive, where each one's client is, and
-/// through which server it may write.
+/// The leader's view of the global sessions: whether each is alive, and through which server it may write.
 ///
-/// Where sessions may be local, a leader also hears from sessions that it does not know. Those may write as long
-/// as they come through the server that has made them, which alone can know them.
+/// If local sessions are enabled, the leader also receives writes of sessions that it does not know. It accepts
+/// them only from the server that created the session.
 public final class GlobalSessions {
     private final ServerContext self;
     private final SessionTracker tracker;
     private final EndedSessions ended = new EndedSessions();
 
-    /// @param server whose client asks
-    /// @param owner the link to that server
+    /// Where a request came from.
+    ///
+    /// @param server the server that sent it to the leader
+    /// @param owner the id of the link to that server
     public record Origin(ServerId server, long owner) {}
 
     public GlobalSessions(ServerContext self) {
@@ -32,12 +33,14 @@ public final class GlobalSessions {
         tracker = new SessionTracker(self.settings().tickMillis());
     }
 
-    /// Every session gets a whole timeout from now, whatever the last leader knew.
+    /// Gives every session a full timeout from now, regardless of its expiry time under the previous leader.
     public void begin(Tree tree) {
         tree.sessions().forEach(entry -> tracker.add(entry.getKey(), entry.getValue(), self.nowMillis()));
     }
 
-    /// Whether the session may write at all, from where the request came.
+    /// Checks whether the session may write through `from`, and starts tracking a new session.
+    ///
+    /// @return `OK`, or the error for the write
     public ErrorCode objection(SessionId session, Request request, Origin from) {
         if (request instanceof Request.CreateSession(int timeoutMillis)) {
             tracker.add(session, timeoutMillis, self.nowMillis());
@@ -69,8 +72,8 @@ public final class GlobalSessions {
         return isFromItsMaker && !ended.contains(session);
     }
 
-    /// Where followers serve observers, what comes through one of them may be of any server's client: also of one that
-    /// observed when it was said, and has a vote or has left by now.
+    /// An observer master forwards requests of sessions that other servers created. The creator need not be an
+    /// observer any more: it may have become a voter or left the ensemble since.
     private boolean mayHaveComeThrough(SessionId session) {
         return self.settings().membership().observers().masters() && !session.isMadeBy(self.id());
     }
@@ -79,9 +82,9 @@ public final class GlobalSessions {
         return tracker.touch(session, timeoutMillis, self.nowMillis());
     }
 
-    /// The session's client is at `owner` now.
+    /// Touches the session and makes `owner` its owner.
     ///
-    /// @return false if there is no such session
+    /// @return false if the session does not exist
     boolean claim(SessionId session, int timeoutMillis, long owner) {
         boolean alive = touch(session, timeoutMillis);
         if (alive) {
@@ -90,7 +93,7 @@ public final class GlobalSessions {
         return alive;
     }
 
-    /// The sessions whose time is up; a txn has to close each of them.
+    /// Returns the expired sessions. The caller must close each of them with a txn.
     List<SessionId> expire() {
         return tracker.expire(self.nowMillis());
     }

@@ -9,15 +9,15 @@ import io.quorate.replica.LinkId;
 import io.quorate.replica.state.ServerContext;
 import org.jspecify.annotations.Nullable;
 
-/// What a leader, or an observer master, knows of one learner's link.
+/// The state that a leader or observer master keeps for one connected learner.
 public final class Learner {
-    /// The version of the leader–learner protocol since 3.4.
+    /// The version of the quorum protocol since ZooKeeper 3.4.
     public static final int PROTOCOL_VERSION = 0x10000;
 
-    /// `quorate backup` is an observer with an id from here on, far above those of members.
+    /// `quorate backup` connects as an observer with at least this id, far above the ids of members.
     public static final long FIRST_BACKUP_ID = 1_000_000;
 
-    /// How far the learner has come.
+    /// The learner's progress through discovery and synchronization.
     public enum Stage {
         ARRIVED,
         /// FOLLOWERINFO received.
@@ -26,11 +26,11 @@ public final class Learner {
         INVITED,
         /// ACKEPOCH received.
         PROMISED,
-        /// The log files are being searched for the end of its history.
+        /// The log files are being searched for the learner's last zxid.
         SURVEYED,
-        /// What it lacks is being sent from the log files. It hears of nothing new before that is done.
+        /// The missed txns are being sent from the log files. New proposals are not sent yet.
         CATCHING_UP,
-        /// The history and NEWLEADER have been sent; proposals are forwarded from here on.
+        /// The history and NEWLEADER have been sent. New proposals are sent from now on.
         SYNCHRONISING,
         /// NEWLEADER acknowledged.
         SYNCHRONISED,
@@ -52,12 +52,12 @@ public final class Learner {
     private long heardAtNanos;
     private long movedAtNanos = Long.MIN_VALUE;
 
-    /// Pings are answered in order, so counting says which one an answer is for.
+    /// Pings are answered in order, so the counts match each reply to its ping.
     private long pingsSent;
 
     private long pingsAnswered;
 
-    /// The oldest proposal without an acknowledgement, and the newest one sent since: two say how long a learner lags.
+    /// The oldest unacknowledged proposal and the newest one sent after it. These two are enough to measure the lag.
     private @Nullable Zxid oldest;
 
     private long oldestSentAtNanos;
@@ -73,13 +73,13 @@ public final class Learner {
         return link;
     }
 
-    /// Null until it has introduced itself.
+    /// Null until FOLLOWERINFO or OBSERVERINFO is received.
     @Nullable
     public ServerId server() {
         return server;
     }
 
-    /// Why it cannot learn from `master`; null if it can.
+    /// Why the learner must be rejected by the server `master`, or null if it is accepted.
     @Nullable
     public String objection(PeerMessage.LearnerInfo info, ServerContext master) {
         if (isAtLeast(Stage.INTRODUCED)) {
@@ -105,18 +105,18 @@ public final class Learner {
         stage = Stage.INTRODUCED;
     }
 
-    /// The answer to its introduction. A server that knows long counters would take the word about extensions for the
-    /// epoch in which they began.
+    /// The LEADERINFO packet for this learner. A learner that supports 40-bit counters gets no extensions flag,
+    /// because it would read the flag as the first epoch with such counters.
     public PeerMessage.LeaderInfo invitation(long epoch, boolean extensions) {
         return new PeerMessage.LeaderInfo(epoch, PROTOCOL_VERSION, extensions && !knowsLongCounters);
     }
 
-    /// It is told what is committed, and not asked.
+    /// Observers receive only committed txns and do not acknowledge them.
     public boolean isObserver() {
         return observer;
     }
 
-    /// A backup needs every txn, where a server only needs the present state.
+    /// A backup needs every txn, whereas a server needs only the current state.
     boolean isBackup() {
         return observer && !saysWhatItReads && server != null && server.value() >= FIRST_BACKUP_ID;
     }
@@ -133,18 +133,18 @@ public final class Learner {
         stage = next;
     }
 
-    /// Whether it is one of ZooKeeper's: they hold in memory what they are sent until it is complete, and may keep
-    /// snapshots of what they are told to cut off.
+    /// Whether the learner runs ZooKeeper. ZooKeeper buffers a DIFF in memory until it is complete, and may keep
+    /// snapshots that contain truncated txns.
     boolean isZooKeepers() {
         return !saysWhatItReads;
     }
 
-    /// The end of the history it reported.
+    /// The last zxid that the learner reported in ACKEPOCH.
     Zxid lastZxid() {
         return lastZxid;
     }
 
-    /// What it has of a snapshot that broke off.
+    /// The part of a snapshot that the learner has from an interrupted transfer.
     SnapshotPart held() {
         return held;
     }
@@ -155,22 +155,23 @@ public final class Learner {
         stage = Stage.PROMISED;
     }
 
-    /// How far its history was the leader's before it was sent the first proposal; durable once it acknowledges
-    /// NEWLEADER. It has applied all of that, so it must not serve before that is committed.
+    /// The zxid up to which the learner is synchronized; later txns are sent as ordinary proposals. It is durable
+    /// once NEWLEADER is acknowledged. The learner applies all txns up to it, so it must not serve until they are
+    /// committed.
     public Zxid base() {
         return base;
     }
 
-    /// The log files are read for it.
+    /// Records that the log files are being read for this learner.
     ///
-    /// @param upTo the end of what is being sent; of its own history, if that is still looked for
+    /// @param upTo the last zxid being sent; during a search, the learner's own last zxid
     void reading(Stage next, Zxid upTo, long nowNanos) {
         base = upTo;
         movedAtNanos = nowNanos;
         stage = next;
     }
 
-    /// Whether it is being sent history.
+    /// Whether the learner is being sent txns or a snapshot to synchronize it.
     public boolean isTakingIn() {
         return stage == Stage.CATCHING_UP || stage == Stage.SYNCHRONISING;
     }
@@ -184,12 +185,12 @@ public final class Learner {
         sentSnapshot = true;
     }
 
-    /// Whether it was sent the whole state and not only what it missed.
+    /// Whether the learner was sent a snapshot rather than only the missed txns.
     boolean isSentSnapshot() {
         return sentSnapshot;
     }
 
-    /// How it is brought into step, for people.
+    /// Describes the synchronization for the log.
     String how() {
         return how;
     }
@@ -202,17 +203,17 @@ public final class Learner {
         heardAtNanos = nowNanos;
     }
 
-    /// It is saying something long, or taking it in.
+    /// Records progress of a large transfer to or from the learner.
     public void moved(long nowNanos) {
         movedAtNanos = nowNanos;
     }
 
-    /// Whether it has said something to its end since.
+    /// Whether a complete packet has been received since `nanos`.
     public boolean hasSpokenSince(long nanos) {
         return heardAtNanos >= nanos;
     }
 
-    /// Whether nothing at all has come from it or been taken by it since.
+    /// Whether there has been neither a packet nor transfer progress since `nanos`.
     boolean isSilentSince(long nanos) {
         return heardAtNanos < nanos && movedAtNanos < nanos;
     }
@@ -247,7 +248,7 @@ public final class Learner {
         }
     }
 
-    /// Whether a proposal sent before `nanos` has not been acknowledged, though nothing has been on its way since.
+    /// Whether a proposal sent before `nanos` is unacknowledged, and no transfer has made progress since then.
     boolean lagsSince(long nanos) {
         return oldest != null && oldestSentAtNanos < nanos && movedAtNanos < nanos;
     }

@@ -14,14 +14,14 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// Pings the learners, drops those that are silent, and knows who is in step.
+/// Pings the learners, disconnects those that time out, and checks that the leader still has a quorum.
 final class LearnerSupervision {
     private final ServerContext self;
     private final Collection<Learner> learners;
     private final Supplier<Configurations> deciders;
     private final Consumer<Learner> drop;
 
-    /// @param deciders whose quorums count
+    /// @param quorumConfigs supplies the configurations whose quorums are currently required
     LearnerSupervision(
             ServerContext self,
             Collection<Learner> learners,
@@ -33,9 +33,9 @@ final class LearnerSupervision {
         this.drop = drop;
     }
 
-    /// Those that have been heard within a tick: every ping is answered, and there are two in a
-    /// tick. One that has died without a word may count as connected for long, and a change that
-    /// needs it could never be committed, nor could anything else.
+    /// The synchronized followers that sent a packet within the last tick; they are pinged twice per tick. A
+    /// crashed follower can appear connected for a long time. A reconfiguration that needed its vote would block
+    /// all commits.
     List<ServerId> followersInStep() {
         long recently = self.nowNanos() - self.ticksNanos(1);
         List<ServerId> servers = new ArrayList<>();
@@ -49,7 +49,7 @@ final class LearnerSupervision {
         return servers;
     }
 
-    /// Drops those that have been silent for too long, or lag behind.
+    /// Disconnects the learners that have sent nothing, or have not acknowledged a proposal, within the timeout.
     void dropSilentLearners() {
         long syncLimit = self.nowNanos() - self.ticksNanos(self.settings().syncLimitTicks());
         long initLimit = self.nowNanos()
@@ -67,7 +67,7 @@ final class LearnerSupervision {
         }
     }
 
-    /// Whether those who are heard are a quorum with this server.
+    /// Whether this server and its synchronized learners form a quorum.
     boolean isQuorumHeard() {
         List<ServerId> heard = new ArrayList<>();
         heard.add(self.id());
@@ -79,7 +79,7 @@ final class LearnerSupervision {
         return deciders.get().isQuorum(heard);
     }
 
-    /// Only learners that are in step answer every ping.
+    /// Pings the up-to-date learners, as only these answer every ping. Returns the ping's number for each link.
     Map<LinkId, Long> ping() {
         Map<LinkId, Long> pings = new LinkedHashMap<>();
         PeerMessage.LeaderPing ping = new PeerMessage.LeaderPing(self.history().lastLogged());
@@ -92,7 +92,7 @@ final class LearnerSupervision {
         return pings;
     }
 
-    /// Those who are not in step yet hear that the leader is still there, however long it takes. They do not answer.
+    /// Pings the learners that are still synchronizing, so that they do not time out. They do not reply.
     void reassure() {
         PeerMessage.LeaderPing ping = new PeerMessage.LeaderPing(self.history().lastLogged());
         for (Learner learner : learners) {

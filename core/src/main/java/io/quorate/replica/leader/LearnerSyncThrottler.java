@@ -8,13 +8,13 @@ import io.quorate.zab.synchronization.SyncPlan;
 import java.util.ArrayDeque;
 import java.util.Collection;
 
-/// How learners are brought to the leader's history, and whose turn it is. Only observers have to wait for theirs: what
-/// the voters lack, the ensemble may lack with the next failure.
+/// Chooses how to synchronize a learner, and limits concurrent synchronizations. Only observers are throttled: a
+/// voter that lags behind reduces the ensemble's fault tolerance.
 final class LearnerSyncThrottler {
-    /// What ZooKeeper's leaders send at most by default: their learners keep it in memory until it is complete.
+    /// ZooKeeper's default limit. Its learners buffer a DIFF in memory, so they are never sent more than this.
     private static final double ZOOKEEPERS_LOG_FACTOR = 0.33;
 
-    /// Of a znode in a snapshot, besides its path and its data.
+    /// The size of a znode in a snapshot, without its path and data.
     private static final int ZNODE_BYTES = 76;
 
     private static final int MAX_REMEMBERED_BACKUPS = 16;
@@ -22,11 +22,11 @@ final class LearnerSyncThrottler {
     private final SyncLimits limits;
     private final Collection<Learner> learners;
 
-    /// Whoever ends here or earlier gets a snapshot: the log files have not led on from there.
+    /// Learners at or before this zxid get a snapshot, because the log files could not supply the txns after it.
     private Zxid unproven = Zxid.UNKNOWN;
 
-    /// The same for backups, for which the log files are never too long or too slow. Only the very zxids count: one
-    /// backup that is far behind must not cost another its history.
+    /// The zxids at which the log files failed for a backup; size and time limits do not apply to backups. Only
+    /// exact matches count, so that one outdated backup does not force a snapshot on the others.
     private final ArrayDeque<Zxid> unprovenForBackups = new ArrayDeque<>();
 
     LearnerSyncThrottler(SyncLimits limits, Collection<Learner> learners) {
@@ -55,7 +55,7 @@ final class LearnerSyncThrottler {
         return limits.logFactor() >= 0 && zxid.isAfter(unproven);
     }
 
-    /// How much may be sent from the log files: a snapshot of `tree` would take more.
+    /// The maximum number of bytes to send from the log files, relative to the estimated snapshot size of `tree`.
     long mostLogBytes(Learner learner, Tree tree) {
         if (learner.isBackup()) {
             return Long.MAX_VALUE;
@@ -65,7 +65,7 @@ final class LearnerSyncThrottler {
         return (long) (factor * (tree.approximateDataSize() + (double) tree.znodeCount() * ZNODE_BYTES));
     }
 
-    /// The log files do not lead on from `zxid`, so from nothing older either.
+    /// Records that the log files cannot supply the txns after `zxid`, and therefore not those after an older zxid.
     void unproven(Learner learner, Zxid zxid) {
         unproven = Zxid.max(unproven, zxid);
         if (learner.isBackup()) {
@@ -76,7 +76,7 @@ final class LearnerSyncThrottler {
         }
     }
 
-    /// Whether there is room for one more; a learner holds its place until it has acknowledged the history.
+    /// Whether another synchronization may start. A learner occupies its slot until it acknowledges NEWLEADER.
     boolean admits(Learner learner, SyncPlan plan) {
         boolean snapshot = plan instanceof SyncPlan.Snap;
         long underWay = learners.stream()

@@ -16,12 +16,11 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// How learners are brought into step with what this server has applied: by what memory holds, by what the log files
-/// hold, or by a snapshot.
+/// Brings learners up to this server's applied state: from the txn cache, from the log files, or with a snapshot.
 ///
-/// Others read the log files, and that takes as long as the learner takes. Meanwhile the history goes on. So it is sent
-/// in rounds, until memory reaches back to the end of the last one; only then is the learner told of what is new.
-/// Nothing gathers behind what is being sent, however long that is.
+/// Other threads stream the log files at the learner's speed, while new txns are committed. The log is therefore
+/// sent in rounds, until the txn cache covers the rest. Only then does the learner receive new proposals, so they
+/// do not queue up behind a long transfer.
 public final class LearnerSynchronizer {
     private final ServerContext self;
     private final Collection<Learner> learners;
@@ -31,8 +30,8 @@ public final class LearnerSynchronizer {
     private final Consumer<Learner> again;
     private final Consumer<Learner> drop;
 
-    /// @param brought is given each learner that has been sent all that is applied here, to be told the rest at once
-    /// @param again is given each for which another way has to be found: {@link #begin} finds it
+    /// @param onCaughtUp called when a learner has been sent all applied txns; must send the pending txns immediately
+    /// @param retry called when a learner needs a different plan, which the next call of {@link #start} chooses
     public LearnerSynchronizer(
             ServerContext self,
             Collection<Learner> learners,
@@ -47,9 +46,9 @@ public final class LearnerSynchronizer {
         turns = new LearnerSyncThrottler(self.settings().peers().syncs(), learners);
     }
 
-    /// Begins to send what the learner's history lacks, or has too much.
+    /// Starts to synchronize the learner.
     ///
-    /// @return false if it is not its turn; then nothing has happened
+    /// @return false if the learner is throttled; nothing has been sent in that case
     public boolean begin(Learner learner) {
         SyncPlan plan = turns.plan(learner, self.history());
         if (!turns.admits(learner, plan)) {
@@ -99,8 +98,9 @@ public final class LearnerSynchronizer {
         }
     }
 
-    /// The older tree takes nothing from the learner that it has acknowledged: it drops its part as soon as anybody
-    /// sends it other history. So this is no different from a slow transfer.
+    /// Resumes an interrupted transfer, which is equivalent to a slow one. The older tree cannot undo txns that
+    /// the learner has acknowledged, because a learner discards its partial snapshot when it is synchronized in
+    /// another way.
     private void resume(Learner learner, Tree begun) {
         sendSnapshot(learner, begun, learner.held());
         learner.how("snap, resumed after %d bytes".formatted(learner.held().bytes()));
@@ -121,8 +121,8 @@ public final class LearnerSynchronizer {
         brought.accept(learner);
     }
 
-    /// With the configuration that was proposed last in it, also while another one is in force here: the learner must
-    /// know of it with the history, as it would if the txn had come.
+    /// The tree to send. It contains the last proposed configuration, even if that is not active yet, because the
+    /// learner would also know this configuration if it had received the reconfig txn.
     private Tree wholeState() {
         Tree tree = self.history().tree();
         EnsembleConfig newest = self.configurations().newest();
@@ -139,7 +139,7 @@ public final class LearnerSynchronizer {
         }
     }
 
-    /// The history is complete: the learner is to make it durable, and to say so.
+    /// Ends the synchronization. The learner must make the history durable and then acknowledge NEWLEADER.
     public void sendNewLeader(Learner learner, long epoch, EnsembleConfig config) {
         send(learner, new PeerMessage.NewLeader(Zxid.startOf(epoch), config.text()));
         if (learner.server() != null) {
@@ -149,7 +149,7 @@ public final class LearnerSynchronizer {
 
     // ---- from the log files
 
-    /// @param learner null if it has gone meanwhile
+    /// @param learner null if the learner has disconnected in the meantime
     public void read(@Nullable Learner learner, Event.OfLog event) {
         if (learner == null) {
             return;
@@ -161,7 +161,7 @@ public final class LearnerSynchronizer {
             case Event.LogUnproven(var ignored, String why) when surveyed -> lookElsewhere(learner, why);
             case Event.LogUnproven(var ignored, String why)
             when catchesUp -> {
-                // It will come again with some of what it was sent, or with nothing of it.
+                // The learner will reconnect, with some or none of the txns that it was sent.
                 turns.unproven(learner, learner.base());
                 self.warn("Closed the link to server %s, which was being sent what it missed: %s"
                         .formatted(learner.server(), why));
@@ -169,7 +169,7 @@ public final class LearnerSynchronizer {
             }
             case Event.LogSent ignored when catchesUp -> sendAfter(learner, learner.base());
             case Event.OfLog ignored -> {
-                // Too late: another way has been found.
+                // The result is outdated: another plan has been chosen.
             }
         }
     }
@@ -190,8 +190,8 @@ public final class LearnerSynchronizer {
         again.accept(learner);
     }
 
-    /// A learner waits `initLimit` for the first word. If it is not served within half of that, it gets a snapshot.
-    /// A backup waits as long as it takes, and is pinged meanwhile.
+    /// A learner waits `initLimit` for the first packet. If the log search takes more than half of that, the
+    /// learner gets a snapshot. A backup waits without limit and is pinged in the meantime.
     public void timePassed() {
         unfinished.expire(learners, self.nowNanos());
         long late = self.nowNanos() - self.ticksNanos(self.settings().initLimitTicks()) / 2;
@@ -213,7 +213,7 @@ public final class LearnerSynchronizer {
         self.emit(new Effect.SendLog(learner.link(), from, upTo));
     }
 
-    /// The next round, or the last one.
+    /// Sends the txns after `sent`: from the cache, which ends the synchronization, or in another round from the log.
     private void sendAfter(Learner learner, Zxid sent) {
         Zxid last = self.history().tree().zxid();
         if (remembersAllAfter(sent)) {

@@ -19,13 +19,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// A follower that serves observers, so that the leader need not: to them it is what a leader is to its
-/// learners. It brings them into step, tells them what is committed, and takes to the leader what their
-/// clients ask for.
+/// The part of a follower that serves observers, to take load off the leader. It synchronizes them, sends them
+/// committed txns, and forwards their clients' requests to the leader.
 ///
-/// Observers hear of a txn when it has been applied here. So they know what this server shows to its
-/// own clients and no more, and one that joins needs nothing but that: no txn falls between the history
-/// that it gets and what it is told from then on.
+/// Observers are sent a txn when it is applied on this server. A new observer is synchronized to the applied
+/// state, so there is no gap between its synchronization and the txns that follow.
 public final class ObserverMaster {
     private final ServerContext self;
     private final RequestPipeline pipeline;
@@ -33,7 +31,7 @@ public final class ObserverMaster {
     private final Map<LinkId, Learner> observers = new TreeMap<>((a, b) -> Long.compare(a.value(), b.value()));
     private final LearnerSynchronizer synchronizer;
 
-    /// Who leads from a reconfiguration on that is committed and not applied yet.
+    /// The designated leader of each reconfig txn that is committed but not yet applied.
     private final Map<Zxid, ServerId> designated = new HashMap<>();
 
     private long epoch;
@@ -48,12 +46,12 @@ public final class ObserverMaster {
                 observers.values(),
                 this::join,
                 observer -> {
-                    // It gets its turn with the next event.
+                    // startPendingSyncs retries after the next event.
                 },
                 this::drop);
     }
 
-    /// This server is in step with the leader of `epoch`.
+    /// Starts accepting observers. This server is synchronized with the leader of `epoch`.
     public void open(long epoch) {
         this.epoch = epoch;
         pingAtNanos = self.nowNanos();
@@ -73,7 +71,7 @@ public final class ObserverMaster {
         }
     }
 
-    // ---- coming into step
+    // ---- discovery and synchronization
 
     public void arrived(LinkId link) {
         if (isOpen()) {
@@ -150,8 +148,8 @@ public final class ObserverMaster {
         synchronizer.read(observers.get(event.link()), event);
     }
 
-    /// Another master, or the leader, may have told an observer of txns of this epoch that have yet to come here. They
-    /// must not be cut off there: what its clients have seen is seen.
+    /// Whether the observer got txns of this epoch from another server that are not applied here yet. It must
+    /// then wait instead of being truncated, because its clients may have seen these txns.
     private boolean isAhead(Learner observer) {
         Zxid theirs = observer.lastZxid();
         return theirs.epoch() == epoch
@@ -159,7 +157,7 @@ public final class ObserverMaster {
                 && theirs.isAfter(self.history().tree().zxid());
     }
 
-    /// Nobody need be waited for: a quorum has held the history since before this server was in step.
+    /// UPTODATE is sent immediately: a quorum had the history before this server started to accept observers.
     private void acknowledged(Learner observer, Zxid zxid) {
         if (observer.stage() == Learner.Stage.SYNCHRONISING && zxid.equals(Zxid.startOf(epoch))) {
             observer.reached(Learner.Stage.ACTIVE);
@@ -167,9 +165,10 @@ public final class ObserverMaster {
         }
     }
 
-    // ---- what is committed
+    // ---- committed txns
 
-    /// COMMITANDACTIVATE has come. That may be before this server is in step, and the txn be applied after.
+    /// Records a COMMITANDACTIVATE. It may arrive before this server is synchronized, and its txn be applied
+    /// afterwards.
     public void activates(Zxid zxid, ServerId newLeader) {
         designated.put(zxid, newLeader);
     }
@@ -191,19 +190,19 @@ public final class ObserverMaster {
         }
     }
 
-    /// Whoever waits for what has been applied by now need not wait longer.
+    /// Starts to synchronize the waiting observers, unless they are ahead of this server.
     public void advance() {
         for (Learner observer : observers.values()) {
             if (observer.stage() == Learner.Stage.PROMISED && !isAhead(observer)) {
-                // If it is not its turn yet, it waits.
+                // A throttled observer keeps waiting.
                 boolean ignored = synchronizer.begin(observer);
             }
         }
     }
 
-    // ---- for the clients of observers
+    // ---- replies of the leader
 
-    /// The leader's word on a session, for whoever has asked.
+    /// Routes the leader's revalidation result to the local client or the observer that requested it.
     public void revalidated(SessionId session, boolean valid) {
         LinkId asker = leader.revalidated(session, valid);
         if (asker.equals(RequestForwarding.HERE)) {
@@ -216,7 +215,7 @@ public final class ObserverMaster {
         }
     }
 
-    /// So many syncs are done, each of which `askers` names.
+    /// Completes one sync for each entry of `origins`.
     public void synced(List<LinkId> askers) {
         for (LinkId asker : askers) {
             if (asker.equals(RequestForwarding.HERE)) {
@@ -240,7 +239,7 @@ public final class ObserverMaster {
         if (now < pingAtNanos) {
             return;
         }
-        // Who was asleep itself has not heard yet what others said meanwhile.
+        // After a pause of this process, packets may be waiting unread, so no observer is timed out.
         boolean wasAsleep = now >= pingAtNanos + self.ticksNanos(1);
         pingAtNanos = now + self.ticksNanos(1) / 2;
         synchronizer.timePassed();
@@ -272,8 +271,6 @@ public final class ObserverMaster {
     public long wakeAtNanos() {
         return pingAtNanos;
     }
-
-    // ----
 
     private void drop(Learner observer) {
         self.emit(new Effect.DropLink(observer.link()));

@@ -18,9 +18,8 @@ import java.util.Collection;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// What a leader and its learners agree on: what is proposed, who holds it, and what is therefore
-/// committed. A change of the configuration is agreed on in the same way, and may say that another
-/// server goes on from here.
+/// Sends the leader's proposals, counts their acknowledgements and commits them. A reconfiguration is committed
+/// in the same way, and may designate another leader.
 public final class OutstandingProposals {
     private final ServerContext self;
     private final Collection<Learner> learners;
@@ -31,8 +30,8 @@ public final class OutstandingProposals {
 
     private Zxid committed = Zxid.ZERO;
 
-    /// The reconfiguration that is proposed and not committed. It, and all that follows it, needs a
-    /// quorum of the old configuration and one of the new.
+    /// The zxid of the uncommitted reconfiguration, if any. It and all later txns need a quorum in both the old
+    /// and the new configuration.
     private Zxid change = Zxid.UNKNOWN;
 
     private @Nullable ServerId successor;
@@ -47,13 +46,13 @@ public final class OutstandingProposals {
         return learners;
     }
 
-    /// A quorum holds the leader's history up to `zxid`.
+    /// Starts the epoch. A quorum has the leader's history up to `zxid`.
     void begin(Zxid zxid) {
         committed = zxid;
         flushed();
     }
 
-    /// This server holds what is on its disk, like any other.
+    /// Counts this server's durable log as its acknowledgement.
     public void flushed() {
         acks.acknowledged(self.id(), self.history().durable());
     }
@@ -72,12 +71,12 @@ public final class OutstandingProposals {
 
     // ---- proposals
 
-    /// Has this server log `txn`, and all followers that are in step or getting there.
+    /// Appends `txn` to the local log and sends it to all followers that have been sent NEWLEADER.
     ///
-    /// @param applied what comes of it
+    /// @param applied the result of applying the txn
     void propose(LoggedTxn txn, Applied applied) {
         if (txn.txn().type() == OpCode.RECONFIG) {
-            // On disk before the txn that proposes it.
+            // The configuration must be on disk before the txn that proposes it.
             proposeConfig(txn);
         }
         outstanding.add(txn);
@@ -97,10 +96,9 @@ public final class OutstandingProposals {
         }
     }
 
-    // ---- towards a learner that is being synchronised
+    // ---- synchronizing a learner
 
-    /// What is logged and not applied here, and the learner does not have: some of it committed, some
-    /// not.
+    /// Sends the learner the txns that it lacks and that are logged but not yet applied here. Some may be committed.
     public void sendPending(Learner learner) {
         for (LoggedTxn txn : self.history().pending()) {
             boolean isCommitted = txn.zxid().isAtMost(committed);
@@ -127,9 +125,9 @@ public final class OutstandingProposals {
         acks.forget(server);
     }
 
-    /// Commits whatever has become possible.
+    /// Commits all proposals that a quorum has acknowledged.
     ///
-    /// @param before hears of each zxid right before the others do
+    /// @param before called with each zxid just before its commit is sent
     void advance(Consumer<Zxid> before) {
         Zxid held = held();
         while (successor == null
@@ -146,7 +144,7 @@ public final class OutstandingProposals {
         }
     }
 
-    /// Whose word counts at this moment: that of a server that is in step always does.
+    /// The configurations whose quorums are required now. The oracle never overrides a synchronized voter.
     public Configurations deciders() {
         return self.oracle().isAsked()
                 ? self.oracle().deciders(learners.stream().anyMatch(this::votes))
@@ -159,14 +157,14 @@ public final class OutstandingProposals {
                 && self.config().isVoter(learner.server());
     }
 
-    /// How far everything may be committed.
+    /// The highest zxid that may be committed.
     private Zxid held() {
         Zxid held = acks.heldByQuorum(deciders().current());
         if (change.equals(Zxid.UNKNOWN) || change.isAfter(held)) {
             return held;
         }
         Zxid both = acks.heldByQuorum(self.configurations().lastSeen());
-        // What was proposed before the change needs the old quorum only.
+        // Txns proposed before the reconfiguration need only the old quorum.
         return both.isAfter(held) ? held : Zxid.max(both, new Zxid(change.value() - 1));
     }
 
@@ -183,7 +181,7 @@ public final class OutstandingProposals {
         }
     }
 
-    // ---- changes of the configuration
+    // ---- reconfiguration
 
     private void proposeConfig(LoggedTxn reconfiguration) {
         change = reconfiguration.zxid();
@@ -192,8 +190,8 @@ public final class OutstandingProposals {
                 .propose(Invariant.present(config, "a reconfiguration without a configuration: %s", reconfiguration));
     }
 
-    /// The new configuration is in force, here and, with this message, everywhere. If this server is not to lead by
-    /// it, it has committed its last txn: a quorum knows of the successor.
+    /// Activates the new configuration and sends the commit to the learners. If another server is to lead, this
+    /// is the last txn that this leader commits.
     private void commitChange(LoggedTxn reconfiguration) {
         change = Zxid.UNKNOWN;
         EnsembleConfig before = self.config();
@@ -209,18 +207,18 @@ public final class OutstandingProposals {
         }
     }
 
-    /// From now on nothing is proposed. What is, may still be committed.
+    /// Stops new proposals. Outstanding proposals may still be committed.
     public void close() {
         closed = true;
     }
 
-    /// Whether nothing more is proposed here, be it that a committed reconfiguration has named another leader.
+    /// Whether new proposals are stopped, by {@link #close} or because a reconfiguration has designated another
+    /// leader.
     public boolean isOver() {
         return closed || successor != null;
     }
 
-    /// Whom a committed reconfiguration has named in this leader's place, once that can be told to
-    /// clients; or null.
+    /// The leader that a committed reconfiguration has designated, once its txn is applied here; otherwise null.
     @Nullable
     public ServerId successor() {
         return successor != null && committed.isAtMost(self.history().tree().zxid()) ? successor : null;

@@ -14,18 +14,17 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The syncs that a leader owes an answer. Each waits until what was proposed before it is committed,
-/// and until it is certain that the leader was still one when the sync came: a leader that has been
-/// replaced without knowing it never answers. That is certain when a quorum has answered a ping sent
-/// after the sync (one round of pings confirms all syncs before it), or has acknowledged a txn that was
-/// proposed after it.
+/// The syncs that the leader has not answered yet. A sync waits until all earlier proposals are committed and the
+/// leadership is confirmed, so that a deposed leader never answers. The leadership is confirmed when a quorum
+/// answers a ping that was sent after the sync, or acknowledges a txn that was proposed after it. One round of
+/// pings confirms all earlier syncs.
 ///
-/// A follower that passes on a sync shows thereby that it has followed this leader since the client asked. Of three
-/// servers the two are a quorum, and nobody needs to be pinged: between distant servers that is half of the time.
+/// Confirmation by a txn matters for sessions that pipeline requests. A write after a sync may be committed
+/// before any ping is answered, but must not be answered or become visible before the sync completes. A sync
+/// therefore completes, at the latest, just before the first later txn.
 ///
-/// The latter matters to a session that does not wait for its syncs. What it writes after a sync may be
-/// committed before any ping is answered, and must neither be answered nor be seen by its reads before
-/// the sync is done. So syncs are done, at the latest, right before the first txn that came after them.
+/// A follower that forwards a sync thereby confirms that it still follows this leader. With three servers, the
+/// two form a quorum and no ping is needed, which halves the latency between distant servers.
 final class PendingSyncs {
     /// `from` is null for a client of the leader itself.
     private record Waiting(@Nullable LinkId from, Zxid after, long round) {}
@@ -38,11 +37,10 @@ final class PendingSyncs {
     private long roundsBegun;
     private long roundsConfirmed;
 
-    /// Those who were pinged in the round under way are no quorum any more, since links have been lost; those who are
-    /// there now are one.
+    /// Set if the learners pinged in the current round no longer form a quorum, but the connected learners do.
     private boolean mustBeginAnew;
 
-    /// @param configurations those of the moment
+    /// @param configurations supplies the configurations whose quorums are currently required
     PendingSyncs(Supplier<Configurations> configurations, ServerId self) {
         this.configurations = configurations;
         this.self = self;
@@ -59,7 +57,6 @@ final class PendingSyncs {
         }
     }
 
-    /// Whether anybody waits for a sync.
     boolean isAwaited() {
         return !own.isEmpty() || !others.isEmpty();
     }
@@ -73,7 +70,7 @@ final class PendingSyncs {
         return !waiting.isEmpty() && waiting.getLast().round() > roundsConfirmed;
     }
 
-    /// A round has been sent: to each link the ping with this number.
+    /// Records that a round was sent. `pings` has the number of the ping on each link.
     void begun(Map<LinkId, Long> pings) {
         roundsBegun++;
         mustBeginAnew = false;
@@ -81,7 +78,7 @@ final class PendingSyncs {
         awaitedPings.putAll(pings);
     }
 
-    /// Sees whether a quorum has answered the round that is under way.
+    /// Checks whether a quorum has answered the current round.
     void observe(Collection<Learner> learners) {
         if (roundsBegun == roundsConfirmed) {
             return;
@@ -110,24 +107,23 @@ final class PendingSyncs {
         return configurations.get().isQuorum(servers);
     }
 
-    /// How many of the leader's own clients' syncs are done, in order, once everything up to `applied`
-    /// can be read here; they are forgotten.
+    /// Removes and counts the completed syncs of the leader's own clients. All txns up to `applied` are applied.
     int ownDone(Zxid applied) {
         return done(own, applied).size();
     }
 
-    /// The same, when `next` is about to be applied.
+    /// Removes and counts the syncs of the leader's own clients that must complete before `next` is applied.
     int ownDoneBefore(Zxid next) {
         return doneBefore(own, next).size();
     }
 
-    /// Where syncs are done that came from elsewhere, in order, once everything up to `committed` is;
-    /// they are forgotten.
+    /// Removes the completed syncs of learners and returns their links, in order. All txns up to `committed` are
+    /// committed.
     List<LinkId> othersDone(Zxid committed) {
         return links(done(others, committed));
     }
 
-    /// The same, when the commit of `next` is about to be told.
+    /// Removes the syncs of learners that must complete before the commit of `next` is sent, and returns their links.
     List<LinkId> othersDoneBefore(Zxid next) {
         return links(doneBefore(others, next));
     }
@@ -141,7 +137,7 @@ final class PendingSyncs {
         return removeWhile(waiting, sync -> next.isAfter(sync.after()));
     }
 
-    /// Asked after every event and for every txn; mostly nobody waits.
+    /// Runs after every event and for every txn, and the queue is usually empty.
     private static List<Waiting> removeWhile(ArrayDeque<Waiting> waiting, Predicate<Waiting> isDone) {
         if (waiting.isEmpty()) {
             return List.of();

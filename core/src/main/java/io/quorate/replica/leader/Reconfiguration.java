@@ -22,18 +22,18 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A change of the ensemble, from the request to the txn, and who leads when it is committed. ZooKeeper's rules, in its
-/// order.
+/// Turns a reconfig request into a txn, and chooses the leader for the new configuration. The checks and their
+/// order are ZooKeeper's.
 final class Reconfiguration {
-    /// A server that decides alone cannot be left over where it would then run without elections.
+    /// With `standaloneEnabled`, a single remaining voter would run standalone, without elections.
     private static final int FEWEST_WHERE_ALONE_IS_STANDALONE = 2;
 
     private final ServerContext self;
     private final Zxid zxid;
     private final Collection<ServerId> synced;
 
-    /// @param zxid the txn's, which is the new configuration's version
-    /// @param synced the followers that are in step
+    /// @param zxid the txn's zxid, which becomes the version of the new configuration
+    /// @param synced the synchronized followers
     Reconfiguration(ServerContext self, Zxid zxid, Collection<ServerId> synced) {
         this.self = self;
         this.zxid = zxid;
@@ -92,7 +92,7 @@ final class Reconfiguration {
         return wanted;
     }
 
-    /// ZooKeeper's servers could not read such a configuration, and would not start with it.
+    /// Without `multiAddress.enabled`, ZooKeeper cannot parse several addresses for a server and would fail to start.
     private void checkAddresses(EnsembleConfig wanted) throws Refused {
         for (Member member : wanted.members().values()) {
             if (member.addresses().size() > 1 && !self.settings().membership().severalAddresses()) {
@@ -104,8 +104,8 @@ final class Reconfiguration {
         }
     }
 
-    /// Before 3.10, a ZooKeeper cannot read a port for TLS clients: it would find no leader again. Where a line has one
-    /// already, there are no such servers.
+    /// ZooKeeper before 3.10 cannot parse a secure client port in a server line and would never find a leader
+    /// again. If the active configuration already has such a port, the ensemble has no such servers.
     private void checkReaders(EnsembleConfig wanted) throws Refused {
         Configurations configurations = self.configurations();
         Member secure = secure(wanted);
@@ -132,10 +132,8 @@ final class Reconfiguration {
         return wanted.isQuorum(here);
     }
 
-    // ---- the txn
-
-    /// Who leads when `after` is in force: still `leader`, if others find it as such in the same place; else, of those
-    /// who have a vote now, the one that holds most.
+    /// The leader for the configuration `after`. The current leader stays if it may still lead and its quorum
+    /// address is unchanged. Otherwise it is the new voter with the highest acknowledged zxid.
     static ServerId leader(ServerId leader, EnsembleConfig before, EnsembleConfig after, Acks acks) {
         var was = before.member(leader);
         var is = after.member(leader);

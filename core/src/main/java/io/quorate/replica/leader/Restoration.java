@@ -12,15 +12,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// What becomes of a state that an operator has sent, so that clients can go on with it.
+/// Prepares a snapshot that an operator restores, so that clients can continue to work with it.
 ///
-/// Zxids do not go back: clients, peers and backups take what is later for newer. So the state gets a zxid after all
-/// that there was, and the next epoch begins behind it. In an ensemble that zxid must be of the present epoch: should
-/// the leader fail before anybody has heard of it, what the others agree on without it is later.
+/// Zxids must never decrease, because clients, peers and backups treat a higher zxid as newer. The restored state
+/// therefore gets a zxid after the last logged one, followed by a new epoch. In an ensemble this zxid must be in
+/// the current epoch: if the leader fails before any follower has the state, the others' next epoch supersedes
+/// it.
 ///
-/// A session goes on if its ephemeral znodes are the same before and after. Otherwise its client would believe in a
-/// lock that it no longer has, or would hold one for ever that it has given up: it must hear that its session is over.
-/// Sessions that are only in what was sent have their timeout to come back, as after a restart.
+/// A session survives only if the restore leaves its ephemeral znodes unchanged. Otherwise it must expire, or its
+/// client would assume a lock that it has lost, or keep a lock that it has released. Sessions that exist only in
+/// the snapshot get their timeout to reconnect, as after a restart.
 public final class Restoration {
     private Restoration() {}
 
@@ -31,7 +32,7 @@ public final class Restoration {
         Tree tree = alone && sent.zxid().isAfter(last) ? sent : sent.as(last.next());
         for (Map.Entry<SessionId, Integer> living : present.sessions().entries()) {
             SessionId session = living.getKey();
-            // Other servers cannot know that a watched znode has gone back, and would not tell its watchers.
+            // In an ensemble no session survives: the other servers would not fire watches for reverted znodes.
             boolean goesOn = alone && owned(present, session).equals(owned(sent, session));
             boolean isThere = sent.sessions().containsKey(session);
             if (goesOn != isThere) {
@@ -40,13 +41,13 @@ public final class Restoration {
                 tree = tree.apply(header, txn).tree();
             }
         }
-        // The members are those of this ensemble, whoever was one when the state was written down.
+        // Keep this ensemble's configuration, not the one in the snapshot.
         return alone
                 ? tree
                 : tree.withConfig(self.membership().configText(), self.config().version(), self.wallMillis());
     }
 
-    /// The ephemeral znodes of a session, each with its last change.
+    /// The paths of a session's ephemeral znodes, each with its mzxid.
     private static Map<String, Long> owned(Tree tree, SessionId session) {
         OrderedMap<String, Boolean> paths = tree.ephemeralsOf(session);
         Map<String, Long> owned = new HashMap<>();

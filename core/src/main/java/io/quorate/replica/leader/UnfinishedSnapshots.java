@@ -8,10 +8,10 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// The trees that learners were sent and have not acknowledged, so that a transfer can be resumed on a new link. Each
-/// keeps the znodes alive that have changed since, so there are few, and not for long.
+/// The snapshots that learners have not acknowledged yet, kept so that a transfer can resume on a new link. Each
+/// tree retains old versions of znodes in memory, so their number and lifetime are limited.
 final class UnfinishedSnapshots {
-    /// After the link has broken.
+    /// How long a tree is kept after the link has closed.
     private static final long KEPT_NANOS = TimeUnit.MINUTES.toNanos(2);
 
     private static final int MOST_KEPT = 16;
@@ -31,7 +31,7 @@ final class UnfinishedSnapshots {
         }
     }
 
-    /// The tree of which the learner holds a part; null if it holds none, or of another one.
+    /// The tree that the learner has partly received, or null if no such tree is kept.
     @Nullable
     Tree begunFor(Learner learner) {
         for (Transfer transfer : transfers) {

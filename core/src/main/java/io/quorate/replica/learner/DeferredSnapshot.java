@@ -2,8 +2,8 @@ package io.quorate.replica.learner;
 
 import io.quorate.replica.state.ServerContext;
 
-/// A follower that needs a snapshot may first help an epoch to begin that would not without it. Until it asks for the
-/// snapshot it logs and acknowledges like any other, and serves nobody.
+/// Lets a follower that needs a snapshot first join a new epoch that has no quorum without it. Until it requests
+/// the snapshot, it logs and acknowledges proposals as usual, but serves no clients.
 public final class DeferredSnapshot {
     private final ServerContext self;
     private final boolean helps;
@@ -19,27 +19,27 @@ public final class DeferredSnapshot {
         return helps;
     }
 
-    /// Whether the leader may hear where this server's history ends. Otherwise it hears that there is none, and is not
-    /// misled.
+    /// Whether ACKEPOCH may contain this server's real last zxid. If not, it reports an empty history, and the
+    /// leader sends a snapshot.
     ///
-    /// @param counts whether the leader counts who says so
+    /// @param counts whether this ACKEPOCH would count towards the leader's quorum
     public boolean showsHistory(boolean counts) {
         boolean shows = !self.needsSnapshot() || (helps && counts);
         passedOver |= counts && !shows;
         return shows;
     }
 
-    /// Whether an epoch may be waiting for a history that was not shown.
+    /// Whether this server reported an empty history although the leader may need it for a quorum.
     public boolean isPassedOver() {
         return passedOver;
     }
 
-    /// The epoch has begun.
+    /// Schedules the snapshot request, as the epoch is now established.
     public void hasHelped() {
         asksAtNanos = self.nowNanos() + turnNanos();
     }
 
-    /// One after the other, with time for a snapshot each: the leader needs the others meanwhile.
+    /// Voters request their snapshots in id order, `initLimit` apart, so that the leader keeps its quorum.
     private long turnNanos() {
         long before = self.config().members().keySet().stream()
                 .filter(server -> self.config().isVoter(server) && server.compareTo(self.id()) < 0)
@@ -47,7 +47,7 @@ public final class DeferredSnapshot {
         return self.ticksNanos(1) + before * self.ticksNanos(self.settings().initLimitTicks());
     }
 
-    /// When it begins anew, and asks for its snapshot.
+    /// When to reconnect and request the snapshot.
     public long asksAtNanos() {
         return asksAtNanos;
     }

@@ -5,8 +5,8 @@ import io.quorate.protocol.txn.TxnDigest;
 import io.quorate.replica.state.ServerContext;
 import io.quorate.tree.Tree;
 
-/// Compares this server's tree with what the leader said it would be. A snapshot of another implementation may hold
-/// effects of txns that follow it, so after one the comparison counts from the first agreement on.
+/// Compares this server's tree with the digests in the leader's txns. A fuzzy snapshot from ZooKeeper may include
+/// effects of later txns, so after a snapshot, mismatches are ignored until the first match.
 public final class DigestCheck {
     private final ServerContext self;
     private boolean trusted = true;

@@ -9,18 +9,18 @@ import io.quorate.zab.quorum.EnsembleConfig;
 import io.quorate.zab.quorum.Member;
 import org.jspecify.annotations.Nullable;
 
-/// A learner's place in the ensemble: its role, and whom it follows. A configuration that its leader tells of may give
-/// it another one; then it begins anew.
+/// Whether a learner is a follower or an observer, and which server it follows. If a new configuration changes
+/// either, the learner must reconnect.
 public final class LearnerRole {
     private final ServerContext self;
     private final ServerId leader;
 
-    /// The leader; for an observer perhaps a follower.
+    /// The server to connect to: the leader or an observer master.
     private final ServerId master;
 
     private final boolean observes;
 
-    /// What NEWLEADER said; in force with UPTODATE.
+    /// The configuration from NEWLEADER, which becomes active with UPTODATE.
     private @Nullable EnsembleConfig announced;
 
     public LearnerRole(ServerContext self, ServerId leader) {
@@ -38,12 +38,12 @@ public final class LearnerRole {
         return master;
     }
 
-    /// Whoever leads may change without an observer hearing of it while its master goes on.
+    /// False behind an observer master, where the observer may not notice a change of leader.
     public boolean knowsLeader() {
         return master.equals(leader);
     }
 
-    /// How to get there.
+    /// The effect that connects to the master.
     public Effect dial(LinkId link, long limitMillis) {
         return knowsLeader()
                 ? new Effect.DialLeader(link, leader, limitMillis)
@@ -57,9 +57,9 @@ public final class LearnerRole {
         }
     }
 
-    /// Puts into force what was announced, if it is committed.
+    /// Activates the configuration from NEWLEADER if it is committed.
     ///
-    /// @return whether the place is another one now
+    /// @return whether the learner must reconnect
     public boolean changesWithAnnounced(long epoch, Zxid committed) {
         EnsembleConfig before = self.config();
         return announced != null
@@ -68,13 +68,13 @@ public final class LearnerRole {
                 && isAnother(before, announced);
     }
 
-    /// A leader tells what was proposed last. What it has proposed itself, and not committed, comes into force later.
+    /// NEWLEADER carries the last proposed configuration. An uncommitted one of the current epoch is activated later.
     private static boolean isCommitted(EnsembleConfig config, long epoch, Zxid committed) {
         Zxid since = new Zxid(config.version());
         return since.epoch() < epoch || since.isAtMost(committed) || since.isEpochStart();
     }
 
-    /// Whether this server's role is another now, or whom it follows has no vote or is elsewhere.
+    /// Whether this server's role has changed, or its master has lost its vote or changed its address.
     private boolean isAnother(EnsembleConfig before, EnsembleConfig after) {
         Member was = before.member(master);
         Member is = after.member(master);
@@ -82,10 +82,10 @@ public final class LearnerRole {
         return after.isObserver(self.id()) != observes || !ledOn;
     }
 
-    /// Puts into force what was proposed with the txn `zxid`.
+    /// Activates the configuration that the txn `zxid` proposed.
     ///
-    /// @param designated who leads from here on
-    /// @return whether the place is another one now
+    /// @param designated the leader of the new configuration
+    /// @return whether the learner must reconnect
     public boolean changesWith(Zxid zxid, ServerId designated) {
         EnsembleConfig proposed = self.configurations().lastSeen();
         return proposed.version() == zxid.value()

@@ -10,32 +10,32 @@ import io.quorate.zab.quorum.EnsembleConfig;
 import java.util.ArrayDeque;
 import java.util.function.Consumer;
 
-/// What a leader proposes and commits, on its way into this server's history.
+/// Checks the leader's proposals and commits, and appends the txns to this server's history.
 ///
-/// Each txn follows the one before, and nothing is committed that was not proposed. A leader that says otherwise has
-/// another history than this server, and no single txn can mend that.
+/// Each txn must directly follow the previous one, and only proposed txns may be committed. A violation means
+/// that the histories differ, which only a snapshot can repair.
 public final class ReceivedProposals {
     private final ServerContext self;
     private final Consumer<Sentence> misfit;
 
-    /// Each is acknowledged by itself: NEWLEADER's acknowledgement covers only what was committed before.
+    /// Each proposal needs its own ACK, because the ACK of NEWLEADER covers only the txns committed before it.
     private final ArrayDeque<Zxid> unacknowledged = new ArrayDeque<>();
 
     private Zxid committed = Zxid.ZERO;
     private int received;
 
-    /// @param misfit is told what does not fit
+    /// @param onMismatch called with the reason if a packet does not fit this server's history
     public ReceivedProposals(ServerContext self, Consumer<Sentence> misfit) {
         this.self = self;
         this.misfit = misfit;
     }
 
-    /// This server's history is the leader's up to `zxid`, and committed so far.
+    /// This server's history equals the leader's, and is committed, up to `zxid`.
     public void begin(Zxid zxid) {
         committed = zxid;
     }
 
-    /// Whoever has asked for less than this has been promised all of it.
+    /// The last zxid that the leader has committed, as far as this server knows.
     public Zxid committed() {
         return committed;
     }
@@ -44,11 +44,11 @@ public final class ReceivedProposals {
         return received;
     }
 
-    /// @param inStep whether the leader sends nothing twice any more
+    /// @param upToDate whether UPTODATE has been received; before that, the leader may send duplicates
     public void propose(LoggedTxn txn, boolean inStep) {
         Zxid last = self.history().lastLogged();
         if (txn.zxid().isAtMost(last) && !inStep) {
-            // Already part of the snapshot, which may be newer than the txns that follow it.
+            // The snapshot already contains this txn: it may be newer than the first txns sent after it.
             return;
         }
         if (!txn.zxid().follows(last)) {
@@ -64,7 +64,7 @@ public final class ReceivedProposals {
         received++;
     }
 
-    /// @param inStep whether the leader leaves no commit out any more
+    /// @param upToDate whether UPTODATE has been received; before that, the leader may skip commits
     public void commit(Zxid zxid, boolean inStep) {
         if (zxid.isAtMost(committed)) {
             return;
@@ -78,14 +78,14 @@ public final class ReceivedProposals {
         }
     }
 
-    /// What is committed belongs to the history that NEWLEADER's acknowledgement promises.
+    /// Committed txns need no ACK of their own, because the ACK of NEWLEADER covers them.
     public void coverCommitted() {
         while (!unacknowledged.isEmpty() && unacknowledged.getFirst().isAtMost(committed)) {
             unacknowledged.removeFirst();
         }
     }
 
-    /// Acknowledges what the disk holds by now.
+    /// Acknowledges the proposals that have been flushed.
     public void acknowledgeWhatIsDurable(Consumer<PeerMessage.Ack> leader) {
         Zxid durable = self.history().durable();
         while (!unacknowledged.isEmpty() && unacknowledged.getFirst().isAtMost(durable)) {

@@ -15,21 +15,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/// What a follower's clients ask for goes to the leader, and the signs of life of their sessions with
-/// the next answer to its ping. So does what the clients of its observers ask for; the leader's answers
-/// find their way back here.
+/// Forwards the requests of a learner's clients and observers to the leader, and routes the replies back. Session
+/// touches are collected for the next ping reply.
 public final class RequestForwarding implements Upstream {
-    /// Where this server's own clients ask: a link that there never is.
+    /// The origin of requests from this server's own clients. No real link has this id.
     public static final LinkId HERE = new LinkId(0);
 
-    /// A sync that the leader has answered: what must have been applied here before its asker hears of it.
+    /// A sync that the leader has answered. It completes when the txn `committed` is applied on this server.
     private record Synced(LinkId asker, Zxid committed) {}
 
     private final Consumer<PeerMessage.FromLearner> leader;
     private final TouchTable touched = new TouchTable();
     private final SessionMoves moves = new SessionMoves();
 
-    /// Who waits for the leader's answer to a sync, in the order of the answers.
+    /// The origins of the syncs that the leader has not answered, oldest first.
     private final ArrayDeque<LinkId> syncing = new ArrayDeque<>();
 
     private final ArrayDeque<Synced> syncs = new ArrayDeque<>();
@@ -40,7 +39,7 @@ public final class RequestForwarding implements Upstream {
         this.leader = leader;
     }
 
-    /// The leader has said whether it takes extension operations.
+    /// Records whether the leader supports extension operations.
     public void extensions(boolean taken) {
         takesExtensions = taken;
     }
@@ -102,16 +101,16 @@ public final class RequestForwarding implements Upstream {
         return touched.drain();
     }
 
-    // ---- and back
+    // ---- from the leader
 
-    /// The session is over.
+    /// Forgets a closed session.
     public void forget(SessionId session) {
         moves.forget(session);
     }
 
-    /// The leader has said whether `session` may go on where its client has turned up.
+    /// Handles the leader's reply to a revalidation, and forwards the requests that were held back for it.
     ///
-    /// @return who has asked
+    /// @return the origin of the revalidation
     public LinkId revalidated(SessionId session, boolean valid) {
         SessionMoves.Move move = moves.answered(session, valid);
         if (move == null) {
@@ -121,7 +120,7 @@ public final class RequestForwarding implements Upstream {
         return move.asker();
     }
 
-    /// The leader has answered the oldest sync; everything up to `committed` had been committed before.
+    /// The leader has answered the oldest sync. It had committed all txns up to `committed` before.
     public void synced(Zxid committed) {
         LinkId asker = syncing.poll();
         if (asker != null) {
@@ -129,7 +128,7 @@ public final class RequestForwarding implements Upstream {
         }
     }
 
-    /// Who may hear now that a sync is done, once for each, in order; they are forgotten.
+    /// Removes the syncs that are complete once `applied` is applied, and returns their origins in order.
     public List<LinkId> syncsDone(Zxid applied) {
         List<LinkId> done = new ArrayList<>();
         while (!syncs.isEmpty() && syncs.getFirst().committed().isAtMost(applied)) {
@@ -138,7 +137,7 @@ public final class RequestForwarding implements Upstream {
         return done;
     }
 
-    /// The same, when `next` is about to be applied.
+    /// Removes the syncs that must complete before `next` is applied, and returns their origins in order.
     public List<LinkId> syncsDoneBefore(Zxid next) {
         List<LinkId> done = new ArrayList<>();
         while (!syncs.isEmpty() && next.isAfter(syncs.getFirst().committed())) {

@@ -10,21 +10,22 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// From where each session asks that an observer has brought to its master.
+/// Tracks sessions that move between an observer master and its observers.
 ///
-/// A leader turns away what a session has said elsewhere before it moved. Of sessions that move between a master and
-/// its observers it notices nothing, since to it they are all the master's. So the master has to notice.
+/// The leader rejects requests that arrive through a session's previous server. It cannot detect these moves,
+/// because it sees the master as the owner of all these sessions. The master must therefore drop such requests
+/// itself.
 ///
-/// Whether a session has moved is known when the leader has answered. Until then, what it says at the place where
-/// it was is kept: all of that will be done, or nothing. Only syncs go on, as they change nothing: their answers name
-/// nobody, and each place takes them in the order in which it has asked.
+/// A move is certain only when the leader has answered the revalidation. Until then, requests from the old server
+/// are held back; afterwards all of them are forwarded or all are dropped. Syncs are never held back: they change
+/// nothing, and their replies are matched only by order.
 final class SessionMoves {
-    /// What a session has said here or there.
+    /// A request that is held back, and its origin.
     record Said(LinkId from, PeerMessage.Forward asked) {}
 
-    /// A session's client has turned up at `asker`, and the leader has been asked whether it may go on there.
+    /// A client has reconnected at `origin`, and the leader has not answered the revalidation yet.
     ///
-    /// @param kept what the session has said elsewhere since
+    /// @param heldRequests the session's requests that have arrived from other origins since
     record Move(SessionId session, LinkId asker, List<Said> kept) {}
 
     private final Map<SessionId, LinkId> passages = new HashMap<>();
@@ -34,9 +35,9 @@ final class SessionMoves {
         moves.add(new Move(session, asker, new ArrayList<>()));
     }
 
-    /// The leader has answered the oldest question about `session`. What was kept is to be said now.
+    /// Ends the oldest pending move of `session`. The caller must forward its held requests again.
     ///
-    /// @return null if nobody has asked
+    /// @return null if no move is pending
     @Nullable
     Move answered(SessionId session, boolean mayMove) {
         for (Move move : moves) {
@@ -51,7 +52,7 @@ final class SessionMoves {
         return null;
     }
 
-    /// Whether `asked` has to wait until it is known whether its session has moved away.
+    /// Holds the request back if its session may be moving to another origin, and returns whether it did.
     boolean keeps(LinkId from, PeerMessage.Forward asked) {
         if (asked.request().op() == OpCode.SYNC) {
             return false;
@@ -65,7 +66,7 @@ final class SessionMoves {
         return false;
     }
 
-    /// The session's client is here or there now. One that has been here all the time need not be remembered.
+    /// Records the session's owner. A session that has always been on this server needs no entry.
     private void entered(SessionId session, LinkId where) {
         if (where.equals(RequestForwarding.HERE)) {
             passages.replace(session, where);
@@ -74,13 +75,14 @@ final class SessionMoves {
         }
     }
 
-    /// There is no such session any more.
+    /// Forgets a closed session.
     void forget(SessionId session) {
         passages.remove(session);
     }
 
-    /// Whether `asked`, which comes from here or there, was said before the session moved. Nobody waits for the answer.
-    /// Not even a farewell counts then: what came before it is not done either, and the session lives elsewhere.
+    /// Whether the request comes from the session's previous server and must be dropped; no client waits for its
+    /// reply. This includes closeSession: the requests before it were dropped too, and the session continues
+    /// elsewhere.
     boolean isLate(LinkId from, PeerMessage.Forward asked) {
         OpCode op = asked.request().op();
         if (op == OpCode.CREATE_SESSION) {

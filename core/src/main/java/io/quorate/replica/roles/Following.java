@@ -31,24 +31,24 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Following a leader: connect, promise its epoch, take over its history, then log and acknowledge what
-/// it proposes. An observer does the same without being asked: it is told what is committed, and
-/// acknowledges no more than the history it began with.
+/// The role of a follower or observer: connect to the leader, accept its epoch, synchronize with its history,
+/// then log and acknowledge its proposals. An observer receives only committed txns and acknowledges only
+/// NEWLEADER.
 ///
-/// The protocol reads top to bottom in {@link #received}. Three orders are held: the promise of an
-/// epoch is durable before it is given; the leader's history is durable, and then the epoch, before
-/// NEWLEADER is acknowledged; a proposal is durable before it is acknowledged or applied.
+/// {@link #onPacket} lists the packets in protocol order. There are three durability rules. The accepted epoch is
+/// durable before ACKEPOCH is sent. The history and then the current epoch are durable before NEWLEADER is
+/// acknowledged. A proposal is durable before it is acknowledged or applied.
 public final class Following implements Role {
     private enum Phase {
         DIALLING,
         /// FOLLOWERINFO sent.
         DISCOVERY,
-        /// The promise is on its way to the disk.
+        /// LEADERINFO received; the accepted epoch is being saved.
         PROMISING,
-        /// ACKEPOCH sent: the leader decides how to synchronise.
+        /// ACKEPOCH sent; waiting for DIFF, TRUNC or SNAP.
         PROMISED,
         SYNCHRONIZATION,
-        /// NEWLEADER received: history and epoch are on their way to the disk.
+        /// NEWLEADER received; the history and the current epoch are being saved.
         ADOPTING,
         /// NEWLEADER acknowledged.
         ADOPTED,
@@ -58,7 +58,7 @@ public final class Following implements Role {
     private final ServerContext self;
     private final RequestPipeline pipeline;
 
-    /// The leader; for an observer perhaps a follower, which is then to it what a leader is.
+    /// The leader or, for an observer, possibly an observer master, which acts as its leader.
     private final ServerId leader;
 
     private final LinkId link;
@@ -74,16 +74,16 @@ public final class Following implements Role {
     private boolean epochOrdered;
     private String how = "";
 
-    /// The end of the leader's initial history: what NEWLEADER's acknowledgement promises.
+    /// The last zxid of the leader's initial history, which must be durable before NEWLEADER is acknowledged.
     private Zxid initialHistory = Zxid.ZERO;
 
-    /// While the log is being cut, what the leader says has to wait.
+    /// The packets that arrive while the log is being truncated.
     private final ArrayDeque<PeerMessage.FromLeader> held = new ArrayDeque<>();
 
     private long heldBytes;
     private boolean truncating;
 
-    /// Whom a committed reconfiguration has named; followed once what is committed has been applied.
+    /// The leader that a reconfiguration has designated. It is followed once all committed txns are applied.
     private @Nullable ServerId successor;
 
     private long deadlineNanos;
@@ -160,14 +160,14 @@ public final class Following implements Role {
             case Event.LinkLost(LinkId of) -> observers.lost(of);
             case Event.OfLog read -> observers.read(read);
             case Event.ForLearner ignored -> {
-                // Of another role or another link.
+                // The event belongs to an earlier role or link.
             }
             case Event.ForEveryRole ignored -> {
-                // Taken in before the role hears of it.
+                // The replica has already handled it.
             }
         }
         if (!(event instanceof Event.FromLeader heard && heard.message() instanceof PeerMessage.Proposal)) {
-            // By a txn that is not even on disk nothing can go on.
+            // A proposal enables nothing until it is flushed.
             progress();
         }
         if (failure != null) {
@@ -179,8 +179,7 @@ public final class Following implements Role {
                 : this;
     }
 
-    /// A leader that turns a server away hangs up, and would do so again: without a pause both
-    /// would do nothing else.
+    /// A leader that rejects this server closes the link and would do so again. The delay prevents a busy loop.
     private Role lookAgain() {
         if (role.observes()) {
             return Looking.after(self, pipeline, self.observerDelayNanos());
@@ -195,7 +194,7 @@ public final class Following implements Role {
         return role.observes() ? ServerState.OBSERVING : ServerState.FOLLOWING;
     }
 
-    /// Whom an observer follows; null for a follower.
+    /// The server that an observer is connected to; null for a follower.
     @Nullable
     public ServerId master() {
         return role.observes() ? leader : null;
@@ -214,7 +213,7 @@ public final class Following implements Role {
         return role.observes() ? "observing" : "following";
     }
 
-    // ---- discovery and synchronisation
+    // ---- discovery and synchronization
 
     private void introduce() {
         phase = Phase.DISCOVERY;
@@ -255,15 +254,15 @@ public final class Following implements Role {
         }
     }
 
-    /// Leaders of Apache ping while they synchronise as well, but hang up on whoever says anything
-    /// then but that the history is adopted.
+    /// Pings are answered only after UPTODATE. ZooKeeper's leader also pings during synchronization, but closes
+    /// the link if it then receives anything other than the ACK of NEWLEADER.
     private void answer(Zxid ping) {
         if (phase == Phase.BROADCAST) {
             send(new PeerMessage.LearnerPing(ping, forwarding.touched()));
         }
     }
 
-    /// The promise not to listen to older leaders; durable before it is given.
+    /// Accepts the new epoch, which is a promise to ignore older leaders. It is durable before ACKEPOCH is sent.
     private void promise(PeerMessage.LeaderInfo info) {
         if (!expect(Phase.DISCOVERY, "LEADERINFO")) {
             return;
@@ -316,7 +315,7 @@ public final class Following implements Role {
         }
     }
 
-    /// What follows the cut must not reach the log before the cut has been made.
+    /// Txns that follow TRUNC must not be appended until the truncation is complete.
     private void truncate(Zxid end) {
         synchronise("trunc");
         if (failure == null) {
@@ -325,7 +324,7 @@ public final class Following implements Role {
         }
     }
 
-    /// What a long difference would fill the memory with comes again, once the log has been cut.
+    /// Buffers a packet during truncation. If the buffer overflows, the learner reconnects and gets the txns again.
     private void hold(PeerMessage.FromLeader message) {
         held.add(message);
         if (message instanceof PeerMessage.Proposal(LoggedTxn txn)) {
@@ -333,7 +332,7 @@ public final class Following implements Role {
         } else if (message instanceof PeerMessage.Inform(LoggedTxn txn)) {
             heldBytes += txn.encoded().length;
         }
-        // Room for a difference from the leader's memory, and as much again for new txns.
+        // Allow for a DIFF from the leader's txn cache, and the same amount of new txns.
         if (heldBytes > 2 * self.settings().txnCacheBytes()) {
             fail(Sentence.of("it sends more than fits into memory while the log is being cut"));
         }
@@ -355,7 +354,7 @@ public final class Following implements Role {
         }
     }
 
-    /// What an observer is told is committed already.
+    /// INFORM is a proposal and its commit in one packet, for observers.
     private void informed(LoggedTxn txn) {
         if (!role.observes()) {
             self.warn("Leader " + leader + " sent this follower a packet for observers; it is ignored");
@@ -371,8 +370,8 @@ public final class Following implements Role {
         proposals.commit(zxid, phase == Phase.BROADCAST);
     }
 
-    /// COMMITANDACTIVATE: the configuration that was proposed last is in force. Who gets another role by it, or
-    /// another leader, begins anew without an election.
+    /// Activates the last proposed configuration. If that changes this server's role or its leader, the server
+    /// reconnects without an election.
     private void activate(Zxid zxid, ServerId designated) {
         commit(zxid);
         observers.activates(zxid, designated);
@@ -386,8 +385,7 @@ public final class Following implements Role {
         }
     }
 
-    /// NEWLEADER: the history is complete. It must be durable, and the epoch after it, before it is
-    /// acknowledged.
+    /// The history is complete. It must be durable, and then the current epoch, before NEWLEADER is acknowledged.
     private void adopt(String config) {
         if (expect(Phase.SYNCHRONIZATION, "NEWLEADER")) {
             phase = Phase.ADOPTING;
@@ -406,7 +404,7 @@ public final class Following implements Role {
         send(new PeerMessage.Ack(Zxid.startOf(epoch)));
     }
 
-    /// UPTODATE: a quorum has the history.
+    /// A quorum has the history, so this server can start serving.
     private void serve() {
         if (!expect(Phase.ADOPTED, "UPTODATE")) {
             return;
@@ -437,7 +435,7 @@ public final class Following implements Role {
         return deferredSnapshot.helps() && !how.equals("snap");
     }
 
-    // ---- whatever can go on, goes on
+    // ---- work that any event may enable
 
     private void progress() {
         if (failure != null) {
@@ -452,7 +450,7 @@ public final class Following implements Role {
             proposals.coverCommitted();
         }
         if (phase.compareTo(Phase.ADOPTED) >= 0 || (phase == Phase.SYNCHRONIZATION && history.isAnswered())) {
-            // Also while more is coming: what is applied need not be kept, however long the difference is.
+            // Also apply during a DIFF, so that a long DIFF does not accumulate in memory.
             history.apply(proposals.committed(), this::beforeApplying, this::applied);
         }
         if (phase == Phase.BROADCAST) {
@@ -462,7 +460,7 @@ public final class Following implements Role {
         }
     }
 
-    /// Nobody waits for what an observer holds.
+    /// Observers do not acknowledge txns.
     private void acknowledge(PeerMessage.Ack ack) {
         if (!role.observes()) {
             send(ack);
@@ -480,12 +478,10 @@ public final class Following implements Role {
         }
     }
 
-    /// What a session asked before a write is answered before the write shows.
+    /// Earlier syncs complete before a later write becomes visible.
     private void beforeApplying(Zxid next) {
         observers.synced(forwarding.syncsDoneBefore(next));
     }
-
-    // ----
 
     private boolean expect(Phase expected, String what) {
         if (phase != expected) {
@@ -495,7 +491,7 @@ public final class Following implements Role {
         return true;
     }
 
-    /// The leader has been heard of. The limits are for its silence, however long it takes to say something.
+    /// Restarts the timeout for the leader. It limits inactivity, not the duration of a transfer.
     private void hear() {
         hear(
                 phase == Phase.BROADCAST
@@ -503,7 +499,6 @@ public final class Following implements Role {
                         : self.settings().initLimitTicks());
     }
 
-    /// From now on it may be silent for so long.
     private void hear(int ticks) {
         deadlineNanos = self.nowNanos() + self.ticksNanos(ticks);
     }
@@ -520,8 +515,8 @@ public final class Following implements Role {
         }
     }
 
-    /// A leader of ZooKeeper's closes the link to whoever sends it more than it can read. Instead it gets a multi that
-    /// nobody can read: of all requests only this one is answered by every leader, with the right error.
+    /// ZooKeeper's leader closes the link if a packet exceeds its size limit. An oversized request is therefore
+    /// replaced by a malformed multi, the only request that every leader answers with the right error.
     private void ask(PeerMessage.FromLearner message) {
         int bytes = self.election().peerTxnLimits().bytesOf(leader);
         if (message instanceof PeerMessage.Forward asked && !RequestSize.isWithin(bytes, asked.request())) {
@@ -539,7 +534,7 @@ public final class Following implements Role {
 
     @Override
     public void leave() {
-        // Who stood aside and was left without an epoch is missed.
+        // If this server withheld its history and no epoch was established, the quorum needs it next time.
         self.isMissed(deferredSnapshot.isPassedOver() && phase == Phase.PROMISED);
         pipeline.close();
         observers.close();

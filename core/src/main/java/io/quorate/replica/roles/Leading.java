@@ -30,22 +30,21 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Leading: agree with a quorum on a new epoch, give it this server's history, then let {@link
-/// Broadcast} propose.
+/// The role of the leader: agree on a new epoch with a quorum, synchronize the quorum with this server's history,
+/// then run {@link Broadcast}.
 ///
-/// The phases follow one another as answers come in; each must be over within `initLimit` ticks, where the time that
-/// the history takes on its way to a voter does not count.
+/// Each phase must end within `initLimit` ticks. That timeout restarts while a transfer to a voter makes progress.
 public final class Leading implements Role {
     private enum Phase {
-        /// Waiting for a quorum to tell what it has promised.
+        /// Waiting for FOLLOWERINFO, with the accepted epoch, from a quorum.
         DISCOVERY,
-        /// The own promise is on its way to the disk.
+        /// Saving the new epoch as this server's accepted epoch.
         PROMISING,
-        /// Waiting for a quorum to promise the new epoch.
+        /// LEADERINFO sent; waiting for ACKEPOCH from a quorum.
         PROMISED,
-        /// The new epoch is on its way to the disk.
+        /// Saving the new epoch as this server's current epoch.
         BEGINNING,
-        /// Waiting for a quorum to acknowledge the history.
+        /// Waiting for a quorum to acknowledge NEWLEADER.
         SYNCHRONIZATION,
         BROADCAST
     }
@@ -65,11 +64,11 @@ public final class Leading implements Role {
     private boolean waitsForWord;
     private @Nullable Sentence failure;
 
-    /// A reconfiguration has named another leader: this one does nothing more, and leaves when the
-    /// others have left or time is up.
+    /// After a reconfiguration has designated another leader, this one steps down when all learners have
+    /// disconnected, or at this time.
     private long handsOverAtNanos = Long.MAX_VALUE;
 
-    /// What an operator has sent is on its way to the disk: clients wait outside, and nothing is proposed.
+    /// Set while a restored snapshot is being written. No client is served and nothing is proposed.
     private boolean isRestoring;
 
     Leading(ServerContext self, RequestPipeline pipeline) {
@@ -124,7 +123,7 @@ public final class Leading implements Role {
             }
             case Event.ClientRequest ignored -> {
                 if (phase == Phase.BROADCAST && broadcast.isAtRest()) {
-                    // By far the most frequent event, and nothing has become possible by it.
+                    // Fast path for the most frequent event: it cannot enable a commit or complete a sync.
                     return this;
                 }
             }
@@ -134,10 +133,10 @@ public final class Leading implements Role {
                 }
             }
             case Event.ForEveryRole ignored -> {
-                // Taken in before the role hears of it.
+                // The replica has already handled it.
             }
             case Event.ForLearner ignored -> {
-                // The end of a role that is over.
+                // A late event for an earlier role.
             }
         }
         return advance();
@@ -150,11 +149,11 @@ public final class Leading implements Role {
         }
         if (failure == null && phase == Phase.BROADCAST) {
             broadcast.commit();
-            // Whoever is in step by now can confirm that this server still leads.
+            // Send UPTODATE first, so that these learners can confirm the leadership for syncs.
             activate();
             failure = broadcast.confirm();
             if (failure == null && !proposals.isOver() && !self.config().mayLead(self.id())) {
-                // What its predecessor, perhaps itself, had proposed: everybody knows of it now.
+                // An earlier leader proposed this configuration. A quorum has it now, so this server can step down.
                 failure = Sentence.of("the configuration that is in force does not let it lead");
             }
         }
@@ -166,8 +165,8 @@ public final class Leading implements Role {
         return successor != null && isReadyToLeave() ? handOver(successor) : this;
     }
 
-    /// The followers go by themselves once they know who leads, so at least those who are still
-    /// here may not know it.
+    /// Followers disconnect when they learn of the new leader, so a connected follower may not have received the
+    /// commit yet. The leader waits up to one tick for them.
     private boolean isReadyToLeave() {
         if (handsOverAtNanos == Long.MAX_VALUE) {
             handsOverAtNanos = self.nowNanos() + self.ticksNanos(1);
@@ -222,7 +221,7 @@ public final class Leading implements Role {
             promise();
         } else if (phase.compareTo(Phase.PROMISED) >= 0) {
             if (member && info.acceptedEpoch() > discovery.epoch()) {
-                // It may not go back on its promise, so it could never follow this epoch.
+                // The learner cannot accept a lower epoch, so it could never follow this leader.
                 failure = Sentence.of(
                         "server %s has promised epoch %d, which is later than this leader's %d",
                         info.server(), info.acceptedEpoch(), discovery.epoch());
@@ -232,8 +231,8 @@ public final class Leading implements Role {
         }
     }
 
-    /// A quorum has told its promises: the new epoch is higher than all of them. The own promise is
-    /// durable before anybody hears of it.
+    /// A quorum has reported its accepted epochs, and the new epoch is higher than all of them. The leader makes
+    /// it durable before it sends LEADERINFO.
     private void promise() {
         begin(Phase.PROMISING);
         self.history().saveEpochs(discovery.epoch(), self.history().currentEpoch(), self.effects());
@@ -288,12 +287,13 @@ public final class Leading implements Role {
         }
     }
 
-    // ---- synchronisation
+    // ---- synchronization
 
     private void synchroniseAll() {
         begin(Phase.SYNCHRONIZATION);
         if (self.configurations().newest().version() == 0) {
-            // From the first epoch on, the configuration has a version that others can be compared with.
+            // The first epoch gives the configuration a version, so that later configurations can be compared
+            // with it.
             self.membership()
                     .propose(self.config()
                             .withVersion(Zxid.startOf(discovery.epoch()).value()));
@@ -314,14 +314,14 @@ public final class Leading implements Role {
         }
     }
 
-    /// The learner has been sent what is applied here. From now on it hears of whatever is new.
+    /// The learner has been sent all applied txns. It now gets the pending txns, NEWLEADER and all new proposals.
     private void join(Learner learner) {
         proposals.sendPending(learner);
         synchronizer.sendNewLeader(
                 learner, discovery.epoch(), self.configurations().newest());
     }
 
-    /// A voter that is taking in the history may complete the quorum.
+    /// Transfer progress to a voter extends the phase's timeout, because this voter may complete the quorum.
     private void moved(@Nullable Learner learner) {
         if (learner == null) {
             return;
@@ -338,7 +338,7 @@ public final class Leading implements Role {
         } else if (learner.stage() == Learner.Stage.SYNCHRONISING && zxid.equals(Zxid.startOf(discovery.epoch()))) {
             learner.reached(Learner.Stage.SYNCHRONISED);
             if (learner.server() != null) {
-                // Also of one that observes by the configuration that it knows: it may have a vote by the one proposed.
+                // Observers are added too, because they may be voters in the proposed configuration.
                 synchronised.add(learner.server());
             }
             proposals.acknowledged(learner, learner.base());
@@ -346,8 +346,7 @@ public final class Leading implements Role {
         }
     }
 
-    /// A quorum holds this server's history durably: it is the history of the epoch, and clients are
-    /// served.
+    /// Once a quorum has acknowledged NEWLEADER, the epoch is established and the leader starts serving.
     private void activateWithQuorum() {
         if (phase != Phase.SYNCHRONIZATION
                 || !self.oracle().deciders(!self.election().leadsAlone()).isQuorum(synchronised)) {
@@ -358,7 +357,7 @@ public final class Leading implements Role {
         self.hasSynchronised();
         self.hasSnapshot();
         self.election().adoptEpoch(discovery.epoch());
-        // Held by a quorum of both: what the last leader could only propose is in force.
+        // Both quorums have the history, so a configuration that the previous leader proposed is committed.
         self.membership().activate(self.configurations().newest());
         broadcast.begin(discovery.epoch());
         if (self.settings().service().leaderServes() && !hearsQuorum()) {
@@ -368,9 +367,9 @@ public final class Leading implements Role {
         self.emit(new Effect.StateChanged(ServerState.LEADING, "leading - broadcast"));
     }
 
-    /// Some may have acknowledged the history long ago, while others still took it in. Until a quorum
-    /// has spoken within a tick there may be another leader, and this one must not answer clients: from
-    /// now on it waits `syncLimit` for each.
+    /// Whether a quorum has sent a packet within the last tick. Some followers may have acknowledged NEWLEADER
+    /// long ago and follow another leader by now. A new leader therefore serves clients only after this check has
+    /// passed once; from then on, `syncLimit` applies.
     private boolean hearsQuorum() {
         long recently = self.nowNanos() - self.ticksNanos(1);
         Set<ServerId> heard = new TreeSet<>();
@@ -389,7 +388,7 @@ public final class Leading implements Role {
         for (Learner learner : learners.values()) {
             if (learner.stage() == Learner.Stage.SYNCHRONISED && proposals.hasCommitted(learner.base())) {
                 learner.reached(Learner.Stage.ACTIVE);
-                // What was proposed meanwhile has been waiting behind the history: its time begins now.
+                // Proposals were queued behind the synchronization, so their timeout starts now.
                 learner.moved(self.nowNanos());
                 send(learner, new PeerMessage.UpToDate());
             }
@@ -398,10 +397,10 @@ public final class Leading implements Role {
 
     // ---- restoring
 
-    /// Puts what an operator has sent in the place of everything. The others are led until it is on disk, and hear of
-    /// it in the election that follows: it is the latest history of all.
+    /// Replaces the whole state with an operator's snapshot. This server leads until the snapshot is durable, and
+    /// then steps down. It has the highest zxid in the next election, after which the others receive the state.
     ///
-    /// @return the zxid that it gets
+    /// @return the zxid of the restored state
     public Zxid restore(Tree sent) {
         isRestoring = true;
         proposals.close();
@@ -415,8 +414,6 @@ public final class Leading implements Role {
     public boolean isBroadcasting() {
         return phase == Phase.BROADCAST && !isRestoring;
     }
-
-    // ----
 
     private void begin(Phase next) {
         phase = next;
@@ -451,8 +448,8 @@ public final class Leading implements Role {
         reassuresAtNanos = self.nowNanos() + self.ticksNanos(1) / 2;
     }
 
-    /// A voter that has elected this leader and looks for one again will not come. The others may
-    /// need it for a quorum.
+    /// A voter that elected this leader and is looking again will not connect. The leader steps down early,
+    /// because the other servers may need it for a quorum.
     private void looksAgain(ServerId voter) {
         int waitMillis = self.settings().peers().epochWaitMillis();
         long beganAtNanos = phaseEndsAtNanos - self.ticksNanos(self.settings().initLimitTicks());

@@ -14,13 +14,13 @@ import io.quorate.zab.election.Election;
 import io.quorate.zab.quorum.Configurations;
 import org.jspecify.annotations.Nullable;
 
-/// Searching for a leader. First the disk must have answered everything, since what a server says of
-/// its history is what is durable; then the end of the log counts as history, committed or not.
+/// The role during leader election. The election starts when all storage commands have completed, because a
+/// server votes only with its durable history. That history includes uncommitted txns at the end of the log.
 public final class Looking implements Role {
     private final ServerContext self;
     private final RequestPipeline pipeline;
 
-    /// Whom a committed reconfiguration has named; null where a leader must be elected.
+    /// The leader that a committed reconfiguration has designated; null if an election is needed.
     private final @Nullable ServerId designated;
 
     private long readOnlyAtNanos = Long.MAX_VALUE;
@@ -40,12 +40,12 @@ public final class Looking implements Role {
         this.designated = designated;
     }
 
-    /// Without an election: `leader` has what is committed, and is to lead.
+    /// Skips the election: `leader` has all committed txns and was designated by a reconfiguration.
     static Looking after(ServerContext self, RequestPipeline pipeline, ServerId leader) {
         return new Looking(self, pipeline, leader);
     }
 
-    /// Not at once, for whoever would find the same leader again.
+    /// Delays the election, for a server that would probably find the same leader again.
     static Looking after(ServerContext self, RequestPipeline pipeline, long delayNanos) {
         Looking looking = new Looking(self, pipeline);
         looking.notBeforeNanos = self.nowNanos() + delayNanos;
@@ -70,8 +70,8 @@ public final class Looking implements Role {
         return go();
     }
 
-    /// Who leads with an oracle's permission has nobody to confirm it. To follow it does no harm: what it
-    /// may decide is settled when this server has arrived.
+    /// A server that leads with the oracle's permission has no quorum to confirm it. Following it is safe: once
+    /// this server is synchronized, commits need both servers again.
     private void joinLoneLeader(ServerId from, ElectionNotification notification) {
         if (begun
                 && self.election().isSearching()
@@ -89,8 +89,8 @@ public final class Looking implements Role {
                 && self.oracle().appoints(self.election().heardAtNanos());
     }
 
-    /// Whether this server must not answer in elections. Until its search begins the answer would be its
-    /// former role, and others would try to follow a leader that has given up.
+    /// Whether this server must not answer election notifications, after its disk has stalled. Until its election
+    /// starts it would report its former role, and others would try to follow a leader that has stepped down.
     public boolean isWithdrawn() {
         return hasStalled && !begun;
     }
@@ -102,7 +102,7 @@ public final class Looking implements Role {
         }
         Election election = self.election();
         if (election.isSearching() && !self.configurations().equals(votingBy)) {
-            // Others vote now, or this server has a vote that it had not.
+            // The set of voters has changed, so restart the election.
             lookForLeader();
         }
         if (election.isSearching() && mayLeadAlone()) {
@@ -119,7 +119,7 @@ public final class Looking implements Role {
         };
     }
 
-    /// Once, after having searched for long. A server whose history does not count has nothing to show.
+    /// True once, after the grace period. A server without a valid history never enters read-only mode.
     private boolean offersReads() {
         if (hasOfferedReads
                 || !self.settings().service().readOnlyMode()
@@ -132,9 +132,10 @@ public final class Looking implements Role {
         return true;
     }
 
-    /// The history may be of a later epoch than `currentEpoch` says if a synchronisation was
-    /// interrupted. Then it holds the whole initial history of that epoch, since the epoch's own txns
-    /// come after it: the epoch may be claimed.
+    /// Starts the election if the disk is idle and the epochs are saved, and returns whether it did.
+    ///
+    /// After an interrupted synchronization, the last zxid may be of a later epoch than `currentEpoch`. The log
+    /// then contains that epoch's whole initial history, which precedes its txns, so the epoch can be adopted.
     private boolean begin() {
         History history = self.history();
         if (!history.isQuiet() || self.nowNanos() < notBeforeNanos) {
@@ -159,8 +160,9 @@ public final class Looking implements Role {
         return true;
     }
 
-    /// Where the successor is from now on the former leader may still let followers in, if the two have exchanged their
-    /// ports, as ZooKeeper's does. It commits nothing more, so its epoch must be over for who has left it.
+    /// Whether the designated leader has taken over the former leader's address. The former leader may still
+    /// accept followers there, as ZooKeeper does, but commits nothing. This server must then fence off the old
+    /// epoch.
     private boolean mayMeetItsFormerLeader() {
         ServerId former = self.election().leader();
         return designated != null
@@ -180,7 +182,7 @@ public final class Looking implements Role {
 
     @Override
     public void leave() {
-        // The election goes on answering others.
+        // The election continues to answer other servers.
     }
 
     @Override

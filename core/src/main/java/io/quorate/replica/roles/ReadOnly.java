@@ -13,10 +13,10 @@ import io.quorate.replica.clients.Upstream;
 import io.quorate.replica.state.ServerContext;
 import java.util.List;
 
-/// Still searching for a leader, and meanwhile there for clients that are content to read what this server has.
+/// The role that serves read-only clients while the election continues.
 ///
-/// Nothing that is replicated changes: sessions that begin now are known to this server alone, and whatever asks
-/// for more is refused. All connections end when there is a leader, since then there is more to be had.
+/// The replicated state does not change: new sessions are local, and writes and syncs are rejected. All
+/// connections are closed when a leader is found, so that clients reconnect in read-write mode.
 public final class ReadOnly implements Role, Upstream {
     private final ServerContext self;
     private final RequestPipeline pipeline;
@@ -45,7 +45,7 @@ public final class ReadOnly implements Role, Upstream {
     public void leave() {
         pipeline.close();
         if (self.settings().service().newSessions() == NewSessions.GLOBAL) {
-            // There are no such sessions with a leader.
+            // Local sessions are disabled, so they exist only in read-only mode.
             self.localSessions().endAll();
         }
         search.leave();
@@ -66,7 +66,7 @@ public final class ReadOnly implements Role, Upstream {
         return search.phase();
     }
 
-    // ---- nobody to write to
+    // ---- Upstream without a leader
 
     @Override
     public boolean isElsewhere() {
@@ -93,7 +93,7 @@ public final class ReadOnly implements Role, Upstream {
         pipeline.revalidated(session, false);
     }
 
-    /// They are refused as all other writes are.
+    /// Extension writes are rejected like all other writes, not treated as unknown operations.
     @Override
     public boolean takesExtensions() {
         return true;
@@ -101,6 +101,6 @@ public final class ReadOnly implements Role, Upstream {
 
     @Override
     public void touch(SessionId session, int timeoutMillis) {
-        // Only the leader could be told.
+        // There is no leader to track global sessions.
     }
 }

@@ -4,24 +4,24 @@ import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Event;
 import io.quorate.replica.Status;
 
-/// What a server is at a time. State that exists only in a role lives in the role and ends with it.
+/// The current role of a server. State that belongs to a role is kept in it and discarded with it.
 public sealed interface Role permits Looking, ReadOnly, Leading, Following {
-    /// Begins the role; the answer is the role to go on with.
+    /// Starts the role. Returns the next role, or this one to stay in it.
     Role enter();
 
-    /// Takes in an event that concerns this role; the answer is the role to go on with.
+    /// Handles an event. Returns the next role, or this one to stay in it.
     Role step(Event event);
 
-    /// Ends the role: nothing of it may go on.
+    /// Ends the role and closes its links and connections.
     void leave();
 
-    /// When a {@link Event.Tick} has something to do.
+    /// When the role needs the next {@link Event.Tick}.
     long wakeAtNanos();
 
-    /// What other servers and operators are told.
+    /// The state that is reported to other servers and to operators.
     ServerState state();
 
-    /// The servers that learn from this one, in step with it or on their way.
+    /// The learners that are connected to this server.
     default Status.Learners learners() {
         return Status.Learners.NONE;
     }
@@ -29,7 +29,7 @@ public sealed interface Role permits Looking, ReadOnly, Leading, Following {
     /// `election`, `discovery`, `synchronization` or `broadcast`.
     String phase();
 
-    /// Whether everything applied is committed, as far as this server knows.
+    /// Whether the role is in the broadcast phase, in which all applied txns are committed.
     default boolean isBroadcasting() {
         return phase().equals("broadcast");
     }

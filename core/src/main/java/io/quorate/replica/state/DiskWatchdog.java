@@ -2,17 +2,17 @@ package io.quorate.replica.state;
 
 import java.util.concurrent.TimeUnit;
 
-/// Notices a disk that neither fails nor completes a write. A server applies only what is on its own
-/// disk, so it would otherwise serve an ever older state.
+/// Detects a disk that neither completes nor fails a write. A server applies only txns that are on its own disk,
+/// so it would otherwise serve increasingly stale data.
 ///
-/// The limit is `syncLimit` without any answer while a write is waiting. A slow disk that answers
-/// within that time is not stalled, however long its queue is.
+/// The disk is stalled if a write is pending and nothing completes for `syncLimit`. A slow disk that keeps
+/// completing writes is not stalled, however long its queue is.
 public final class DiskWatchdog {
     private static final long IDLE = -1;
 
     private final ServerContext self;
 
-    /// {@link History#answers()} when the wait began.
+    /// The value of {@link History#completions()} when the wait started.
     private long answers = IDLE;
 
     private long waitedNanos;
@@ -22,7 +22,7 @@ public final class DiskWatchdog {
         this.self = self;
     }
 
-    /// Call after time has passed, and after the disk has been given work or has answered.
+    /// Call after time has advanced, and after a storage command was issued or has completed.
     public void check() {
         History history = self.history();
         long current = history.isQuiet() || history.isRewriting() ? IDLE : history.answers();
@@ -30,7 +30,7 @@ public final class DiskWatchdog {
             answers = current;
             waitedNanos = 0;
         } else if (!isStalled()) {
-            // A longer gap means that the process was paused. The disk's answer may be the next event.
+            // A gap of more than one tick means that the process was paused; the completion may be the next event.
             waitedNanos += Math.min(self.nowNanos() - checkedAtNanos, self.ticksNanos(1));
             if (isStalled()) {
                 self.warn(("The disk has not completed a write for %d ms (syncLimit). This server serves no clients"
@@ -45,7 +45,7 @@ public final class DiskWatchdog {
         return waitedNanos > 0 && waitedNanos >= limitNanos();
     }
 
-    /// When {@link #check} is due; `Long.MAX_VALUE` if nothing waits for the disk.
+    /// When {@link #check} is due; `Long.MAX_VALUE` if no write is pending.
     public long wakeAtNanos() {
         return answers == IDLE || isStalled()
                 ? Long.MAX_VALUE

@@ -17,12 +17,12 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// This server's history: what is on disk, what is on its way there, and the tree it adds up to.
+/// This server's history: the logged txns, their durability, and the tree that results from them.
 ///
-/// Two rules live here. Nothing is applied that is not durable on this server. And what the server
-/// reports as the end of its history is what is durable, never what it has merely heard of.
+/// It enforces two rules. A txn is applied only when it is durable on this server. And the last zxid that the
+/// server reports to others is durable, not merely received.
 public final class History {
-    /// A txn in the log that is not applied yet; the leader has computed its effect when it was proposed.
+    /// A txn that is logged but not applied. On the leader, `applied` is the result computed for the proposal.
     private record Entry(LoggedTxn txn, @Nullable Applied applied) {}
 
     private final RecentTxns recent;
@@ -36,15 +36,15 @@ public final class History {
     private long acceptedEpoch;
     private long currentEpoch;
 
-    /// Orders to the storage whose answer has not come: epochs, cuts, installations.
+    /// The number of incomplete storage commands other than appends: epoch saves, truncations and snapshot installs.
     private int unanswered;
 
-    /// How many of them are cuts or installations.
+    /// The number of those commands that are truncations or snapshot installs.
     private int rewritings;
 
     private long answers;
 
-    /// What takes the place of everything once it is on disk; null most of the time.
+    /// The restored tree while it is being written; otherwise null.
     private @Nullable Tree replacement;
 
     History(Recovered recovered, RecentTxns recent, long watchHistoryBytes) {
@@ -58,12 +58,12 @@ public final class History {
         currentEpoch = recovered.currentEpoch();
     }
 
-    /// The state after everything applied.
+    /// The state after all applied txns.
     public Tree tree() {
         return tree;
     }
 
-    /// The state after everything in the log, durable or not: what the next txn will meet.
+    /// On the leader, the state after all logged txns, durable or not. The next write is validated against it.
     public Tree preparedTree() {
         Entry last = pending.peekLast();
         return last == null || last.applied() == null ? tree : last.applied().tree();
@@ -73,7 +73,7 @@ public final class History {
         return recent;
     }
 
-    /// What the txns applied of late have changed.
+    /// The changes made by recently applied txns.
     public RecentChanges recentChanges() {
         return recentChanges;
     }
@@ -82,7 +82,7 @@ public final class History {
         return lastLogged;
     }
 
-    /// Of all txns appended since the start.
+    /// The total size of all txns appended since startup.
     public long loggedBytes() {
         return loggedBytes;
     }
@@ -99,27 +99,27 @@ public final class History {
         return currentEpoch;
     }
 
-    /// Whether the storage has answered every order apart from txns.
+    /// Whether all storage commands other than appends have completed.
     public boolean isAnswered() {
         return unanswered == 0;
     }
 
-    /// Whether the disk has answered everything: only then does this server know where its history ends.
+    /// Whether all storage commands have completed. Only then is the end of the durable history certain.
     public boolean isQuiet() {
         return unanswered == 0 && durable.equals(lastLogged);
     }
 
-    /// Whether the disk is writing or loading a whole state. That takes as long as the state is large.
+    /// Whether a whole snapshot is being written or loaded, which takes time in proportion to its size.
     boolean isRewriting() {
         return rewritings > 0;
     }
 
-    /// How many flushes and saved epochs the disk has reported.
+    /// The number of completed flushes and epoch saves.
     long answers() {
         return answers;
     }
 
-    /// Whether everything up to `zxid` is durable, and every order to the storage has been answered.
+    /// Whether all txns up to `zxid` are durable, and all commands other than appends have completed.
     public boolean isDurable(Zxid zxid) {
         return unanswered == 0 && zxid.isAtMost(durable);
     }
@@ -131,7 +131,7 @@ public final class History {
         return txns;
     }
 
-    // ---- orders to the storage
+    // ---- storage commands
 
     public void append(LoggedTxn txn, @Nullable Applied applied, Effects effects) {
         if (!txn.zxid().follows(lastLogged)) {
@@ -155,7 +155,7 @@ public final class History {
         effects.add(new Effect.SaveEpochs(accepted, current));
     }
 
-    /// Nothing may be appended until the storage has answered.
+    /// Truncates the log after `end`. Nothing may be appended until the command has completed.
     public void truncate(Zxid end, Effects effects) {
         Invariant.check(pending.isEmpty() && end.isAtMost(lastLogged), "cannot cut %s behind %s", lastLogged, end);
         unanswered++;
@@ -178,8 +178,7 @@ public final class History {
         lastLogged = tree.zxid();
     }
 
-    /// Has `restored` take the place of everything. Until that is durable all is as it was, and nothing may be
-    /// appended.
+    /// Replaces the whole state with `restored` once that is durable. Nothing may be appended until then.
     public void replace(Tree restored, Effects effects) {
         Invariant.check(restored.zxid().isAfter(lastLogged), "%s must come after %s", restored, lastLogged);
         unanswered++;
@@ -188,7 +187,7 @@ public final class History {
         effects.add(new Effect.ReplaceState(restored));
     }
 
-    // ---- answers of the storage
+    // ---- storage completions
 
     public void flushed(Zxid zxid) {
         answers++;
@@ -231,9 +230,9 @@ public final class History {
 
     // ---- applying
 
-    /// Applies what is durable up to `committed`, in order.
+    /// Applies the durable txns up to `committed`, in order.
     ///
-    /// @param before hears of each txn when nothing that clients can read shows it yet
+    /// @param before called with each zxid before its txn becomes visible to clients
     public void apply(Zxid committed, Consumer<Zxid> before, BiConsumer<LoggedTxn, Applied> observer) {
         while (!pending.isEmpty()) {
             Entry entry = pending.getFirst();
@@ -253,19 +252,19 @@ public final class History {
         }
     }
 
-    /// Takes the durable but uncommitted end of the log for history, as a restart would: whoever leads
-    /// next decides.
+    /// Applies the uncommitted txns at the end of the log, as a restart would. The next leader commits or
+    /// truncates them.
     public void adoptLog() {
         Invariant.check(isQuiet(), "the log must be flushed before it is adopted");
         apply(lastLogged, zxid -> {}, (txn, applied) -> {});
     }
 
-    /// What was remembered so far was not what others had at these zxids.
+    /// Discards the past digests, which after a fuzzy snapshot differ from those of other servers.
     public void forgetDigests() {
         tree = tree.withoutPastDigests();
     }
 
-    /// Shows the configuration to clients under `/zookeeper/config`; local to each server, not a txn.
+    /// Writes the configuration to `/zookeeper/config`. Each server does this locally, without a txn.
     void showConfig(String text, long version, long wallMillis) {
         Invariant.check(
                 pending.stream().allMatch(entry -> entry.applied() == null),

@@ -15,18 +15,18 @@ import io.quorate.zab.quorum.Member;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/// Who belongs to the ensemble as far as this server knows: the configuration in force and the one proposed last, and
-/// how one follows the other.
+/// This server's view of the ensemble's membership: the active configuration, the last proposed one, and the
+/// transitions between them.
 public final class Membership {
     private final ServerContext self;
     private Configurations configurations;
 
-    /// What was in force before.
+    /// The previously active configuration.
     private EnsembleConfig replaced;
 
     private String configText;
 
-    /// The configuration in the history that was there at the start.
+    /// The configuration in the tree that was recovered at startup.
     private final String foundConfig;
 
     Membership(ServerContext self, Configurations configurations, String foundConfig) {
@@ -37,7 +37,7 @@ public final class Membership {
         configText = configurations.current().text();
     }
 
-    /// The one in force and the one proposed last.
+    /// The active configuration and the last proposed one.
     Configurations configurations() {
         return configurations;
     }
@@ -46,32 +46,30 @@ public final class Membership {
         return configurations.current();
     }
 
-    /// The configuration as clients and peers see it; made once, as every status shows it.
+    /// The active configuration as clients and peers see it. Cached, because every status contains it.
     public String configText() {
         return configText;
     }
 
-    /// Clients read the configuration under `/zookeeper/config`; a server alone has none to show.
+    /// Writes the active configuration to `/zookeeper/config`, except on a standalone server.
     public void showConfig() {
         if (!self.settings().standalone()) {
             self.history().showConfig(configText, config().version(), self.wallMillis());
         }
     }
 
-    /// A configuration is proposed: until it is in force, or another one is, decisions need a
-    /// quorum of both.
+    /// Records a proposed configuration. Until it is activated or replaced, decisions need a quorum in both.
     public void propose(EnsembleConfig proposed) {
         become(configurations.propose(proposed));
     }
 
-    /// A whole state comes with the configuration that was proposed last in its history: on disk
-    /// before the state, as it would be if the txn had come.
+    /// Records the last proposed configuration from a received snapshot. It is saved before the snapshot, as it
+    /// would be saved before its reconfig txn.
     public void proposeWhatIsIn(Tree received) {
         proposeIfNewer(received.configText());
     }
 
-    /// The history that was there at the start may know more than a file that an operator has
-    /// written since.
+    /// Records the configuration from the recovered tree if it is newer than the one in the configuration files.
     public void proposeWhatWasFound() {
         proposeIfNewer(foundConfig);
     }
@@ -83,16 +81,16 @@ public final class Membership {
         }
     }
 
-    /// Whether learners find `server` where they found `other` before the last change.
+    /// Whether `server` now has the quorum address that `other` had before the last reconfiguration.
     public boolean hasTakenThePlace(ServerId server, ServerId other) {
         Member is = config().member(server);
         Member was = replaced.member(other);
         return is != null && was != null && is.leadsWhere(was);
     }
 
-    /// A configuration is committed.
+    /// Activates a committed configuration.
     ///
-    /// @return whether it was not in force before
+    /// @return whether the active configuration has changed
     public boolean activate(EnsembleConfig committed) {
         if (!self.settings().membership().reconfigurable() || committed.version() <= config().version()) {
             return false;
@@ -104,9 +102,9 @@ public final class Membership {
         return true;
     }
 
-    /// The files of a configuration are written before the txn that proposes it. If that is not in
-    /// the history found at the start, this server has agreed to nothing, and is not to bring about
-    /// as a leader what nobody's history holds. In a later epoch it came with the leader's word.
+    /// Discards a proposed configuration whose txn is not in the recovered history; its files are written before
+    /// the txn. This server has not acknowledged it and must not activate it as a leader. The proposal is kept if
+    /// it is from an epoch before `currentEpoch`, because a leader then sent it in NEWLEADER.
     public void forgetWhatNeverCame() {
         Zxid proposed = new Zxid(configurations.newest().version());
         if (configurations.isChanging()
@@ -117,15 +115,14 @@ public final class Membership {
         }
     }
 
-    /// The leader's configuration replaces whatever else was proposed here: that is in no history
-    /// that counts.
+    /// Replaces any proposed configuration with the leader's. Other proposals are not in the leader's history.
     public void adopt(EnsembleConfig leaders) {
         if (leaders.version() >= config().version()) {
             become(new Configurations(config(), leaders));
         }
     }
 
-    /// Null for a text that names no ensemble, such as the empty one.
+    /// Parses a configuration; null if the text is empty or malformed.
     @Nullable
     public EnsembleConfig parsed(String text) {
         if (text.isEmpty()) {
@@ -140,7 +137,7 @@ public final class Membership {
     }
 
     private void become(Configurations next) {
-        // A server alone has nobody to decide with, and keeps no list.
+        // A standalone server keeps no dynamic configuration.
         if (self.settings().membership().reconfigurable()
                 && !self.settings().standalone()
                 && !next.equals(configurations)) {
@@ -150,13 +147,13 @@ public final class Membership {
         }
     }
 
-    /// The configuration that a txn is about; null if it is about none.
+    /// The configuration that a reconfig txn proposes; null for other txns.
     public static @Nullable EnsembleConfig proposedBy(LoggedTxn logged) {
         if (logged.txn() instanceof Txn.SetData change && change.type() == OpCode.RECONFIG && change.data() != null) {
             try {
                 return ConfigLines.parse(new String(change.data(), StandardCharsets.UTF_8));
             } catch (MalformedConfigException ignored) {
-                // Whoever proposed it could read it; a later release perhaps.
+                // The leader could parse it, so it may run a later release.
                 return null;
             }
         }

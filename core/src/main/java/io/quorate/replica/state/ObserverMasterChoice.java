@@ -6,8 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/// Whom an observer turns to where followers serve observers: one after the other, by chance, so that the observers of
-/// an ensemble spread over its followers.
+/// Chooses an observer master. The followers are tried in random order, so that observers spread evenly over them.
 public final class ObserverMasterChoice {
     private final SplittableRandom random;
     private final List<ServerId> untried = new ArrayList<>();
@@ -17,8 +16,9 @@ public final class ObserverMasterChoice {
         this.random = random;
     }
 
-    /// The next follower, and when each has had its turn, the leader: as long as it has no quorum no follower serves
-    /// observers, and it may be this one that is missing. By a change that it has not heard of it may have a vote.
+    /// The next follower to try, or the leader once all followers have been tried. No follower serves observers
+    /// until the leader has a quorum, and the quorum may need this server if a missed reconfiguration made it a
+    /// voter.
     public ServerId next(EnsembleConfig config, ServerId leader) {
         untried.removeIf(server -> !config.isVoter(server) || server.equals(leader));
         if (untried.isEmpty() && leaderIsNext) {
@@ -33,7 +33,7 @@ public final class ObserverMasterChoice {
         return untried.isEmpty() ? leader : untried.remove(random.nextInt(untried.size()));
     }
 
-    /// Whether each has had its turn.
+    /// Whether all followers have been tried.
     boolean areTried() {
         return untried.isEmpty();
     }

@@ -5,16 +5,16 @@ import io.quorate.zab.quorum.Configurations;
 import io.quorate.zab.quorum.EnsembleConfig;
 import java.util.concurrent.TimeUnit;
 
-/// Of two servers neither can decide without the other, so an ensemble of two may have an oracle: something outside it
-/// that tells a server whether it may go on alone when the other one has gone.
+/// The oracle of a two-server ensemble: an external source that permits one server to continue alone when the
+/// other has failed.
 ///
-/// That is safe as far as the oracle is: it must permit it to at most one of them at a time, and never to one that was
-/// not in step when the other went on alone.
+/// Safety depends on the oracle. It must permit at most one server at a time, and never a server that was out of
+/// sync while the other continued alone.
 public final class Oracle {
-    /// Its word is forgotten after that time, also while it cannot be asked.
+    /// A permission expires after this many ticks, even if the oracle cannot be read.
     private static final int TRUSTED_TICKS = 2;
 
-    /// Who is there answers a vote within that time.
+    /// A running server answers a vote within this time.
     private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final ServerContext self;
@@ -31,7 +31,7 @@ public final class Oracle {
         permittedUntilNanos = mayGoOnAlone ? askedAtNanos + self.ticksNanos(TRUSTED_TICKS) : Long.MIN_VALUE;
     }
 
-    /// Whether its word counts: there is one, and two servers vote.
+    /// Whether the oracle applies: it is configured, and the ensemble has exactly two voters and no groups.
     public boolean isAsked() {
         EnsembleConfig config = self.config();
         return exists && config.groups() == null && config.voters() == 2;
@@ -43,14 +43,14 @@ public final class Oracle {
                 && self.config().isVoter(self.id());
     }
 
-    /// Whether a server that looks for a leader may lead without having been elected.
+    /// Whether a looking server may lead without an election.
     public boolean appoints(long otherHeardAtNanos) {
         return self.nowNanos() >= otherHeardAtNanos + SILENCE_NANOS && permits();
     }
 
-    /// Whose word counts.
+    /// The configurations whose quorums are required: only this server if it may continue alone.
     ///
-    /// @param otherIsHere whether the other voter takes part in what is decided; then it is not decided without it
+    /// @param otherIsConnected whether the other voter takes part; if so, its vote is always required
     public Configurations deciders(boolean otherIsHere) {
         boolean decidesAlone = !otherIsHere && permits();
         if (decidesAlone != alone) {
@@ -60,8 +60,9 @@ public final class Oracle {
         return alone ? Configurations.of(EnsembleConfig.standalone(self.id())) : self.configurations();
     }
 
-    /// The last epoch before the one that a leader begins without the other voter. Should both ever do so, their
-    /// epochs must differ, or nobody could tell their histories apart: one begins even epochs, the other odd ones.
+    /// The epoch that precedes the new epoch of a server that leads alone. If both servers ever lead alone, their
+    /// epochs must differ to keep their histories distinguishable. One therefore uses even epochs and the other
+    /// odd ones.
     public long epochBefore(long highestPromise) {
         ServerId first = self.config().voterIds().getFirst();
         boolean mayBeNext = (highestPromise + 1) % 2 == (first.equals(self.id()) ? 0 : 1);

@@ -9,18 +9,18 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// How far each follower's durable log reaches in the leader's epoch. A server acknowledges in
-/// order, so one zxid says it all. Who has no vote is kept as well: it may be about to get one.
+/// The last zxid that each server has acknowledged in the leader's epoch. Servers acknowledge in order, so one
+/// zxid per server is enough. Non-voters are tracked too, because a reconfiguration may make them voters.
 public final class Acks {
     private final Map<ServerId, Zxid> durable = new HashMap<>();
 
-    /// The last answer of {@link #heldByQuorum} and whom it was about, until somebody who held no
-    /// more than that does: it is asked after every event.
+    /// The configuration for which `quorumZxid` is cached, as {@link #ackedByQuorum} runs after every event. It
+    /// is reset when a server's ACK passes the cached zxid.
     private @Nullable EnsembleConfig countedFor;
 
     private Zxid held = Zxid.UNKNOWN;
 
-    /// `server` holds everything up to `zxid`.
+    /// Records that `server` has flushed all txns up to `zxid`.
     public void acknowledged(ServerId server, Zxid zxid) {
         Zxid before = durable.get(server);
         if (before == null || zxid.isAfter(before)) {
@@ -36,13 +36,13 @@ public final class Acks {
         countedFor = null;
     }
 
-    /// The end of what `server` is known to hold; {@link Zxid#UNKNOWN} if it has not been heard.
+    /// The last zxid that `server` has acknowledged; {@link Zxid#UNKNOWN} if there is none.
     public Zxid of(ServerId server) {
         return durable.getOrDefault(server, Zxid.UNKNOWN);
     }
 
-    /// The last zxid that a quorum of `config` holds; {@link Zxid#UNKNOWN} if no quorum has been heard.
-    @SuppressWarnings("ReferenceEquality") // an equal one is merely counted again
+    /// The last zxid that a quorum of `config` has acknowledged; {@link Zxid#UNKNOWN} if there is none.
+    @SuppressWarnings("ReferenceEquality") // an equal but different instance only causes a recount
     public Zxid heldByQuorum(EnsembleConfig config) {
         if (config != countedFor) {
             held = count(config);

@@ -7,15 +7,15 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// The leader's side of discovery (ZAB, phase 1): a new epoch higher than any that a quorum has promised, then that
-/// quorum's promise not to listen to older leaders.
+/// The leader's side of discovery (Zab phase 1). It chooses an epoch that is higher than the accepted epochs of a
+/// quorum, then collects a quorum's promise to ignore older leaders.
 public final class Discovery {
-    /// What an ACKEPOCH meant.
+    /// The outcome of an ACKEPOCH.
     public enum Verdict {
         COUNTED,
-        /// Welcome, but its answer says nothing new about a quorum.
+        /// The learner may continue, but does not count towards the quorum.
         NOT_COUNTED,
-        /// This learner's history is more recent than the leader's: it must be turned away.
+        /// The learner's history is more recent than the leader's, so it must be rejected.
         MORE_RECENT
     }
 
@@ -27,11 +27,11 @@ public final class Discovery {
     private long epoch;
     private boolean settled;
 
-    /// The leader itself is the first to promise.
+    /// The leader counts towards both quorums from the start.
     ///
-    /// @param acceptedEpoch the highest epoch that the leader knows to be promised, by itself or others
+    /// @param acceptedEpoch the highest accepted epoch that the leader knows of, its own or another member's
     /// @param currentEpoch the epoch of the leader's history
-    /// @param lastZxid the end of it
+    /// @param lastZxid the last zxid of the leader's history
     public Discovery(EnsembleConfig config, ServerId self, long acceptedEpoch, long currentEpoch, Zxid lastZxid) {
         this.config = config;
         leaderEpoch = currentEpoch;
@@ -42,7 +42,7 @@ public final class Discovery {
         settled = config.isQuorum(promised);
     }
 
-    /// A learner tells the highest epoch it has promised before.
+    /// Records the accepted epoch from a learner's FOLLOWERINFO or OBSERVERINFO.
     public void promised(ServerId learner, boolean observer, long acceptedEpoch) {
         if (settled) {
             return;
@@ -54,7 +54,7 @@ public final class Discovery {
         }
     }
 
-    /// Whether a quorum has spoken; the epoch does not change any more.
+    /// Whether a quorum has reported its accepted epochs. The new epoch is then final.
     public boolean isSettled() {
         return settled;
     }
@@ -81,7 +81,7 @@ public final class Discovery {
         return Verdict.COUNTED;
     }
 
-    /// Whether a quorum has promised the new epoch.
+    /// Whether a quorum has accepted the new epoch.
     public boolean hasQuorum() {
         return config.isQuorum(acknowledged);
     }

@@ -2,9 +2,9 @@ package io.quorate.zab.election;
 
 import java.util.concurrent.TimeUnit;
 
-/// When a server votes for itself that some may not listen to, since it gets its vote only by a
-/// configuration that is proposed. Those who do listen vote for nobody else meanwhile: it stands for a
-/// while, then leaves the others to themselves for as long, longer each time.
+/// Timing for a candidate that is a voter only in the proposed configuration. Servers that do not know that
+/// configuration ignore it, while the others vote only for it. It therefore alternates between running and
+/// withdrawing, and doubles the period each time.
 final class Candidacy {
     private static final long FIRST_TURN_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long LONGEST_TURN_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -23,12 +23,12 @@ final class Candidacy {
         turnNanos = Math.min(2 * turnNanos, LONGEST_TURN_NANOS);
     }
 
-    /// `Long.MAX_VALUE` for who does not stand.
+    /// `Long.MAX_VALUE` while this server is not a candidate.
     long endsAtNanos() {
         return endsAtNanos;
     }
 
-    /// The earliest time at which it may begin.
+    /// The earliest start of the next candidacy.
     long notBeforeNanos() {
         return notBeforeNanos;
     }

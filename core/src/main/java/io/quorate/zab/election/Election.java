@@ -16,21 +16,21 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Fast leader election, for the whole life of a server: it looks for a leader when asked to, and
-/// answers others always.
+/// Fast leader election. One instance lives as long as the server: it looks for a leader on request, and answers
+/// other servers' notifications in every state.
 ///
 /// Times are monotonic nanoseconds of the caller's clock.
 public final class Election {
-    /// How long a majority waits for a better vote, unless every voter has been heard that can be.
+    /// How long a majority waits for a better vote. It does not wait if all connected voters agree.
     static final long FINALIZE_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private static final int FORMAT_WITH_CONFIG = 2;
 
-    /// Anybody may claim to be a server.
+    /// Bounds the memory for non-voters, because any peer can claim any server id.
     private static final int MOST_STRANGERS = 100;
 
-    /// How long a vote that has decided nothing waits before it is told again: first `minMillis`,
-    /// then twice as long each time, up to `maxMillis`.
+    /// The backoff for resending a vote while no leader is elected. The interval starts at `minMillis` and
+    /// doubles up to `maxMillis`.
     public record Repeats(int minMillis, int maxMillis) {
         long first() {
             return TimeUnit.MILLISECONDS.toNanos(minMillis);
@@ -56,18 +56,18 @@ public final class Election {
     private Vote proposal;
     private Vote currentVote;
 
-    /// The votes of the present round.
+    /// The votes of the current round.
     private final ReceivedVotes thisRound;
 
     private final Eligibility eligibility;
 
-    /// Votes of servers that follow or lead, of any round.
+    /// The votes of following and leading servers, from any round.
     private final ReceivedVotes settled;
 
-    /// Servers whose connection has ended since they were heard last.
+    /// The servers that have disconnected since their last notification.
     private final Set<ServerId> lost = new TreeSet<>();
 
-    /// When servers without a vote were answered last during a search.
+    /// When each non-voter was last answered during an election.
     private final Map<ServerId, Long> strangers = new TreeMap<>();
 
     private long repeatAtNanos;
@@ -103,8 +103,7 @@ public final class Election {
         return peerTxnLimits;
     }
 
-    /// From now on these configurations say who votes. A search that is on begins anew only when it
-    /// is asked to.
+    /// Sets the configurations that define the voters. This does not restart a running election.
     public void configured(Configurations configurations) {
         this.configurations = configurations;
         order = new VoteOrder(configurations);
@@ -113,9 +112,9 @@ public final class Election {
         eligibility.configured(configurations);
     }
 
-    /// Begins a new round with a vote for this server itself, or for nobody if it has no vote.
+    /// Starts a new round. The server votes for itself or, if it is not a voter, for no candidate.
     ///
-    /// @param lastZxid the end of the durable history, or {@link Zxid#UNKNOWN} if this server must not vote
+    /// @param lastZxid the last durable zxid, or {@link Zxid#UNKNOWN} if this server must not vote
     public void lookForLeader(Zxid lastZxid, long currentEpoch, long nowNanos) {
         state = ServerState.LOOKING;
         searching = true;
@@ -149,16 +148,16 @@ public final class Election {
         return configurations.current().isObserver(self);
     }
 
-    /// Somebody else has decided who leads, such as a committed reconfiguration: there is nothing to elect.
+    /// Accepts a leader without an election, such as one that a committed reconfiguration has designated.
     ///
-    /// @param zxid the end of the leader's history, as far as it is known
-    /// @param why "as ..."
+    /// @param zxid the leader's last zxid, as far as it is known
+    /// @param source completes the log line "... according to"
     public void designated(ServerId leader, Zxid zxid, Sentence why) {
         settle(new Vote(leader, zxid, currentVote.round(), currentVote.peerEpoch()));
         output.explain(Sentence.of("%s leads, as %s", leader, why));
     }
 
-    /// Nobody answers, and this server may lead all the same.
+    /// Makes this server the leader without a quorum, because the oracle permits it.
     public void leadAlone() {
         settle(initial);
         alone = true;
@@ -170,12 +169,12 @@ public final class Election {
         return alone;
     }
 
-    /// When a voter was heard last, or the search began.
+    /// When the last notification from a voter arrived, or when the election started.
     public long heardAtNanos() {
         return heardAtNanos;
     }
 
-    /// Whether the search that {@link #lookForLeader} began is still on.
+    /// Whether the election started by {@link #lookForLeader} is still running.
     public boolean isSearching() {
         return searching;
     }
@@ -184,24 +183,24 @@ public final class Election {
         return state;
     }
 
-    /// What the server settled on last.
+    /// The result of the last election, or the initial vote while an election is running.
     public Vote vote() {
         return currentVote;
     }
 
-    /// Whether `voter` has voted as this server has, in the election that came to an end last.
+    /// Whether `voter` voted for the same leader as this server in the last completed election.
     public boolean isElectedBy(ServerId voter) {
         ReceivedVote ballot = thisRound.of(voter);
         return !searching && ballot != null && ballot.vote().leader().equals(currentVote.leader());
     }
 
-    /// After synchronisation the advertised vote carries the established epoch, so that a server
-    /// that returns finds a majority of equal votes.
+    /// After synchronization, the advertised vote carries the established epoch, so that a restarted server finds
+    /// a majority of equal votes.
     public void adoptEpoch(long epoch) {
         currentVote = new Vote(currentVote.leader(), currentVote.zxid(), currentVote.round(), epoch);
     }
 
-    /// When {@link #timePassed} has something to do.
+    /// When {@link #onTick} is due.
     public long wakeAtNanos() {
         return searching ? Math.min(candidacy.endsAtNanos(), Math.min(repeatAtNanos, finalizeAtNanos)) : Long.MAX_VALUE;
     }
@@ -228,7 +227,7 @@ public final class Election {
         }
     }
 
-    /// Nothing will come from `peer` for a while, so nobody need wait for its vote.
+    /// `peer` has disconnected, so its vote is not awaited.
     public void lost(ServerId peer, long nowNanos) {
         lost.add(peer);
         eligibility.heard(peer, false);
@@ -293,13 +292,13 @@ public final class Election {
             case LOOKING -> receivedFromLooking(ballot, nowNanos);
             case FOLLOWING, LEADING -> receivedFromSettled(ballot);
             case OBSERVING -> {
-                // An observer has no say.
+                // Observers do not vote.
             }
         }
     }
 
-    /// Two servers that look for a leader and see no voter in each other must not answer each
-    /// other's answers for ever.
+    /// Limits the rate of replies to a non-voter. Two looking servers that regard each other as non-voters would
+    /// otherwise reply to each other forever.
     private boolean mayAnswer(ServerId stranger, long nowNanos) {
         Long answeredAtNanos = strangers.get(stranger);
         if (answeredAtNanos != null && nowNanos - answeredAtNanos < repeats.first() / 2) {
@@ -315,7 +314,7 @@ public final class Election {
     private void receivedFromLooking(ReceivedVote ballot, long nowNanos) {
         Vote vote = ballot.vote();
         if (vote.leader().equals(self) && !initial.leader().equals(self)) {
-            return; // who does not stand, or no longer, is not elected
+            return; // this server is not a candidate, so it cannot be elected
         }
         if (vote.round() < round && !takesLowerRound(ballot.from(), nowNanos)) {
             return;
@@ -324,7 +323,7 @@ public final class Election {
             return;
         }
         if (vote.leader().equals(self) && !holds(vote)) {
-            // What this server held before a leader cut its log. Nobody must elect it for that.
+            // The vote has a zxid from before this server's log was truncated. It must not be elected with that zxid.
             output.explain(Sentence.of("is voted for with a history that it has no longer: begins a new round"));
             enter(Math.max(round, vote.round()) + 1);
             propose(initial);
@@ -353,9 +352,9 @@ public final class Election {
         initial = withRound(initial, round);
     }
 
-    /// A candidate's round counts, and others are told of it. The round of who is for nobody says
-    /// nothing, and the others do not listen to it: it takes theirs, though not so often that two
-    /// of them keep it busy.
+    /// Whether to join the lower round of `from`. A candidate does not; it replies with its own round instead. A
+    /// server that votes for no candidate does, because the others ignore its round. This is rate-limited, so
+    /// that two senders in different rounds cannot keep it busy.
     private boolean takesLowerRound(ServerId from, long nowNanos) {
         if (!initial.leader().equals(NOBODY)) {
             output.tell(from, speak(ServerState.LOOKING, proposal));
@@ -377,7 +376,7 @@ public final class Election {
     private void receivedFromSettled(ReceivedVote ballot) {
         Vote vote = ballot.vote();
         if (vote.leader().equals(self) && !holds(vote)) {
-            return; // its disk may be a new one; who follows it in vain will look for a leader again
+            return; // its disk may have been replaced; the followers will time out and look again
         }
         if (vote.round() == round) {
             thisRound.cast(ballot.ofThisRound());
@@ -393,7 +392,7 @@ public final class Election {
         }
     }
 
-    /// Whether this server stands, and holds at least what `vote` for it says.
+    /// Whether this server is a candidate and its history is at least as recent as `vote` claims.
     private boolean holds(Vote vote) {
         return mayVote() && initial.leader().equals(self) && !order.beats(vote, initial);
     }
@@ -417,7 +416,7 @@ public final class Election {
                 .forEach(voter -> output.tell(voter, notification));
     }
 
-    /// Puts this server's own vote, if it has one, beside the others' and sees whether a quorum stands.
+    /// Adds this server's own vote, if it is a voter, and checks for a quorum.
     private void countVotes(long nowNanos) {
         if (!mayVote()) {
             return;
@@ -444,7 +443,7 @@ public final class Election {
         return new ReceivedVote(self, ServerState.LOOKING, proposal, FORMAT_WITH_CONFIG);
     }
 
-    /// Notifications repeat themselves; the news does not.
+    /// Logs the vote count only when it has changed, because notifications are resent.
     private void explainCount(Sentence sentence) {
         if (!sentence.equals(lastCount) && !proposal.leader().equals(NOBODY)) {
             lastCount = sentence;
@@ -485,7 +484,7 @@ public final class Election {
         return new Vote(vote.leader(), vote.zxid(), round, vote.peerEpoch());
     }
 
-    /// Whom this server follows or is, once decided.
+    /// The elected leader, which may be this server; null during an election.
     public @Nullable ServerId leader() {
         return searching ? null : currentVote.leader();
     }

@@ -4,7 +4,7 @@ import io.quorate.model.Sentence;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.ElectionNotification;
 
-/// How an election speaks: to other servers, and to people who watch.
+/// The output of an election: notifications for other servers, and explanations for operators.
 public interface ElectionOutput {
     void tell(ServerId server, ElectionNotification notification);
 

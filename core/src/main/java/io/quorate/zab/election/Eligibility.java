@@ -9,18 +9,18 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Who may be elected while a change of the ensemble is proposed, of which some servers may not know yet.
-/// Without such a change the better vote wins, and nothing here matters.
+/// Decides which servers may be elected while a reconfiguration is proposed that some servers may not know.
+/// Without a pending reconfiguration, the better vote simply wins.
 final class Eligibility {
-    /// Voted for by who may not lead.
+    /// The leader id in the vote of a server that is not a candidate.
     static final ServerId NOBODY = new ServerId(Long.MIN_VALUE);
 
     private final ServerId self;
 
-    /// The votes of the present round.
+    /// The votes of the current round.
     private final ReceivedVotes votes;
 
-    /// Voters that look for a leader as well, whatever their round and whomever they vote for.
+    /// The voters that are also looking, regardless of their round and vote.
     private final Set<ServerId> looking = new TreeSet<>();
 
     private Configurations configurations;
@@ -47,8 +47,9 @@ final class Eligibility {
         }
     }
 
-    /// A server that may not lead votes for nobody, in ZooKeeper's way to say so: any other vote is better.
-    /// That includes one that would get a vote only by the proposed change.
+    /// A server that is not a voter in the active configuration votes for no candidate, encoded as in ZooKeeper
+    /// so that every other vote is better. This includes a server that is a voter only in the proposed
+    /// configuration.
     Vote firstVote(Zxid lastZxid, long round, long currentEpoch) {
         if (configurations.current().isVoter(self)) {
             return new Vote(self, lastZxid, round, currentEpoch);
@@ -58,23 +59,23 @@ final class Eligibility {
                 : new Vote(NOBODY, lastZxid, round, currentEpoch);
     }
 
-    /// Whether a server that is no candidate itself has to vote as `vote` says, although it may hold more:
-    /// what its last leader alone had not written down yet.
+    /// Whether a non-candidate must support `vote` even if its own history is longer. Its additional txns cannot
+    /// have been committed in that case.
     ///
-    /// @param initial the first vote of this server
+    /// @param initial this server's initial vote
     boolean isOnlyChoice(Vote vote, Vote initial) {
         return initial.leader().equals(NOBODY)
                 && (configurations.isIndispensable(vote.leader()) || votes.isChangeGivenUp());
     }
 
-    /// Whether the candidate could lead only by a change that cannot have come into force.
+    /// Whether the candidate may lead only in a proposed configuration that cannot have been committed.
     boolean isOverruled(Vote vote) {
         return votes.isChangeGivenUp() && !configurations.current().mayLead(vote.leader());
     }
 
-    /// Whether this server has to stand although it gets its vote only by the proposed change. It votes for
-    /// nobody at first. When a quorum is there and all of it holds less, nobody else can lead: what this
-    /// server holds may be committed by that change.
+    /// Whether this server must become a candidate although it is a voter only in the proposed configuration. If
+    /// a quorum is looking and all its members have shorter histories, no other server may lead: this server's
+    /// additional txns may have been committed in the new configuration.
     boolean isMissed(Vote proposal) {
         return proposal.leader().equals(NOBODY)
                 && !configurations.current().isObserver(self)
@@ -83,7 +84,7 @@ final class Eligibility {
                 && !votes.isChangeGivenUp();
     }
 
-    /// Whether those who look for a leader could elect one if they agreed.
+    /// Whether the looking servers form a quorum.
     private boolean isQuorumHere() {
         List<ServerId> here = new ArrayList<>(looking);
         here.add(self);

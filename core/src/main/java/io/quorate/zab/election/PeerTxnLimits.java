@@ -9,13 +9,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// How long a txn may be so that every server of the ensemble can read it. One that cannot stops at it, and never comes
-/// back, since the txn is in the history.
+/// The maximum txn size that all servers of the ensemble can read. A server that cannot read a txn could never
+/// synchronize again, because the txn stays in the history.
 ///
-/// Each server says what it reads whenever it looks for a leader and when it begins to learn. That is remembered, as a
-/// server that is away counts, too. ZooKeeper's servers say nothing.
+/// Each server reports its limit in election notifications and in FOLLOWERINFO. The limits are persisted, because
+/// servers that are down count too. ZooKeeper servers report no limit.
 public final class PeerTxnLimits {
-    /// Anybody may claim to be a server.
+    /// Bounds the memory for non-members, because any peer can claim any server id.
     private static final int MOST_STRANGERS = 100;
 
     private static final int SAYS_NOTHING = 0;
@@ -25,23 +25,23 @@ public final class PeerTxnLimits {
     private final TxnLimits limits;
     private final SortedMap<ServerId, Integer> said;
 
-    /// Who follows, members or not: who is to become one follows before.
+    /// The connected followers, including non-members: a new server follows before it becomes a member.
     private List<ServerId> followers = List.of();
 
-    /// The server that reads least.
+    /// The server with the lowest limit.
     private ServerId least;
 
     private int leastBytes = UNKNOWN;
 
-    /// One that does not say what it reads; null if all do.
+    /// A server that reports no limit; null if all servers report one.
     private @Nullable ServerId silent;
 
-    /// The versions of the configurations by which that was found out.
+    /// The versions of the configurations for which the cached results were computed.
     private long current;
 
     private long lastSeen;
 
-    /// @param said what is remembered; 0 for servers that say nothing
+    /// @param reported the persisted limits; 0 for a server that reports none
     public PeerTxnLimits(ServerId self, TxnLimits limits, Map<ServerId, Integer> said) {
         this.self = self;
         this.limits = limits;
@@ -49,9 +49,10 @@ public final class PeerTxnLimits {
         least = self;
     }
 
-    /// @param bytes 0 if the server does not say
-    /// @param members who counts
-    /// @return whether there is something new to be remembered
+    /// Records the limit that a server has reported.
+    ///
+    /// @param bytes 0 if the server reports no limit
+    /// @return whether the limits have changed and must be persisted
     public boolean heard(ServerId server, int bytes, Configurations members) {
         boolean stranger = members.member(server) == null;
         if (server.equals(self)
@@ -64,7 +65,7 @@ public final class PeerTxnLimits {
         return true;
     }
 
-    /// From now on these follow this server. They count like members: what is proposed reaches them.
+    /// Sets the connected followers. They count like members, because they receive all proposals.
     public void followedBy(List<ServerId> others) {
         if (!followers.equals(others)) {
             followers = List.copyOf(others);
@@ -72,17 +73,17 @@ public final class PeerTxnLimits {
         }
     }
 
-    /// What is to be remembered.
+    /// The limits to persist.
     public Map<ServerId, Integer> said() {
         return Collections.unmodifiableMap(said);
     }
 
-    /// What this server tells the others.
+    /// The limit that this server reports to the others.
     public int ownBytes() {
         return limits.readBytes();
     }
 
-    /// What `server` can read, as far as anybody knows.
+    /// The limit of `server`, or the assumed limit if it has reported none.
     public int bytesOf(ServerId server) {
         if (server.equals(self)) {
             return limits.proposedBytes();
@@ -91,17 +92,13 @@ public final class PeerTxnLimits {
         return bytes == SAYS_NOTHING ? limits.silentBytes() : bytes;
     }
 
-    /// The longest txn that may be proposed.
-    ///
-    /// @param members who counts
+    /// The maximum size of a txn that may be proposed.
     public int leastBytes(Configurations members) {
         compareAll(members);
         return leastBytes;
     }
 
-    /// A member, or a follower, that may be a ZooKeeper, since it does not say what it reads; null if there is none.
-    ///
-    /// @param members who counts
+    /// A member or follower that reports no limit and may therefore run ZooKeeper; null if there is none.
     public @Nullable ServerId silent(Configurations members) {
         compareAll(members);
         return silent;
@@ -133,7 +130,7 @@ public final class PeerTxnLimits {
         }
     }
 
-    /// Who cannot read more than {@link #leastBytes}.
+    /// The server whose limit is {@link #minBytes}.
     public ServerId least() {
         return least;
     }

@@ -4,11 +4,10 @@ import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.peer.Vote;
 
-/// A vote as received: who cast it, in which state, in which format.
+/// A received vote with its sender, the sender's state and the notification's format version.
 record ReceivedVote(ServerId from, ServerState state, Vote vote, int formatVersion) {
-    /// Whether two ballots are for the same thing. While somebody is looking everything counts;
-    /// among settled servers the leader's id does, and its epoch if both say so in the same format
-    /// (ZooKeeper's rule since 3.4.6).
+    /// Whether two votes agree. If either sender is looking, all fields must be equal. Otherwise the leader ids
+    /// must be equal, and also the epochs if both use the same format (ZooKeeper's rule since 3.4.6).
     boolean agreesWith(ReceivedVote other) {
         if (state == ServerState.LOOKING || other.state == ServerState.LOOKING) {
             return vote.equals(other.vote);
@@ -20,8 +19,8 @@ record ReceivedVote(ServerId from, ServerState state, Vote vote, int formatVersi
         return sameLeader && vote.peerEpoch() == other.vote.peerEpoch();
     }
 
-    /// As it is kept among the votes of the present round: without its format, so that only the leader's id is
-    /// compared.
+    /// The form that is stored among the votes of the current round. Its format version is cleared, so that only
+    /// the leader id is compared.
     ReceivedVote ofThisRound() {
         return state == ServerState.LOOKING ? this : new ReceivedVote(from, state, vote, 0);
     }

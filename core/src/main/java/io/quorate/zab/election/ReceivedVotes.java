@@ -11,14 +11,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// The votes that have been heard, the last one of each server, and what a count of them says.
+/// The last vote of each server, and the quorum checks on these votes.
 final class ReceivedVotes {
-    /// Ordered, so that nothing depends on hashing.
+    /// Sorted, so that no result depends on hash order.
     private final Map<ServerId, ReceivedVote> ballots = new TreeMap<>();
 
-    /// Who has voted for itself with less than the change that is proposed: it does not hold the change,
-    /// and gets nothing more while it looks for a leader. A vote for somebody else proves nothing, since
-    /// who is no candidate may vote for less than it holds.
+    /// The servers that voted for themselves with a zxid before the proposed reconfiguration. They do not have it
+    /// and cannot receive it while looking. A vote for another server proves nothing, because a non-candidate may
+    /// vote for a shorter history than its own.
     private final Set<ServerId> withoutChange = new TreeSet<>();
 
     private Configurations configurations;
@@ -51,29 +51,29 @@ final class ReceivedVotes {
         return ballots.get(voter);
     }
 
-    /// Whether the proposed change cannot have come into force.
+    /// Whether the proposed reconfiguration cannot have been committed.
     boolean isChangeGivenUp() {
         return configurations.isGivenUpWithout(withoutChange);
     }
 
-    /// Whether enough have voted as `ballot` says.
+    /// Whether a quorum agrees with `ballot`.
     boolean isQuorumFor(ReceivedVote ballot) {
         List<ServerId> supporters = supporters(ballot);
         return configurations.isQuorum(supporters)
                 || (isChangeGivenUp() && configurations.current().isQuorum(supporters));
     }
 
-    /// Whether all voters have voted as `ballot` says, but for those who cannot.
+    /// Whether all voters except the `absent` ones agree with `ballot`.
     boolean isUnanimousFor(ReceivedVote ballot, Set<ServerId> absent) {
         List<ServerId> supporters = supporters(ballot);
         return configurations.voterIds().stream()
                 .allMatch(voter -> supporters.contains(voter) || absent.contains(voter));
     }
 
-    /// The leader itself has said that it leads, as nobody follows one that has gone, and a quorum
-    /// agrees with `ballot`. While a change is proposed that may be by either configuration:
-    /// whoever leads has had its quorum, and nobody here knows whether the change was given up or
-    /// the old members have gone.
+    /// Whether the leader in `ballot` itself reports that it leads, and a quorum agrees. The first condition
+    /// avoids following a dead leader. During a reconfiguration, a quorum of either configuration is enough: the
+    /// leader already had its quorum, and this server cannot know whether the change was abandoned or the old
+    /// members have left.
     boolean isLedAsIn(ReceivedVote ballot) {
         ReceivedVote leaders = ballots.get(ballot.vote().leader());
         return leaders != null
@@ -88,9 +88,9 @@ final class ReceivedVotes {
                 .toList();
     }
 
-    // ---- for people
+    // ---- texts for operators
 
-    /// How many have voted as `ballot` says, of how many.
+    /// Describes how many of the voters agree with `ballot`.
     Sentence share(ReceivedVote ballot) {
         return Sentence.of(
                 "%d of %d votes for %s",
@@ -99,7 +99,7 @@ final class ReceivedVotes {
                 ballot.vote().leader());
     }
 
-    /// What enough would be.
+    /// Describes the required quorum.
     Sentence needed() {
         return isPlain()
                 ? Sentence.of("%d are needed", configurations.current().majority())

@@ -1,10 +1,10 @@
 package io.quorate.zab.election;
 
-/// How long txns may be, in bytes.
+/// The size limits of txns, in bytes.
 ///
-/// @param proposedBytes what this server proposes at most
-/// @param readBytes what it can read, which it tells the others
-/// @param silentBytes what a server can read that tells nothing: a ZooKeeper with the same configuration
+/// @param maxProposalBytes the largest txn that this server proposes
+/// @param maxReadBytes the largest txn that this server can read; it reports this limit to the others
+/// @param assumedPeerBytes the limit assumed for a server that reports none: that of ZooKeeper with the same settings
 public record TxnLimits(int proposedBytes, int readBytes, int silentBytes) {
     /// Of a server that tells nothing, as long as nobody has said what it reads.
     static final TxnLimits SILENT = new TxnLimits(Integer.MAX_VALUE, 0, Integer.MAX_VALUE);

@@ -5,11 +5,11 @@ import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.Vote;
 import io.quorate.zab.quorum.Configurations;
 
-/// Which of two votes is better: the later epoch, then the larger history, then the larger server id.
+/// Orders votes by epoch, then by zxid, then by server id.
 ///
-/// Who can lead by the configuration in force goes before who can only by the one that is proposed,
-/// since some may not know of that. For who can lead by neither nobody votes but itself, and that
-/// only while it holds more than others.
+/// With equal histories, a server that may lead in the active configuration beats one that may lead only in the
+/// proposed configuration, which some servers may not know. A server that may lead in neither gets only its own
+/// vote, and only while its history is longer than the others'.
 record VoteOrder(Configurations configurations) {
     boolean beats(Vote challenger, Vote current) {
         int standing = standing(challenger.leader());
@@ -33,7 +33,7 @@ record VoteOrder(Configurations configurations) {
         return configurations.lastSeen().mayLead(candidate) ? 1 : 0;
     }
 
-    /// Why `winner` beats `loser`, for people.
+    /// Explains to operators why `winner` beats `loser`.
     Sentence reason(Vote winner, Vote loser) {
         if (winner.peerEpoch() != loser.peerEpoch()) {
             return Sentence.of(

@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the lines that make an ensemble: `server.<id>`, `group.<id>`, `weight.<id>` and `version`, as servers show
-/// them to one another, as operators write them, and as a reconfiguration asks for them.
+/// Parses the `server.<id>`, `group.<id>`, `weight.<id>` and `version` lines of an ensemble configuration, from
+/// files, from other servers and from reconfig requests.
 public final class ConfigLines {
     private static final String VERSION = "version";
     private static final int HEXADECIMAL = 16;
@@ -22,13 +22,13 @@ public final class ConfigLines {
 
     private ConfigLines() {}
 
-    /// Whether `key` is that of a line about who belongs to the ensemble.
+    /// Whether `key` names a server, group or weight.
     public static boolean isMembership(String key) {
         return key.startsWith("server.") || key.startsWith("group") || key.startsWith("weight");
     }
 
-    /// A whole text, one line for each key and its value; nothing else may be in it. Of a key that occurs twice the
-    /// last value counts.
+    /// Parses a text of `key=value` lines; keys of other settings are errors. If a key occurs twice, the last
+    /// value wins.
     public static EnsembleConfig parse(String text) throws MalformedConfigException {
         Map<String, String> entries = new TreeMap<>();
         for (String raw : text.split("\n", -1)) {
@@ -47,7 +47,7 @@ public final class ConfigLines {
         return of(entries);
     }
 
-    /// What those of `entries` make that are about the ensemble; others are of no concern here.
+    /// Builds a configuration from the membership keys and the version in `entries`, and ignores all other keys.
     public static EnsembleConfig of(Map<String, String> entries) throws MalformedConfigException {
         ConfigLines lines = new ConfigLines();
         for (Map.Entry<String, String> entry : entries.entrySet()) {
@@ -77,7 +77,7 @@ public final class ConfigLines {
 
     private void group(String key, String value) throws MalformedConfigException {
         SortedSet<ServerId> servers = new TreeSet<>();
-        // Loops of templates leave a colon at the end.
+        // Loops in configuration templates often leave a trailing colon.
         for (String part : value.replaceAll(":+$", "").split(":", -1)) {
             ServerId server = new ServerId(number(key, part.strip(), "ids of servers with colons between them"));
             if (!servers.add(server) || groups.values().stream().anyMatch(other -> other.contains(server))) {
@@ -112,7 +112,7 @@ public final class ConfigLines {
                 return number;
             }
         } catch (NumberFormatException e) {
-            // Falls through to the one sentence about it.
+            // Reported below, like a negative number.
         }
         throw new MalformedConfigException(key + " says '" + text + "', expected " + expected);
     }

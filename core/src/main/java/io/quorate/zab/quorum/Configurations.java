@@ -6,12 +6,11 @@ import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The configurations that count on a server at a time: the one in force, and the one that was
-/// proposed last. While the latter is newer nobody knows whether it is committed, and whatever is
-/// decided needs a quorum of each.
+/// A server's active configuration and the last proposed one. While the proposed one is newer, it is unknown
+/// whether it is committed, so every decision needs a quorum in both.
 ///
-/// @param current in force (ZooKeeper's quorum verifier)
-/// @param lastSeen proposed, or the same as `current`
+/// @param current the active configuration (ZooKeeper's quorum verifier)
+/// @param lastSeen the proposed configuration, or the same as `current`
 public record Configurations(EnsembleConfig current, EnsembleConfig lastSeen) {
     public Configurations {
         if (lastSeen.version() < current.version()) {
@@ -23,33 +22,33 @@ public record Configurations(EnsembleConfig current, EnsembleConfig lastSeen) {
         return new Configurations(current, current);
     }
 
-    /// Whether a configuration is proposed that is not in force.
+    /// Whether a proposed configuration is not active yet.
     public boolean isChanging() {
         return lastSeen.version() > current.version();
     }
 
-    /// Whether `servers` decide, whichever of the two it will be.
+    /// Whether `servers` form a quorum in both configurations.
     public boolean isQuorum(Collection<ServerId> servers) {
         return current.isQuorum(servers) && (!isChanging() || lastSeen.isQuorum(servers));
     }
 
-    /// Whether `servers` may have decided by one of the two, without the other.
+    /// Whether `servers` form a quorum in at least one of the configurations.
     public boolean isQuorumOfEither(Collection<ServerId> servers) {
         return current.isQuorum(servers) || lastSeen.isQuorum(servers);
     }
 
-    /// Whether `server` has a vote in either.
+    /// Whether `server` is a voter in either configuration.
     public boolean isVoter(ServerId server) {
         return current.isVoter(server) || lastSeen.isVoter(server);
     }
 
-    /// Whether nothing was ever decided without `server`: what it does not hold cannot be committed.
+    /// Whether every quorum includes `server`. A txn that it does not have then cannot be committed.
     public boolean isIndispensable(ServerId server) {
         return areIndispensable(List.of(server), current) && areIndispensable(List.of(server), lastSeen);
     }
 
-    /// Whether the proposed configuration cannot have come into force: the other one decides
-    /// nothing without `servers`, and they do not hold the change.
+    /// Whether the proposed configuration cannot have been committed, given that `servers` do not have it: the
+    /// active configuration has no quorum without them.
     public boolean isGivenUpWithout(Collection<ServerId> servers) {
         return isChanging() && areIndispensable(servers, current);
     }
@@ -60,7 +59,7 @@ public record Configurations(EnsembleConfig current, EnsembleConfig lastSeen) {
                 .toList());
     }
 
-    /// Who has a vote in either, ascending.
+    /// The voters of both configurations, in ascending order.
     public List<ServerId> voterIds() {
         List<ServerId> voters = new ArrayList<>(current.voterIds());
         lastSeen.voterIds().stream().filter(voter -> !current.isVoter(voter)).forEach(voters::add);
@@ -68,13 +67,13 @@ public record Configurations(EnsembleConfig current, EnsembleConfig lastSeen) {
         return voters;
     }
 
-    /// Where `server` is, as far as either tells.
+    /// The entry for `server` in the active configuration, or else in the proposed one.
     public @Nullable Member member(ServerId server) {
         Member member = current.member(server);
         return member == null ? lastSeen.member(server) : member;
     }
 
-    /// The newest of both; a learner takes it over as a whole.
+    /// The newer of the two configurations, which the leader sends to its learners.
     public EnsembleConfig newest() {
         return lastSeen;
     }

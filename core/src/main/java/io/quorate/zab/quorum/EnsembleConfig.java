@@ -10,11 +10,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Who belongs to the ensemble, and which sets of servers decide: more than half of the participants, or as their
-/// groups and weights say.
+/// The members of an ensemble and its quorum rule: a majority of the participants, or groups with weights.
 ///
-/// @param groups null where each participant simply has one vote
-/// @param version the zxid of the txn that made this configuration; 0 for one that only files tell of
+/// @param groups null if each participant has one vote
+/// @param version the zxid of the txn that created this configuration; 0 if it comes only from files
 public record EnsembleConfig(
         SortedMap<ServerId, Member> members, @Nullable WeightedGroups groups, long version) {
     public EnsembleConfig {
@@ -25,7 +24,7 @@ public record EnsembleConfig(
         this(members, null, version);
     }
 
-    /// An ensemble of one: whoever runs alone decides alone.
+    /// The configuration of a standalone server, which is a quorum by itself.
     public static EnsembleConfig standalone(ServerId self) {
         SortedMap<ServerId, Member> members = new TreeMap<>();
         members.put(self, new Member(self, "127.0.0.1", 0, 0, Member.Role.PARTICIPANT, null));
@@ -50,12 +49,12 @@ public record EnsembleConfig(
         return member != null && !member.votes();
     }
 
-    /// Whether `server` may be elected: who has no weight cannot lead.
+    /// Whether `server` may be elected. A server with weight 0 cannot lead.
     public boolean mayLead(ServerId server) {
         return isVoter(server) && (groups == null || groups.weight(server) > 0);
     }
 
-    /// The ids of those who vote, ascending.
+    /// The ids of the voters, in ascending order.
     public List<ServerId> voterIds() {
         return members.values().stream()
                 .filter(Member::votes)
@@ -76,7 +75,7 @@ public record EnsembleConfig(
         return voters() / 2 + 1;
     }
 
-    /// Whether the voters among `servers` decide.
+    /// Whether the voters among `servers` form a quorum.
     public boolean isQuorum(Collection<ServerId> servers) {
         Set<ServerId> voting = new TreeSet<>();
         for (ServerId server : servers) {
@@ -87,9 +86,9 @@ public record EnsembleConfig(
         return groups == null ? voting.size() >= majority() : groups.isQuorum(voting);
     }
 
-    /// Why no ensemble can be run like this; null if one can.
+    /// Why this configuration is invalid, or null if it is valid.
     ///
-    /// @param aloneIsStandalone whether a single voter runs without elections, and so without observers
+    /// @param aloneIsStandalone whether a single voter runs standalone, and therefore without observers
     public @Nullable String objection(boolean aloneIsStandalone) {
         int voters = voters();
         boolean observed = members.size() > voters;
@@ -105,7 +104,7 @@ public record EnsembleConfig(
         return null;
     }
 
-    /// Whether the two name the same servers, in the same places and roles, with the same votes.
+    /// Whether both configurations are equal except for their versions.
     public boolean hasMembersOf(EnsembleConfig other) {
         return equals(other.withVersion(version));
     }
@@ -115,7 +114,7 @@ public record EnsembleConfig(
         return lines() + "version=" + Long.toHexString(version);
     }
 
-    /// The same without the version; each line ends with a newline.
+    /// The text without the version. Each line ends with a newline.
     public String lines() {
         StringBuilder text = new StringBuilder();
         members.values()

@@ -6,18 +6,18 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// One server of an ensemble, as a `server.N` line names it.
+/// One server of an ensemble, as defined by a `server.N` line.
 ///
-/// @param addresses one or more, each of which leads to this server
-/// @param clientAddress `host:port`, or null when the server's own file says where clients connect
-/// @param secureClientAddress the same for clients with TLS
+/// @param addresses one or more alternative addresses of the server
+/// @param clientAddress `host:port`, or null if the server's own configuration file sets the client port
+/// @param secureClientAddress like `clientAddress`, for TLS clients
 public record Member(
         ServerId server,
         List<PeerAddress> addresses,
         Role role,
         @Nullable String clientAddress,
         @Nullable String secureClientAddress) {
-    /// Whether a server has a say.
+    /// Whether a server votes.
     public enum Role {
         PARTICIPANT,
         OBSERVER
@@ -27,7 +27,7 @@ public record Member(
         addresses = List.copyOf(addresses);
     }
 
-    /// Without an address for clients with TLS.
+    /// Without an address for TLS clients.
     public Member(ServerId server, List<PeerAddress> addresses, Role role, @Nullable String clientAddress) {
         this(server, addresses, role, clientAddress, null);
     }
@@ -37,7 +37,7 @@ public record Member(
         this(server, List.of(new PeerAddress(host, quorumPort, electionPort)), role, clientAddress, null);
     }
 
-    /// The first of its addresses: what there is to show where only one can be shown.
+    /// The first address, for displays that show only one.
     public PeerAddress address() {
         return addresses.getFirst();
     }
@@ -46,7 +46,7 @@ public record Member(
         return role == Role.PARTICIPANT;
     }
 
-    /// Whether its line says where clients connect, with TLS or without.
+    /// Whether the server line has a plain or a secure client address.
     public boolean hasClientAddress() {
         return clientAddress != null || secureClientAddress != null;
     }
@@ -64,7 +64,7 @@ public record Member(
         return secureClientAddress == null ? text : text + ";" + secureClientAddress;
     }
 
-    /// Whether learners find both of them, as leaders, in the same place.
+    /// Whether both members have the same quorum addresses, to which learners connect.
     public boolean leadsWhere(Member other) {
         return quorumAddresses().equals(other.quorumAddresses());
     }

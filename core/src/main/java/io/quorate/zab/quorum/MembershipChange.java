@@ -10,12 +10,12 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What a reconfiguration asks for, as the configuration that comes of it: a whole new list, or servers that join and
-/// leave.
+/// Computes the new configuration for a reconfig request, from a complete member list or from joining and leaving
+/// servers.
 public final class MembershipChange {
     private MembershipChange() {}
 
-    /// A request that is not granted.
+    /// The reconfig request is rejected with an error code.
     public static final class Refused extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -31,22 +31,22 @@ public final class MembershipChange {
         }
     }
 
-    /// @param lines as in a file, with commas or newlines between them
-    /// @param aloneIsStandalone whether a single participant would run without elections
+    /// @param lines configuration lines, separated by commas or newlines
+    /// @param aloneIsStandalone whether a single participant would run standalone
     public static EnsembleConfig whole(String lines, boolean aloneIsStandalone)
             throws MalformedConfigException, Refused {
         EnsembleConfig config = ConfigLines.parse(lines.replace(',', '\n'));
         String objection = config.objection(aloneIsStandalone);
         if (objection != null) {
-            // ZooKeeper's answer to this one.
+            // ZooKeeper returns this error code here.
             throw new Refused(ErrorCode.MARSHALLING_ERROR, objection);
         }
         return config;
     }
 
-    /// @param joining `server.<id>=<specification>`, the first part of which may be missing, with commas between them;
-    /// who is a member already gets another role or address
-    /// @param leaving ids with commas between them; who is no member does not matter
+    /// @param joining comma-separated `server.<id>=<specification>` entries; the prefix `server.` is optional. An
+    /// entry for an existing member changes its role or address
+    /// @param leaving comma-separated server ids; ids of non-members are ignored
     public static EnsembleConfig of(EnsembleConfig from, @Nullable String joining, @Nullable String leaving)
             throws MalformedConfigException, Refused {
         if (from.groups() != null) {
@@ -93,7 +93,7 @@ public final class MembershipChange {
         return member;
     }
 
-    /// ZooKeeper treats this as something that cannot be decoded, unlike all other mistakes.
+    /// ZooKeeper reports an invalid id as a marshalling error, unlike other invalid arguments.
     private static long number(String id) throws Refused {
         try {
             return Long.parseLong(id);
@@ -115,7 +115,7 @@ public final class MembershipChange {
         }
     }
 
-    /// Where a server is to be found, as far as that means the same on every machine.
+    /// The member's `host:port` endpoints, except loopback and wildcard addresses, which differ between machines.
     private static List<String> places(Member member) {
         List<String> places = new ArrayList<>();
         for (PeerAddress address : member.addresses()) {

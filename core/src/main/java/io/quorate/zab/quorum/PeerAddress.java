@@ -1,10 +1,10 @@
 package io.quorate.zab.quorum;
 
-/// Where the other servers reach a server: one host, as it was written, with a port for learners and one for elections.
+/// An address at which other servers reach a server: a host with its quorum port and election port.
 ///
-/// @param host a name or an address, without brackets
+/// @param host a name or an IP address as configured, without brackets
 public record PeerAddress(String host, int quorumPort, int electionPort) {
-    /// `host:quorumPort:electionPort`, an IPv6 address in brackets.
+    /// `host:quorumPort:electionPort`, with an IPv6 address in brackets.
     public String text() {
         return (host.indexOf(':') < 0 ? host : "[" + host + "]") + ":" + quorumPort + ":" + electionPort;
     }

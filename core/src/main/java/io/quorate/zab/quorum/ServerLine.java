@@ -7,9 +7,9 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Reads `server.<id>=<address>[|<address>...][;[<client>][;<secureClient>]]`, each address being
-/// `<host>:<quorumPort>:<electionPort>[:<role>]`, and each client's `[<host>:]<port>`. IPv6 addresses stand in
-/// brackets.
+/// Parses `server.<id>=<address>[|<address>...][;[<client>][;<secureClient>]]`. An address is
+/// `<host>:<quorumPort>:<electionPort>[:<role>]`, and a client address is `[<host>:]<port>`. IPv6 addresses are
+/// written in brackets.
 public final class ServerLine {
     private static final String FORM =
             "host:port:port or host:port:port:type, optionally followed by ;clientPort or ;clientPort;secureClientPort";
@@ -17,7 +17,7 @@ public final class ServerLine {
     private static final int MOST_PARTS = 4;
     private static final int MOST_SECTIONS = 3;
 
-    /// Templates leave separators behind which nothing comes. As in ZooKeeper, they mean nothing.
+    /// Configuration templates often leave trailing separators. They are ignored, as in ZooKeeper.
     private static final Pattern ENDS = Pattern.compile("[;|\\s]+$");
 
     private final String key;
@@ -87,7 +87,7 @@ public final class ServerLine {
                 return new ServerId(id);
             }
         } catch (NumberFormatException e) {
-            // Falls through to the one sentence about it.
+            // Reported below, like a negative id.
         }
         throw new MalformedConfigException(key + " does not name a server: expected server.<id> with the number in the"
                 + " server's myid file, 1 to 255");
@@ -117,7 +117,7 @@ public final class ServerLine {
         return host.indexOf(':') < 0 ? host : "[" + host + "]";
     }
 
-    /// 0 is any that is free, as in `clientPort`.
+    /// Port 0 selects any free port, as in `clientPort`.
     private int clientPort(String text) throws MalformedConfigException {
         return text.trim().equals("0") ? 0 : port(text);
     }
@@ -129,13 +129,13 @@ public final class ServerLine {
                 return port;
             }
         } catch (NumberFormatException e) {
-            // Falls through to the one sentence about it.
+            // Reported below, like a port that is out of range.
         }
         throw new MalformedConfigException(
                 key + "=" + value + " is not valid: expected a port from 1 to 65535 instead of '" + text + "'");
     }
 
-    /// The parts between colons; a part that begins with a bracket ends with one, and loses both.
+    /// Splits the text at colons. A part in brackets may contain colons; the brackets are removed.
     private List<String> split(String text) throws MalformedConfigException {
         List<String> parts = new ArrayList<>();
         int from = 0;

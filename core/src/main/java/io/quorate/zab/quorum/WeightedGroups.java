@@ -9,11 +9,11 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Voting in groups and with weights (ZooKeeper's hierarchical quorums): more than half of the groups must agree, each
-/// by more than half of the weight in it. Groups without any weight do not count.
+/// ZooKeeper's hierarchical quorums: a quorum needs more than half of the weight in more than half of the groups.
+/// Groups whose total weight is 0 do not count.
 ///
-/// @param groups the servers of each group, by its number; no server is in two
-/// @param weights of servers; who is not here weighs 1
+/// @param groups the servers of each group, by group number; a server is in at most one group
+/// @param weights the weight of each server; the default is 1
 public record WeightedGroups(SortedMap<Long, SortedSet<ServerId>> groups, SortedMap<ServerId, Long> weights) {
     public WeightedGroups {
         SortedMap<Long, SortedSet<ServerId>> copy = new TreeMap<>();

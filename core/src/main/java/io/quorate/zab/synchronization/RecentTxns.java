@@ -10,17 +10,17 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The last txns of this server's history, without a hole, kept for learners that were away for a
-/// moment. `minCount` are kept, and more while they are no larger than `maxBytes` together. Large
-/// txns are fewer: only the very last one may exceed `limitBytes`.
+/// The txn cache: the last txns of this server's history, without gaps, for learners that were briefly
+/// disconnected. It keeps `minCount` txns, and more as long as the total is within `maxBytes`. `limitBytes` is a
+/// hard limit that only a single txn may exceed.
 ///
-/// They are kept as bytes, one behind the other. There are tens of thousands, and hardly any is
-/// ever looked at again: as objects they would cost the collector more than everything else that a
-/// txn leaves behind. Long ones stay in the array they came in: copying them would cost more.
+/// The txns are stored serialized, in chunks. There are tens of thousands and few are ever read, so as objects
+/// they would dominate the garbage collection cost of a write. Large txns keep their original array to avoid a
+/// copy.
 public final class RecentTxns {
     private static final int PIECE_BYTES = 1 << 16;
 
-    /// What is longer is a piece of its own.
+    /// A larger txn is not copied and becomes a chunk by itself.
     private static final int MOST_COPIED_BYTES = 1 << 11;
 
     private final int minCount;
@@ -29,15 +29,15 @@ public final class RecentTxns {
 
     private final ArrayDeque<Piece> pieces = new ArrayDeque<>();
 
-    /// The last piece that was forgotten, to be filled again: a new one would live just long enough to be carried
-    /// about by the collector.
+    /// The last evicted chunk, kept for reuse. A new chunk would live just long enough to be copied by the
+    /// garbage collector.
     private @Nullable Piece spare;
 
     private int count;
     private long bytes;
     private Zxid last = Zxid.UNKNOWN;
 
-    /// Txns between the position and the limit of `bytes`, each behind its length; or one alone, without.
+    /// Length-prefixed txns between the position and the limit of `bytes`; or, if `single`, one txn without a prefix.
     private record Piece(ByteBuffer bytes, boolean alone) {
         int first() {
             return bytes.position();
@@ -146,13 +146,13 @@ public final class RecentTxns {
         return count == 0;
     }
 
-    /// @throws java.util.NoSuchElementException if there is none
+    /// @throws java.util.NoSuchElementException if the cache is empty
     public Zxid first() {
         Piece piece = pieces.getFirst();
         return piece.zxidAt(piece.first());
     }
 
-    /// The last one that is not after `zxid`; {@link Zxid#ZERO} if all are.
+    /// The last cached zxid that is not after `zxid`; {@link Zxid#ZERO} if there is none.
     public Zxid lastUpTo(Zxid zxid) {
         Zxid found = Zxid.ZERO;
         for (Piece piece : pieces) {
@@ -167,7 +167,7 @@ public final class RecentTxns {
         return found;
     }
 
-    /// Those after `zxid`, oldest first.
+    /// The cached txns after `zxid`, oldest first.
     public List<LoggedTxn> after(Zxid zxid) {
         List<LoggedTxn> txns = new ArrayList<>();
         for (Piece piece : pieces) {

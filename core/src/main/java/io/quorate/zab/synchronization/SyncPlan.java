@@ -4,32 +4,33 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.LoggedTxn;
 import java.util.List;
 
-/// How a learner that reported the end of its history is brought to the leader's.
+/// How to synchronize a learner, given its last zxid.
 public sealed interface SyncPlan {
-    /// Its history is part of the leader's: send what is missing. `upTo` is where both have the same then.
+    /// The learner's history is a prefix of the leader's: send the missing txns. Both histories then match up to
+    /// `upTo`.
     record Diff(Zxid upTo, List<LoggedTxn> missing) implements SyncPlan {}
 
-    /// It has txns that never were: cut behind `to`, then send what is missing.
+    /// The learner has uncommitted txns: truncate after `to`, then send the missing txns.
     record Trunc(Zxid to, List<LoggedTxn> missing) implements SyncPlan {}
 
-    /// It ends before what memory holds: look for the place in the log files.
+    /// The learner's last zxid is older than the txn cache: search the log files for it.
     record Survey() implements SyncPlan {}
 
-    /// The log files prove it: send what they hold after `from`.
+    /// The log files contain the missing txns: send those after `from`.
     ///
-    /// @param cuts whether the learner has txns after `from` that never were
+    /// @param truncates whether the learner has uncommitted txns after `from`, which it must truncate first
     record Replay(Zxid from, boolean cuts) implements SyncPlan {}
 
-    /// It cannot be placed: send everything.
+    /// The learner's last zxid cannot be matched to the leader's history: send a snapshot.
     record Snap() implements SyncPlan {}
 
-    /// ZooKeeper's decision, first match wins.
+    /// Chooses a plan by ZooKeeper's rules; the first matching rule wins.
     ///
-    /// @param peer the last zxid of the learner's history
-    /// @param last the last zxid of what the leader has applied; `recent` ends there
-    /// @param pending the txns that the leader has logged after `last`. A learner must keep those of them that it
-    /// holds: while the leader's own disk lags they may be committed, with this learner as one of a bare majority.
-    /// @param cutsExactly whether the learner cuts its log where it is told to, or refuses
+    /// @param peer the learner's last zxid
+    /// @param last the leader's last applied zxid, at which `recent` ends
+    /// @param pending the txns that the leader has logged after `last`. A learner must keep those that it has:
+    /// while the leader's disk lags, they may have been committed by a minimal quorum that includes this learner
+    /// @param truncatesExactly whether the learner either truncates exactly at the given zxid or refuses
     static SyncPlan choose(Zxid peer, RecentTxns recent, Zxid last, List<LoggedTxn> pending, boolean cutsExactly) {
         if (peer.equals(last)) {
             return new Diff(peer, List.of());
@@ -38,11 +39,11 @@ public sealed interface SyncPlan {
             if (pending.stream().anyMatch(txn -> txn.zxid().equals(peer))) {
                 return new Diff(peer, List.of());
             }
-            // The start of an epoch names no txn, so there is nothing to cut.
+            // The start of an epoch is not the zxid of a txn, so there is nothing to truncate.
             return peer.isEpochStart() ? new Snap() : new Trunc(last, List.of());
         }
         if (recent.isEmpty() || recent.first().isAfter(peer)) {
-            // Who has nothing, or says so, wants everything.
+            // A learner that reports an empty history gets a snapshot.
             return peer.isAtMost(Zxid.ZERO) ? new Snap() : new Survey();
         }
         List<LoggedTxn> missing = recent.after(peer);
@@ -53,18 +54,19 @@ public sealed interface SyncPlan {
         };
     }
 
-    /// The decision for a learner that ends between two txns of the leader's history, or at the first of them.
+    /// Chooses a plan for a learner whose last zxid is at least `before` and lower than `next`.
     ///
-    /// @param before the last txn that is not after `peer`
-    /// @param next the one behind it
+    /// @param before the leader's last txn that is not after `peer`
+    /// @param next the leader's txn that follows `before`
     static SyncPlan placed(Zxid peer, Zxid before, Zxid next, boolean cutsExactly) {
         if (peer.isEpochStart() || before.equals(peer)) {
             return new Replay(before, false);
         }
-        // The learner's last txn never was. If its epoch ended at `before`, the learner holds all of it up to there. If
-        // `before` is of an older epoch, it may have missed txns before the orphan.
+        // The learner's last txn was never committed. If `before` is in the same epoch, the learner has all txns
+        // up to it. If `before` is in an older epoch, the learner may have missed some of them.
         boolean holdsBefore = before.epoch() == peer.epoch();
-        // ZooKeeper's learners may keep a snapshot with the orphan in it, and its leaders do not cut here either.
+        // A ZooKeeper learner may keep a snapshot with the uncommitted txn. ZooKeeper's leader sends no TRUNC
+        // here either.
         boolean mayCut = cutsExactly || next.epoch() == peer.epoch();
         return holdsBefore && mayCut ? new Replay(before, true) : new Snap();
     }

@@ -14,8 +14,8 @@ class LearnerTest {
         return learner.invitation(7, true);
     }
 
-    /// A server that knows 40-bit counters takes a number behind the version for the epoch in which they began, and
-    /// writes it to its disk.
+    /// A server that supports 40-bit counters reads a number after the version as the first epoch with such
+    /// counters, and saves it to disk.
     @Test
     void extensionsAreOnlyAnnouncedToWhoDoesNotMisunderstandThem() {
         assertThat(invitation(0x10000)).isEqualTo(new PeerMessage.LeaderInfo(7, 0x10000, true));

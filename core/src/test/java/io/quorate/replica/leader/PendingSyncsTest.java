@@ -69,7 +69,7 @@ class PendingSyncsTest {
         assertThat(confirmations.ownDone(LAST)).isEqualTo(1);
     }
 
-    /// Links break while their answers are awaited, and the followers come back on new ones.
+    /// The links break while ping replies are outstanding, and a follower reconnects on a new link.
     @Test
     void aRoundThatNobodyCanAnswerAnyMoreIsBegunAnew() {
         follower(1, 11);
@@ -90,7 +90,7 @@ class PendingSyncsTest {
         assertThat(confirmations.wantsRound()).isFalse();
     }
 
-    /// A leader may be asked before its followers are in step, and so before any of them is pinged.
+    /// A sync can arrive before any follower is up to date, and so before any follower is pinged.
     @Test
     void aRoundWithoutFollowersIsBegunAnewOnceTheyAreThere() {
         confirmations.add(null, LAST);
@@ -105,7 +105,7 @@ class PendingSyncsTest {
         assertThat(confirmations.ownDone(LAST)).isEqualTo(1);
     }
 
-    /// With the leader it is a quorum, and it would not have asked a leader that it had left.
+    /// The follower and the leader form a quorum, and the forwarded sync proves that the follower still follows.
     @Test
     void aFollowersSyncNeedsNobodyElse() {
         Learner follower = follower(1, 11);

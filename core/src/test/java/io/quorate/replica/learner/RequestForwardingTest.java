@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// A session whose client was at one observer turns up at another, and both have the same master.
+/// A session moves from one observer to another observer of the same master.
 final class RequestForwardingTest {
     private static final SessionId SESSION = new SessionId(7);
     private static final LinkId BEFORE = new LinkId(10);
@@ -34,7 +34,7 @@ final class RequestForwardingTest {
         assertThat(toLeader).containsExactly(write(1), MOVE, write(4));
     }
 
-    /// As with a session that only the first observer knows.
+    /// For example, a local session of the first observer.
     @Test
     void whatItSaysWhereItWasIsAllDoneIfItMayNotMove() {
         forwarding.forward(BEFORE, write(1));
@@ -48,8 +48,8 @@ final class RequestForwardingTest {
         assertThat(toLeader).containsExactly(write(1), MOVE, write(2), write(3), write(4));
     }
 
-    /// Syncs are answered in the order in which an observer has sent them, whosever they are. If one waited, the
-    /// next client's would be taken for it, and what that client writes after its sync be done before the sync is.
+    /// Sync replies are matched to an observer's syncs only by order. If one sync were held back, the reply to
+    /// another client's sync would be taken for it, and that client's next write could overtake its own sync.
     @Test
     void syncsOfAnObserverDoNotOvertakeOneAnother() {
         forwarding.revalidate(AFTER, MOVE);

@@ -23,8 +23,8 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/// Each test runs elections of several servers in one thread: notifications are delivered in order,
-/// time is moved by hand.
+/// Runs elections of several servers in one thread. Notifications are delivered in order, and the test advances
+/// the time.
 class ElectionTest {
     private static final long SECOND = 1_000_000_000L;
 
@@ -114,7 +114,7 @@ class ElectionTest {
         assertThat(state(3)).as("all three agree").isEqualTo(ServerState.LEADING);
     }
 
-    /// As after the death of a leader: the others need not wait for it.
+    /// For example, after the leader has crashed.
     @Test
     void nobodyWaitsForTheVoteOfWhoHasHungUp() {
         EnsembleConfig three = ensemble(3);
@@ -143,7 +143,7 @@ class ElectionTest {
         assertThat(state(1)).as("it still follows an established leader").isEqualTo(ServerState.FOLLOWING);
     }
 
-    /// A leader that did not last has cut its log. Others still vote for what it held before.
+    /// A short-lived leader has truncated this server's log. Other servers still vote for its former zxid.
     @Test
     void whoIsVotedForWithAHistoryThatItHasNoLongerBeginsANewRound() {
         EnsembleConfig three = ensemble(3);
@@ -157,7 +157,7 @@ class ElectionTest {
         assertThat(List.of(server(1).vote().zxid(), server(2).vote().zxid())).containsOnly(Zxid.of(1, 40));
     }
 
-    /// Its disk was replaced, or the end of its log cut, while others still wait for it to lead.
+    /// The server's disk was replaced or its log truncated, while other servers still try to follow it.
     @Test
     void whoIsStillFollowedForAHistoryThatItHasNoLongerDoesNotLead() {
         Vote before = new Vote(new ServerId(1), Zxid.of(1, 44), 1, 1);
@@ -215,8 +215,8 @@ class ElectionTest {
         assertThat(wire.getFirst().notification().vote().leader()).isEqualTo(new ServerId(1));
     }
 
-    /// The change was given up, or it is in force and the old members have gone: this server cannot
-    /// know, and whoever leads has had its quorum.
+    /// This server cannot know whether the reconfiguration was abandoned, or committed and the old members have
+    /// left. In both cases the leader had its quorum.
     @Test
     void whoKnowsOfAChangeFollowsALeaderWithAQuorumOfEither() {
         for (long[] others : new long[][] {{1, 2}, {5, 4}}) {
@@ -231,8 +231,8 @@ class ElectionTest {
         }
     }
 
-    /// The change gives the third server a vote that counts, and until it is in force both decide.
-    /// It must not insist on itself, as it would with the larger id.
+    /// Server 3 gets a weight only in the proposed configuration, and both configurations need a quorum. It must
+    /// not insist on its own candidacy because of its larger id.
     @Test
     void whoCannotLeadVotesForWhoeverHoldsAsMuch() {
         var servers = new TreeSet<>(List.of(new ServerId(1), new ServerId(2), new ServerId(3)));
@@ -248,8 +248,8 @@ class ElectionTest {
         assertThat(state(3)).isEqualTo(ServerState.FOLLOWING);
     }
 
-    /// A leader died while it put a change in force, and only who gets a vote by it holds the last txn. That may be
-    /// committed by the new configuration alone.
+    /// The leader crashed while it activated a reconfiguration, and only the new voters have the last txn. The
+    /// new configuration alone may have committed that txn.
     @Test
     void whoGetsAVoteLeadsIfEverybodyElseHoldsLess() {
         var configurations = new Configurations(ensemble(3), ensemble(3, 3).withVersion(9));
@@ -261,7 +261,8 @@ class ElectionTest {
         assertThat(servers.values()).allMatch(server -> !server.isSearching());
     }
 
-    /// Those who vote for nobody at first are there all the same: without them, no quorum of the new members is.
+    /// Servers that initially vote for no candidate still count as present; the new configuration needs them for
+    /// a quorum.
     @Test
     void oneOfManyWhoGetAVoteLeadsIfTheOnlyOldMemberHoldsLess() {
         var configurations = new Configurations(ensemble(1), ensemble(2, 4).withVersion(9));
@@ -273,7 +274,7 @@ class ElectionTest {
         assertThat(servers.values()).allMatch(server -> !server.isSearching());
     }
 
-    /// Others may not know of the change, and would not listen to it.
+    /// Other servers may not know the reconfiguration, and would ignore the new voter.
     @Test
     void whoGetsAVoteLeavesTheLeadToWhoeverHoldsAsMuch() {
         var configurations = new Configurations(ensemble(3), ensemble(3, 3).withVersion(9));
@@ -285,9 +286,8 @@ class ElectionTest {
         assertThat(servers.values()).allMatch(server -> !server.isSearching());
     }
 
-    /// The first server does not know of the change and listens to no vote for the fifth, which
-    /// holds most. Without it the old configuration cannot decide, and without the fifth there is a
-    /// quorum of both.
+    /// Server 1 does not know the reconfiguration and ignores votes for server 5, which has the longest history.
+    /// The old configuration has no quorum without server 1, but both have a quorum without server 5.
     @Test
     void whoStandsInVainLetsTheOthersElectSomebodyElse() {
         var configurations = new Configurations(ensemble(3), ensemble(3, 3).withVersion(9));
@@ -297,15 +297,15 @@ class ElectionTest {
         pass(1);
         start(4, configurations, Zxid.of(1, 1), 1);
         for (int i = 0; i < 10 && state(3) != ServerState.LEADING; i++) {
-            server(1).lookForLeader(Zxid.of(1, 1), 1, now); // whom it followed does not lead
+            server(1).lookForLeader(Zxid.of(1, 1), 1, now); // the server that it followed does not lead
             pass(5);
         }
         assertThat(state(3)).isEqualTo(ServerState.LEADING);
         assertThat(servers.values()).allMatch(server -> !server.isSearching());
     }
 
-    /// The old configuration decides nothing without the third server, and that has never heard of
-    /// the change: it is not committed, whatever those hold who would get a vote by it.
+    /// The old configuration has no quorum without server 3, which never received the reconfiguration. The
+    /// reconfiguration is therefore uncommitted, however long the histories of the new voters are.
     @Test
     void whoGetsAVoteGivesWayWhereTheChangeCannotBeCommitted() {
         Zxid change = Zxid.of(1, 5);
@@ -317,7 +317,7 @@ class ElectionTest {
         start(5, both, Zxid.of(1, 7), 1);
         for (int i = 0; i < 30 && state(2) == ServerState.LOOKING; i++) {
             if (!server(3).isSearching()) {
-                // It has found nobody who leads.
+                // Server 3 has not found a leader to follow.
                 server(3).lookForLeader(Zxid.of(1, 4), 1, now);
             }
             pass(1);
@@ -325,8 +325,8 @@ class ElectionTest {
         assertThat(state(2)).as(String.join("\n", news)).isEqualTo(ServerState.LEADING);
     }
 
-    /// The third server may have voted for less than it holds. So the change may be in force, and both
-    /// configurations have to agree.
+    /// Server 3 may have voted for a shorter history than its own. The reconfiguration may therefore be
+    /// committed, and both configurations need a quorum.
     @Test
     void aVoteForSomebodyElseDoesNotProveThatTheChangeWasGivenUp() {
         Configurations both = new Configurations(
@@ -341,11 +341,11 @@ class ElectionTest {
         assertThat(state(2)).isEqualTo(ServerState.LOOKING);
     }
 
-    /// As after a change of the ensemble that one of them has missed.
+    /// For example, after a reconfiguration that one of them has missed.
     @Test
     void strangersDoNotAnswerEachOthersAnswersForEver() {
         for (int size : new int[] {1, 3}) {
-            // Alone they lead at once; of three they look for others.
+            // In ensembles of one they lead immediately; in ensembles of three they keep looking.
             start(1, ensemble(1, size), Zxid.ZERO, 0);
             start(7, ensemble(7, size), Zxid.ZERO, 0);
             wire.clear();
@@ -387,8 +387,6 @@ class ElectionTest {
         assertThat(one.vote().peerEpoch()).isEqualTo(7);
     }
 
-    // ----
-
     private Election start(long id, EnsembleConfig config, Zxid last, long epoch) {
         return start(id, Configurations.of(config), last, epoch);
     }
@@ -425,7 +423,7 @@ class ElectionTest {
         }
     }
 
-    /// Moves time on by so many seconds, from one timer to the next.
+    /// Advances time by `seconds`, from one timer to the next.
     private void pass(int seconds) {
         long end = now + seconds * SECOND;
         deliver();

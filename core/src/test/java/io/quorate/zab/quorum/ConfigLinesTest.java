@@ -32,7 +32,7 @@ class ConfigLinesTest {
                 version=0""");
     }
 
-    /// As ZooKeeper 3.10 writes it.
+    /// The format of ZooKeeper 3.10.
     @Test
     void aLineMayHaveASecondPortForClientsWithTls() throws MalformedConfigException {
         EnsembleConfig config = ConfigLines.parse("""
@@ -96,7 +96,7 @@ class ConfigLinesTest {
         assertThat(config.isQuorum(ids(1, 4, 9))).as("one vote").isFalse();
     }
 
-    /// Groups of 3, 3 and 1, the last without weight: it does not count at all.
+    /// Groups of 3, 3 and 1 servers. The last group has weight 0 and does not count.
     @Test
     void groupsWithoutWeightDoNotCount() throws MalformedConfigException {
         EnsembleConfig config = ConfigLines.parse("""
@@ -124,7 +124,7 @@ class ConfigLinesTest {
         assertThat(config.isQuorum(ids(2))).isFalse();
     }
 
-    /// Whatever the groups and weights: of two quorums one server at least is in both.
+    /// With any groups and weights, two quorums have at least one server in common.
     @Test
     void anyTwoQuorumsMeet() throws MalformedConfigException {
         EnsembleConfig config = ConfigLines.parse("""

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 final class RecentTxnsTest {
     private static final int FEWEST = 10;
 
-    /// Several pieces are forgotten and filled again; some txns need one of their own.
+    /// Several chunks are evicted and reused, and some txns need a chunk of their own.
     @Test
     void theLastOnesAreAsTheyWereHoweverManyCameBefore() {
         RecentTxns recent = new RecentTxns(FEWEST, 200_000, 1_000_000);

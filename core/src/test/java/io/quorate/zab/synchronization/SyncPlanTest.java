@@ -13,7 +13,7 @@ import io.quorate.protocol.txn.TxnHeader;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// The leader holds the txns 1:4 to 1:11 in memory unless a test says otherwise.
+/// The leader's txn cache holds 1:4 to 1:11, unless a test changes it.
 class SyncPlanTest {
     private final RecentTxns recent = recent(500, 1 << 20, 1, 4, 11);
     private final Zxid last = Zxid.of(1, 11);
@@ -107,7 +107,7 @@ class SyncPlanTest {
         assertThatThrownBy(() -> recent.add(txn(Zxid.of(2, 2)))).isInstanceOf(Invariant.Broken.class);
     }
 
-    /// The leader has applied all that it has logged.
+    /// The leader has applied all logged txns.
     private static SyncPlan choose(Zxid peer, RecentTxns recent, Zxid last) {
         return SyncPlan.choose(peer, recent, last, List.of(), true);
     }

@@ -13,9 +13,13 @@ import io.quorate.replica.roles.Looking;
 import io.quorate.replica.roles.ReadOnly;
 import io.quorate.replica.roles.Role;
 import io.quorate.replica.state.History;
+import io.quorate.replica.state.Membership;
+import io.quorate.replica.state.Outbox;
+import io.quorate.replica.state.PeerTxnLimits;
+import io.quorate.replica.state.ReplicaClock;
 import io.quorate.replica.state.ServerContext;
+import io.quorate.replica.state.SnapshotSchedule;
 import io.quorate.tree.Tree;
-import io.quorate.zab.election.PeerTxnLimits;
 import io.quorate.zab.quorum.Configurations;
 import io.quorate.zab.quorum.EnsembleConfig;
 import java.util.ArrayList;
@@ -33,7 +37,11 @@ public final class Replica {
     /// With fewer znodes, prefetching costs more than it saves.
     private static final int LARGE_TREE = 200_000;
 
-    private final ServerContext self;
+    private final ServerContext context;
+    private final History history;
+    private final Membership membership;
+    private final ReplicaClock clock;
+    private final Outbox outbox;
     private final RequestPipeline pipeline;
     private final SnapshotSchedule snapshotPace;
     private Role role;
@@ -44,31 +52,34 @@ public final class Replica {
     /// @param startMillis the current Unix time or later, and different from all earlier starts of this server.
     /// New session ids are derived from it
     public Replica(Settings settings, Configurations configurations, Recovered recovered, long startMillis) {
-        self = new ServerContext(settings, configurations, recovered, startMillis);
-        self.election().reads(new PeerTxnLimits(settings.self(), settings.txns(), recovered.readers()));
+        context = new ServerContext(settings, configurations, recovered, startMillis);
+        history = context.history();
+        membership = context.membership();
+        clock = context.clock();
+        outbox = context.outbox();
         snapshotPace = new SnapshotSchedule(
                 settings.snapshots(),
                 recovered.tree().znodeCount(),
                 recovered.replayed(),
                 new SplittableRandom(settings.seed()));
-        pipeline = new RequestPipeline(self);
-        role = new Looking(self, pipeline);
+        pipeline = new RequestPipeline(context);
+        role = new Looking(context, pipeline);
     }
 
     /// Starts leader election. Call once, before the first {@link #step}.
     public void start(Event.Tick now, Effects effects) {
-        self.collectInto(effects);
-        self.timeIs(now.nowNanos(), now.wallMillis());
-        self.membership().forgetWhatNeverCame();
-        self.membership().showConfig();
+        outbox.collectInto(effects);
+        clock.set(now.nowNanos(), now.wallMillis());
+        membership.forgetWhatNeverCame();
+        membership.showConfig();
         become(role.enter());
-        self.disk().check();
+        context.disk().check();
     }
 
     /// Prefetches the znodes that the upcoming `events` need, if the tree is too large for the CPU caches.
     /// Fetching them together is faster than one at a time. Changes no state.
     public void lookAhead(List<Event> events) {
-        Tree tree = self.history().tree();
+        Tree tree = history.tree();
         if (tree.znodeCount() < LARGE_TREE || !pipeline.isServing()) {
             return;
         }
@@ -96,16 +107,15 @@ public final class Replica {
 
     /// Processes one event and appends its effects to `effects`. The caller must execute them in order.
     public void step(Event event, Effects effects) {
-        self.collectInto(effects);
+        outbox.collectInto(effects);
         takeIn(event);
-        self.disk().check();
+        context.disk().check();
         become(role.step(event));
-        self.disk().check();
+        context.disk().check();
         if (role.isBroadcasting()) {
             tellWhatIsRestored();
-            Tree tree = self.history().tree();
-            if (snapshotPace.isDue(
-                    tree.zxid(), tree.znodeCount(), self.history().loggedBytes(), self.nowNanos())) {
+            Tree tree = history.tree();
+            if (snapshotPace.isDue(tree.zxid(), tree.znodeCount(), history.loggedBytes(), clock.nowNanos())) {
                 effects.add(new Effect.TakeSnapshot(tree));
             }
         }
@@ -113,10 +123,9 @@ public final class Replica {
 
     /// The processing that is the same in all roles: time, clients, storage completions and election notifications.
     private void takeIn(Event event) {
-        History history = self.history();
         switch (event) {
             case Event.Tick(long nowNanos, long wallMillis) -> {
-                self.timeIs(nowNanos, wallMillis);
+                clock.set(nowNanos, wallMillis);
                 pipeline.timePassed();
             }
             case Event.ClientHandshake handshake -> pipeline.handshake(handshake);
@@ -131,18 +140,18 @@ public final class Replica {
                     become(role.step(event));
                 }
                 if (!(role instanceof Looking looking && looking.isWithdrawn())) {
-                    self.election().received(from, notification, self.nowNanos());
+                    context.election().received(from, notification, clock.nowNanos());
                 }
             }
-            case Event.PeerLost(var peer) -> self.election().lost(peer, self.nowNanos());
+            case Event.PeerLost(var peer) -> context.election().lost(peer, clock.nowNanos());
             case Event.OracleSpoke(boolean mayGoOnAlone, long askedAtNanos) ->
-                self.oracle().said(mayGoOnAlone, askedAtNanos);
+                context.oracle().said(mayGoOnAlone, askedAtNanos);
             case Event.LogFlushed(var zxid) -> history.flushed(zxid);
             case Event.EpochsSaved(long accepted, long current) -> history.epochsSaved(accepted, current);
             case Event.LogTruncated(var tree, var recent) -> history.truncated(tree, recent);
             case Event.TruncationRefused ignored -> history.truncationRefused();
             case Event.SnapshotInstalled(var zxid) -> history.installed(zxid);
-            case Event.SnapshotTaken ignored -> snapshotPace.taken(self.nowNanos());
+            case Event.SnapshotTaken ignored -> snapshotPace.taken(clock.nowNanos());
             case Event.SessionTerminated(var session) -> pipeline.terminate(session);
             case Event.RestoreWanted(var tree) -> restore(tree);
             case Event.FromLearner(var ignored, PeerMessage.LearnerInfo info) -> hear(info.server(), info.readsBytes());
@@ -154,20 +163,20 @@ public final class Replica {
 
     /// Records the maximum txn size that a server has reported; 0 if it reported none.
     private void hear(ServerId server, int readsBytes) {
-        PeerTxnLimits readers = self.election().peerTxnLimits();
-        if (readers.heard(server, readsBytes, self.configurations())) {
-            self.emit(new Effect.SaveReaders(readers.said()));
+        PeerTxnLimits readers = context.peerTxnLimits();
+        if (readers.heard(server, readsBytes, membership.configurations())) {
+            outbox.emit(new Effect.SaveReaders(readers.said()));
         }
     }
 
     private void restore(Tree tree) {
         if (role instanceof Leading leading
                 && leading.isBroadcasting()
-                && !self.configurations().isChanging()) {
+                && !membership.configurations().isChanging()) {
             restored = leading.restore(tree);
         } else {
             String objection = "only a leader at work can put another state in force, and not while members change";
-            self.emit(new Effect.Restored(tree.zxid(), objection));
+            outbox.emit(new Effect.Restored(tree.zxid(), objection));
         }
     }
 
@@ -175,7 +184,7 @@ public final class Replica {
     private void tellWhatIsRestored() {
         if (restored != null) {
             String objection = role instanceof Leading ? "" : "the other servers went on with what they had";
-            self.emit(new Effect.Restored(restored, objection));
+            outbox.emit(new Effect.Restored(restored, objection));
             restored = null;
         }
     }
@@ -185,19 +194,20 @@ public final class Replica {
     ///
     /// @return whether the active configuration has changed
     private boolean learnsConfig(ElectionNotification notification) {
-        if (!self.election().isSearching() || !self.settings().membership().reconfigurable()) {
+        if (!context.election().isSearching()
+                || !context.settings().membership().reconfigurable()) {
             return false;
         }
-        EnsembleConfig theirs = self.membership().parsed(notification.config());
-        if (theirs == null || theirs.version() <= self.config().version()) {
+        EnsembleConfig theirs = membership.parsed(notification.config());
+        if (theirs == null || theirs.version() <= membership.config().version()) {
             return false;
         }
         // The sender may be outdated too. If this server's history has a newer configuration, both need a quorum.
-        self.membership().proposeWhatWasFound();
-        if (!self.membership().activate(theirs)) {
+        membership.proposeWhatWasFound();
+        if (!membership.activate(theirs)) {
             return false;
         }
-        self.membership().showConfig();
+        membership.showConfig();
         return true;
     }
 
@@ -212,33 +222,33 @@ public final class Replica {
 
     /// When the next {@link Event.Tick} is due, in monotonic nanoseconds; `Long.MAX_VALUE` if no timer is pending.
     public long wakeAtNanos() {
-        return Math.min(self.disk().wakeAtNanos(), Math.min(role.wakeAtNanos(), pipeline.wakeAtNanos()));
+        return Math.min(context.disk().wakeAtNanos(), Math.min(role.wakeAtNanos(), pipeline.wakeAtNanos()));
     }
 
     /// Whether a write is pending and the disk has completed nothing for `syncLimit`.
     public boolean isDiskStalled() {
-        return self.disk().isStalled();
+        return context.disk().isStalled();
     }
 
     /// The state after all applied txns. It is immutable, so any thread may read it.
     public Tree tree() {
-        return self.history().tree();
+        return history.tree();
     }
 
     public Status status() {
-        Tree tree = self.history().tree();
+        Tree tree = history.tree();
         Leading leading = role instanceof Leading l ? l : null;
         return new Status(
                 role.state(),
                 role.phase(),
                 pipeline.isServing() && !(role instanceof ReadOnly),
                 role instanceof ReadOnly,
-                self.settings().standalone(),
+                context.settings().standalone(),
                 role instanceof Looking || (role instanceof Following learner && !learner.knowsLeader())
                         ? null
-                        : self.election().leader(),
+                        : context.election().leader(),
                 role instanceof Following following ? following.master() : null,
-                self.history().currentEpoch(),
+                history.currentEpoch(),
                 tree.zxid(),
                 new Status.Counts(
                         tree.znodeCount(),
@@ -248,28 +258,28 @@ public final class Replica {
                         tree.ephemeralCount(),
                         tree.approximateDataSize(),
                         tree.sessionCount(),
-                        self.localSessions().size(),
+                        context.localSessions().size(),
                         pipeline.connections()),
                 role.learners(),
                 leading == null ? 0 : leading.outstandingProposals(),
-                self.config(),
+                membership.config(),
                 tree.pastDigests());
     }
 
     /// Lists all sessions and watches. This visits each of them, so it is much more expensive than {@link #status()}.
     public Survey survey() {
-        boolean hasLocal = self.settings().service().newSessions() != NewSessions.GLOBAL;
+        boolean hasLocal = context.settings().service().newSessions() != NewSessions.GLOBAL;
         return new Survey(
                 tree(),
                 role instanceof Leading leading ? onTheWall(leading.expiries()) : null,
-                hasLocal ? onTheWall(self.localSessions().expiries()) : null,
+                hasLocal ? onTheWall(context.localSessions().expiries()) : null,
                 pipeline.watched());
     }
 
     /// Converts the keys from monotonic time to wall-clock time.
     private SortedMap<Long, List<SessionId>> onTheWall(SortedMap<Long, List<SessionId>> expiries) {
         SortedMap<Long, List<SessionId>> shifted = new TreeMap<>();
-        expiries.forEach((millis, sessions) -> shifted.put(millis - self.nowMillis() + self.wallMillis(), sessions));
+        expiries.forEach((millis, sessions) -> shifted.put(millis - clock.nowMillis() + clock.wallMillis(), sessions));
         return shifted;
     }
 }

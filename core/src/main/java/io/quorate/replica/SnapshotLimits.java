@@ -9,16 +9,8 @@ public record SnapshotLimits(int txns, long bytes) {
     /// The default for `txns`.
     public static final int USUAL_TXNS = 100_000;
 
-    /// A start replays a txn in the time in which it reads about seven znodes, so the replay takes less than a
-    /// quarter of the time for the snapshot.
-    private static final int ZNODES_PER_TXN = 30;
-
     /// A limit on the number of txns only.
     public static SnapshotLimits txns(int txns) {
         return new SnapshotLimits(txns, 0);
-    }
-
-    int txnsFor(int znodes) {
-        return txns == USUAL_TXNS ? Math.max(txns, znodes / ZNODES_PER_TXN) : txns;
     }
 }

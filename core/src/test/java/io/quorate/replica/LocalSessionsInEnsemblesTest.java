@@ -10,9 +10,9 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.replica.leader.GlobalSessions;
-import io.quorate.replica.state.ServerContext;
+import io.quorate.replica.state.ReplicaClock;
+import io.quorate.session.LocalSessions;
 import io.quorate.tree.Tree;
-import io.quorate.zab.quorum.Configurations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -253,8 +253,10 @@ class LocalSessionsInEnsemblesTest {
         assertThat(created(client, "/e", 1)).isEqualTo(ErrorCode.OK);
         GlobalSessions.Origin there = new GlobalSessions.Origin(ensemble.server(FOLLOWER).id, 5);
         TestEnsemble.Server leader = ensemble.server(LEADER);
-        GlobalSessions sessions = new GlobalSessions(new ServerContext(
-                ensemble.settings(leader.id), Configurations.of(ensemble.config), leader.disk.recover(), 1));
+        GlobalSessions sessions = new GlobalSessions(
+                ensemble.settings(leader.id),
+                new LocalSessions(TestEnsemble.TICK_MILLIS),
+                new ReplicaClock(TestEnsemble.TICK_MILLIS, 1));
         Request write = new Request.Delete("/e", -1);
         SessionId global = client.session;
         SessionId local = new SessionId(global.value() + 1);

@@ -16,7 +16,6 @@ import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.peer.Vote;
 import io.quorate.replica.leader.Learner;
-import io.quorate.replica.state.ServerContext;
 import io.quorate.zab.election.TxnLimits;
 import io.quorate.zab.quorum.Configurations;
 import io.quorate.zab.quorum.EnsembleConfig;
@@ -419,14 +418,12 @@ class ReconfigurationTest {
     void aLeaderTakesInWhoeverKnowsAChangeThatItKnowsAsProposed() {
         ServerId leader = new ServerId(3);
         EnsembleConfig change = ensemble.config.withVersion(Zxid.of(1, 2).value());
-        ServerContext self = new ServerContext(
-                ensemble.settings(leader),
-                new Configurations(ensemble.config, change),
-                ensemble.server(3).disk.recover(),
-                0);
+        var known = new Configurations(ensemble.config, change);
         var learner = new Learner(new LinkId(1), 0);
-        assertThat(learner.objection(introduction(change.version()), self)).isNull();
-        assertThat(learner.objection(introduction(change.version() + 1), self)).contains("newer configuration");
+        assertThat(learner.objection(introduction(change.version()), leader, known))
+                .isNull();
+        assertThat(learner.objection(introduction(change.version() + 1), leader, known))
+                .contains("newer configuration");
     }
 
     private static PeerMessage.LearnerInfo introduction(long configVersion) {

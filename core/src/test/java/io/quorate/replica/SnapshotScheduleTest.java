@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.Zxid;
 import io.quorate.replica.Recovered.Replayed;
+import io.quorate.replica.state.SnapshotSchedule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;

@@ -9,7 +9,8 @@ import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.replica.Audit;
 import io.quorate.replica.Effect;
-import io.quorate.replica.state.ServerContext;
+import io.quorate.replica.Settings;
+import io.quorate.replica.state.Outbox;
 import io.quorate.tree.Applied;
 import io.quorate.tree.Change;
 import io.quorate.tree.TxnResult;
@@ -21,26 +22,27 @@ import org.jspecify.annotations.Nullable;
 
 /// Reports client operations for the audit log, if auditing is enabled.
 final class AuditReporter {
-    private final ServerContext self;
+    private final Settings settings;
+    private final Outbox outbox;
 
     /// Clients that disconnected with writes in flight, by session.
     private final Map<SessionId, List<Client>> gone = new HashMap<>();
 
-    AuditReporter(ServerContext self) {
-        this.self = self;
+    AuditReporter(Settings settings, Outbox outbox) {
+        this.settings = settings;
+        this.outbox = outbox;
     }
 
     private Audit wanted() {
-        return self.settings().service().audit();
+        return settings.service().audit();
     }
 
     /// @param result the txn's result, or null if the request created no txn
     void answered(Client client, Request request, ErrorCode error, @Nullable TxnResult result) {
         if (tells(request.op())) {
-            List<String> users = client.identities().stream()
-                    .map(self.settings().auth()::userName)
-                    .toList();
-            self.emit(new Effect.Answered(client.session(), users, client.address(), request, error, result));
+            List<String> users =
+                    client.identities().stream().map(settings.auth()::userName).toList();
+            outbox.emit(new Effect.Answered(client.session(), users, client.address(), request, error, result));
         }
     }
 
@@ -104,7 +106,7 @@ final class AuditReporter {
                 .map(Change::path)
                 .toList();
         if (!gone.isEmpty()) {
-            self.emit(new Effect.EphemeralsGone(session, gone));
+            outbox.emit(new Effect.EphemeralsGone(session, gone));
         }
     }
 }

@@ -13,7 +13,8 @@ import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.HangUpReason;
 import io.quorate.replica.Negotiation;
-import io.quorate.replica.state.ServerContext;
+import io.quorate.replica.Settings;
+import io.quorate.replica.state.Outbox;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -26,18 +27,20 @@ final class ClientAuthentication {
     /// if they reach twice this size.
     private static final int MAX_IDENTITY_BYTES = 512 << 10;
 
-    private final ServerContext self;
+    private final Settings settings;
+    private final Outbox outbox;
     private final ConnectedClients clients;
 
-    ClientAuthentication(ServerContext self, ConnectedClients clients) {
-        this.self = self;
+    ClientAuthentication(Settings settings, Outbox outbox, ConnectedClients clients) {
+        this.settings = settings;
+        this.outbox = outbox;
         this.clients = clients;
     }
 
     /// Checks that the client has the required authentication. If not, sends an error and closes the connection.
     boolean admits(Client client, int xid) {
         // A browser can give the console a password, but no certificate or Kerberos ticket.
-        if (self.settings().auth().admits(client.identities())
+        if (settings.auth().admits(client.identities())
                 || (client.isOwn() && client.identities().contains(Identity.SUPER))) {
             return true;
         }
@@ -47,7 +50,7 @@ final class ClientAuthentication {
     }
 
     void authenticate(Client client, int xid, Request.Auth auth) {
-        switch (self.settings().auth().authenticate(auth.scheme(), auth.credentials(), client.address())) {
+        switch (settings.auth().authenticate(auth.scheme(), auth.credentials(), client.address())) {
             case Authentication.Accepted(var identities) -> {
                 client.addIdentities(identities);
                 if (sizeBytes(client.identities()) > MAX_IDENTITY_BYTES) {
@@ -82,14 +85,14 @@ final class ClientAuthentication {
     /// Requests the evaluation of a token; the result arrives in {@link #onSaslEvaluated}. Clients wait for the
     /// reply before they send anything else.
     void negotiate(Client client, int xid, Request.Sasl request) {
-        if (!self.settings().auth().takesSasl()) {
+        if (!settings.auth().takesSasl()) {
             failed(client, xid, "SASL, which is not set up here");
         } else if (client.isJudged()) {
             failed(client, xid, "a token of SASL before the last one has been answered");
         } else {
             client.judged(true);
             byte[] token = request.token();
-            self.emit(new Effect.Negotiate(client.connection(), xid, token == null ? NOTHING : token));
+            outbox.emit(new Effect.Negotiate(client.connection(), xid, token == null ? NOTHING : token));
         }
     }
 
@@ -102,7 +105,7 @@ final class ClientAuthentication {
         switch (event.outcome()) {
             case Negotiation.Continued(var token) -> say(client, event.xid(), ErrorCode.OK, token);
             case Negotiation.Proved(var token, String user) -> {
-                client.addIdentities(self.settings().auth().identitiesOfUser(user));
+                client.addIdentities(settings.auth().identitiesOfUser(user));
                 say(client, event.xid(), ErrorCode.OK, token);
             }
             case Negotiation.Failed(String why) -> failed(client, event.xid(), why);
@@ -110,11 +113,11 @@ final class ClientAuthentication {
     }
 
     private void failed(Client client, int xid, String why) {
-        if (self.settings().auth().forgivesSasl()) {
+        if (settings.auth().forgivesSasl()) {
             say(client, xid, ErrorCode.OK, null);
             return;
         }
-        boolean required = self.settings().auth().required().contains(SaslScheme.WORD);
+        boolean required = settings.auth().required().contains(SaslScheme.WORD);
         say(client, xid, required ? ErrorCode.SESSION_CLOSED_REQUIRE_AUTH : ErrorCode.AUTH_FAILED, null);
         clients.hangUp(client, HangUpReason.AUTH_FAILED, "session %s: %s".formatted(client.session(), why));
     }

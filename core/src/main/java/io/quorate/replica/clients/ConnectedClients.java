@@ -9,8 +9,9 @@ import io.quorate.protocol.client.ServerMessage;
 import io.quorate.replica.ConnectionId;
 import io.quorate.replica.Effect;
 import io.quorate.replica.HangUpReason;
+import io.quorate.replica.Settings;
 import io.quorate.replica.Survey;
-import io.quorate.replica.state.ServerContext;
+import io.quorate.replica.state.Outbox;
 import io.quorate.tree.Change;
 import io.quorate.watch.Watches;
 import java.util.ArrayList;
@@ -22,16 +23,18 @@ import org.jspecify.annotations.Nullable;
 
 /// The clients that are connected to this server, and their watches.
 final class ConnectedClients {
-    private final ServerContext self;
+    private final Settings settings;
+    private final Outbox outbox;
     private final AuditReporter audit;
     private final Map<ConnectionId, Client> byConnection = new HashMap<>();
     private final Map<SessionId, Client> bySession = new HashMap<>();
     private Watches watches;
 
-    ConnectedClients(ServerContext self, AuditReporter audit) {
-        this.self = self;
+    ConnectedClients(Settings settings, Outbox outbox, AuditReporter audit) {
+        this.settings = settings;
+        this.outbox = outbox;
         this.audit = audit;
-        watches = new Watches(self.settings().seed());
+        watches = new Watches(settings.seed());
     }
 
     int count() {
@@ -74,11 +77,11 @@ final class ConnectedClients {
     }
 
     void say(Client client, ServerMessage message) {
-        self.emit(new Effect.Say(client.connection(), message));
+        outbox.emit(new Effect.Say(client.connection(), message));
     }
 
     void hangUp(Client client, HangUpReason reason, String detail) {
-        self.emit(new Effect.HangUp(client.connection(), reason, detail));
+        outbox.emit(new Effect.HangUp(client.connection(), reason, detail));
         forget(client);
     }
 
@@ -92,7 +95,7 @@ final class ConnectedClients {
 
     private void endNegotiation(Client client) {
         if (client.hasNegotiated()) {
-            self.emit(new Effect.EndNegotiation(client.connection()));
+            outbox.emit(new Effect.EndNegotiation(client.connection()));
         }
     }
 
@@ -101,7 +104,7 @@ final class ConnectedClients {
         byConnection.values().stream()
                 .sorted(Comparator.comparingLong(client -> client.connection().value()))
                 .forEach(client -> {
-                    self.emit(
+                    outbox.emit(
                             new Effect.HangUp(client.connection(), HangUpReason.NOT_SERVING, "it has stopped serving"));
                     endNegotiation(client);
                 });
@@ -118,7 +121,7 @@ final class ConnectedClients {
         List<ServerMessage.Notification> said = new ArrayList<>(2);
         Announcement.announce(change, watches, (watcher, type, path, acl) -> {
             Client client = byConnection.get(new ConnectionId(watcher));
-            if (client != null && self.settings().auth().allows(acl, Acl.READ, client.identities())) {
+            if (client != null && settings.auth().allows(acl, Acl.READ, client.identities())) {
                 say(client, shared(said, type, path, zxid));
             }
         });

@@ -23,7 +23,12 @@ import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.HangUpReason;
 import io.quorate.replica.NewSessions;
+import io.quorate.replica.Settings;
 import io.quorate.replica.Survey;
+import io.quorate.replica.state.History;
+import io.quorate.replica.state.Membership;
+import io.quorate.replica.state.Outbox;
+import io.quorate.replica.state.ReplicaClock;
 import io.quorate.replica.state.ServerContext;
 import io.quorate.session.LocalSessions;
 import io.quorate.session.SessionTracker;
@@ -45,7 +50,11 @@ public final class RequestPipeline {
     private static final int PING_XID = -2;
     private static final Request SYNC_OF_A_READ = new Request.PathOnly(OpCode.SYNC, "/");
 
-    private final ServerContext self;
+    private final Settings settings;
+    private final History history;
+    private final Membership membership;
+    private final ReplicaClock clock;
+    private final Outbox outbox;
     private final ConnectedClients clients;
     private final SessionHandshakes handshakes;
     private final ClientAuthentication authentication;
@@ -58,16 +67,20 @@ public final class RequestPipeline {
     private final LargeReadThrottle throttle;
     private @Nullable Upstream upstream;
 
-    public RequestPipeline(ServerContext self) {
-        this.self = self;
-        audit = new AuditReporter(self);
-        clients = new ConnectedClients(self, audit);
-        handshakes = new SessionHandshakes(self, clients);
-        authentication = new ClientAuthentication(self, clients);
-        local = self.localSessions();
-        reads = self.settings().service().reads();
+    public RequestPipeline(ServerContext context) {
+        settings = context.settings();
+        history = context.history();
+        membership = context.membership();
+        clock = context.clock();
+        outbox = context.outbox();
+        audit = new AuditReporter(settings, outbox);
+        clients = new ConnectedClients(settings, outbox, audit);
+        handshakes = new SessionHandshakes(context, clients);
+        authentication = new ClientAuthentication(settings, outbox, clients);
+        local = context.localSessions();
+        reads = settings.service().reads();
         throttle = new LargeReadThrottle(reads.room());
-        boolean extendedTypes = self.settings().writes().extendedTypes();
+        boolean extendedTypes = settings.writes().extendedTypes();
         allFeatures = FeatureNodes.of(true, extendedTypes, reads.requestBytes());
         ownFeatures = FeatureNodes.of(false, extendedTypes, reads.requestBytes());
     }
@@ -75,7 +88,7 @@ public final class RequestPipeline {
     /// Starts serving clients. Writes and syncs go to `upstream`.
     public void open(Upstream upstream) {
         this.upstream = upstream;
-        local.renewAll(self.nowMillis());
+        local.renewAll(clock.nowMillis());
     }
 
     /// Stops serving and closes all client connections.
@@ -108,7 +121,7 @@ public final class RequestPipeline {
 
     public void handshake(Event.ClientHandshake handshake) {
         if (upstream == null) {
-            self.emit(new Effect.HangUp(handshake.connection(), HangUpReason.NOT_SERVING, "it does not serve yet"));
+            outbox.emit(new Effect.HangUp(handshake.connection(), HangUpReason.NOT_SERVING, "it does not serve yet"));
         } else {
             handshakes.handshake(handshake, upstream);
         }
@@ -146,7 +159,7 @@ public final class RequestPipeline {
         long expiryNanos = upstream == null || expiryMillis == SessionTracker.NEVER
                 ? Long.MAX_VALUE
                 : TimeUnit.MILLISECONDS.toNanos(expiryMillis);
-        return Math.min(expiryNanos, throttle.wakeAtNanos(self.nowNanos()));
+        return Math.min(expiryNanos, throttle.wakeAtNanos(clock.nowNanos()));
     }
 
     // ---- requests
@@ -178,7 +191,7 @@ public final class RequestPipeline {
         if (client == null || upstream == null || client.hasSaidGoodbye()) {
             return;
         }
-        if (!local.touch(client.session(), client.timeoutMillis(), self.nowMillis())) {
+        if (!local.touch(client.session(), client.timeoutMillis(), clock.nowMillis())) {
             upstream.touch(client.session(), client.timeoutMillis());
         }
         if (!throttle.concerns(client, xid, asked)) {
@@ -223,13 +236,12 @@ public final class RequestPipeline {
     /// Treats an extension operation as unknown unless extensions are enabled. Extension writes also need the
     /// leader's support, because a leader without it would never reply.
     private Request understood(Request asked, Upstream leader) {
-        boolean known =
-                self.settings().writes().extensions() && (leader.takesExtensions() || !Extensions.needLeader(asked));
+        boolean known = settings.writes().extensions() && (leader.takesExtensions() || !Extensions.needLeader(asked));
         return known ? asked : Extensions.hidden(asked);
     }
 
     private FeatureNodes features() {
-        if (upstream == null || !self.settings().writes().extensions()) {
+        if (upstream == null || !settings.writes().extensions()) {
             return FeatureNodes.NONE;
         }
         return upstream.takesExtensions() ? allFeatures : ownFeatures;
@@ -238,12 +250,12 @@ public final class RequestPipeline {
     /// Whether the eager ACL check rejects the write without involving the leader. It applies only if the client
     /// has no pending request: an earlier write could grant the permission, and replies must stay in order.
     private boolean isHopeless(Client client, Request request, Upstream leader) {
-        AuthSettings auth = self.settings().auth();
+        AuthSettings auth = settings.auth();
         return auth.eager()
                 && leader.isElsewhere()
                 && client.queue().isEmpty()
                 && EagerCheck.refuses(
-                        request, client.caller(), new ReadContext(self.history().tree(), clients.watches(), auth));
+                        request, client.caller(), new ReadContext(history.tree(), clients.watches(), auth));
     }
 
     /// Sends the request to the leader if local state cannot answer it.
@@ -274,8 +286,8 @@ public final class RequestPipeline {
                 yield true;
             }
             case READ -> {
-                boolean synced = self.settings().service().linearizableReads()
-                        && request.op().showsState();
+                boolean synced =
+                        settings.service().linearizableReads() && request.op().showsState();
                 if (synced) {
                     syncing.add(client);
                     leader.sync(client.session(), xid, SYNC_OF_A_READ, client.identities());
@@ -289,7 +301,7 @@ public final class RequestPipeline {
     /// Upgrades a local session to a global one just before it creates an ephemeral znode.
     private void upgradeFor(Request request, Client client, Upstream leader) {
         SessionId session = client.session();
-        if (self.settings().service().newSessions() == NewSessions.UPGRADABLE
+        if (settings.service().newSessions() == NewSessions.UPGRADABLE
                 && local.contains(session)
                 && Operations.needsGlobalSession(request)) {
             leader.write(session, 0, new Request.CreateSession(local.upgrade(session)), List.of());
@@ -313,12 +325,12 @@ public final class RequestPipeline {
             say(client, ServerMessage.Reply.failed(xid, zxid(), ErrorCode.NOT_READ_ONLY));
         } else {
             ReadContext reading = new ReadContext(
-                    self.history().tree(),
+                    history.tree(),
                     clients.watches(),
-                    self.history().recentChanges(),
-                    self.settings().auth(),
+                    history.recentChanges(),
+                    settings.auth(),
                     features(),
-                    self.settings().maxTxnBytes(),
+                    settings.maxTxnBytes(),
                     reads);
             Answer answer = Operations.read(request, client.caller(), reading);
             if (reading.tellsFeatures(request)) {
@@ -419,7 +431,7 @@ public final class RequestPipeline {
 
     /// The reply to a reconfig: this server's active configuration, as a read would return it.
     private Answer reconfigured(TxnResult result) {
-        byte[] text = self.membership().configText().getBytes(StandardCharsets.UTF_8);
+        byte[] text = membership.configText().getBytes(StandardCharsets.UTF_8);
         return Answer.of(new Response.Data(text, Invariant.present(result.stat(), "no stat in %s", result)));
     }
 
@@ -432,7 +444,7 @@ public final class RequestPipeline {
     }
 
     private Zxid zxid() {
-        return self.history().tree().zxid();
+        return history.tree().zxid();
     }
 
     private void say(Client client, ServerMessage message) {

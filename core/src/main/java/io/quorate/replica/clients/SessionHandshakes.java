@@ -12,8 +12,12 @@ import io.quorate.replica.Event;
 import io.quorate.replica.HangUpReason;
 import io.quorate.replica.NewSessions;
 import io.quorate.replica.Settings;
+import io.quorate.replica.state.History;
+import io.quorate.replica.state.Outbox;
+import io.quorate.replica.state.ReplicaClock;
 import io.quorate.replica.state.ServerContext;
 import io.quorate.session.LocalSessions;
+import io.quorate.session.SessionIds;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -21,17 +25,25 @@ import java.util.Map;
 
 /// Handles connect requests, which create or resume a session, and expires local sessions.
 final class SessionHandshakes {
-    private final ServerContext self;
+    private final Settings settings;
+    private final History history;
+    private final SessionIds sessionIds;
+    private final ReplicaClock clock;
+    private final Outbox outbox;
     private final ConnectedClients clients;
     private final LocalSessions local;
 
     /// The number of unanswered revalidation requests for each session.
     private final Map<SessionId, Integer> asked = new HashMap<>();
 
-    SessionHandshakes(ServerContext self, ConnectedClients clients) {
-        this.self = self;
+    SessionHandshakes(ServerContext context, ConnectedClients clients) {
+        settings = context.settings();
+        history = context.history();
+        sessionIds = context.sessionIds();
+        clock = context.clock();
+        outbox = context.outbox();
         this.clients = clients;
-        this.local = self.localSessions();
+        this.local = context.localSessions();
     }
 
     /// Forgets the pending revalidations, which the leader will no longer answer.
@@ -47,8 +59,8 @@ final class SessionHandshakes {
             return;
         }
         Zxid seen = request.lastZxidSeen();
-        Zxid zxid = self.history().tree().zxid();
-        if (seen.isAfter(zxid) && seen.epoch() >= self.history().currentEpoch()) {
+        Zxid zxid = history.tree().zxid();
+        if (seen.isAfter(zxid) && seen.epoch() >= history.currentEpoch()) {
             // The client has seen a newer zxid and must not read older state. Zxids of earlier epochs are exempt:
             // this server has all their committed txns, so the client saw an uncommitted txn in read-only mode.
             turnAway(
@@ -67,31 +79,30 @@ final class SessionHandshakes {
     }
 
     private void turnAway(Event.ClientHandshake handshake, HangUpReason reason, String detail) {
-        self.emit(new Effect.HangUp(handshake.connection(), reason, detail));
+        outbox.emit(new Effect.HangUp(handshake.connection(), reason, detail));
     }
 
     private int clamp(int timeoutMillis) {
-        Settings settings = self.settings();
         return Math.min(
                 Math.max(timeoutMillis, settings.minSessionTimeoutMillis()), settings.maxSessionTimeoutMillis());
     }
 
     private Client client(Event.ClientHandshake handshake, SessionId session, int timeoutMillis, Upstream leader) {
-        List<Identity> proved = self.settings().auth().identitiesOf(handshake.subject());
+        List<Identity> proved = settings.auth().identitiesOf(handshake.subject());
         return new Client(handshake, proved, session, timeoutMillis, !leader.takesWrites());
     }
 
     private void begin(Event.ClientHandshake handshake, int timeoutMillis, Upstream leader) {
-        SessionId session = self.sessionIds().next();
-        while (self.history().preparedTree().sessions().get(session) != null) {
-            session = self.sessionIds().next();
+        SessionId session = sessionIds.next();
+        while (history.preparedTree().sessions().get(session) != null) {
+            session = sessionIds.next();
         }
         Client client = client(handshake, session, timeoutMillis, leader);
         clients.admit(client);
-        if (leader.takesWrites() && self.settings().service().newSessions() == NewSessions.GLOBAL) {
+        if (leader.takesWrites() && settings.service().newSessions() == NewSessions.GLOBAL) {
             leader.write(session, 0, new Request.CreateSession(timeoutMillis), List.of());
         } else {
-            local.begin(session, timeoutMillis, self.nowMillis());
+            local.begin(session, timeoutMillis, clock.nowMillis());
             welcome(client);
         }
     }
@@ -113,7 +124,7 @@ final class SessionHandshakes {
             clients.hangUp(former, HangUpReason.SESSION_RESUMED, "");
         }
         clients.admit(client);
-        if (local.touch(session, timeoutMillis, self.nowMillis())) {
+        if (local.touch(session, timeoutMillis, clock.nowMillis())) {
             welcome(client);
         } else {
             asked.merge(session, 1, Integer::sum);
@@ -131,9 +142,9 @@ final class SessionHandshakes {
     /// an unknown session is assumed to be a local session of another server, as in ZooKeeper, and its client has
     /// to create a new session.
     private boolean mayLiveElsewhere(SessionId session) {
-        boolean global = self.history().tree().sessions().get(session) != null;
+        boolean global = history.tree().sessions().get(session) != null;
         boolean known = local.contains(session);
-        return global || (!known && self.settings().service().newSessions() == NewSessions.GLOBAL);
+        return global || (!known && settings.service().newSessions() == NewSessions.GLOBAL);
     }
 
     /// Handles the leader's decision on whether a session may be resumed here. If a newer connection has asked
@@ -172,8 +183,8 @@ final class SessionHandshakes {
 
     /// Expires local sessions.
     void timePassed() {
-        for (SessionId session : local.expire(self.nowMillis())) {
-            self.emit(new Effect.LocalSessionExpired(session));
+        for (SessionId session : local.expire(clock.nowMillis())) {
+            outbox.emit(new Effect.LocalSessionExpired(session));
             Client client = clients.of(session);
             if (client != null) {
                 clients.hangUp(client, HangUpReason.SESSION_OVER, "session %s".formatted(session));

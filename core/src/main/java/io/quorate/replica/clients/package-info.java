@@ -1,10 +1,8 @@
-/// Where a client's request is processed: handshake, authentication, then {@link
-/// io.quorate.replica.clients.RequestPipeline}, which answers reads and hands writes to {@link
-/// io.quorate.replica.clients.Upstream}.
+/// Processes client requests: the handshake, authentication, and then {@link RequestPipeline}, which answers
+/// reads and passes writes to {@link Upstream}.
 ///
-/// Promises that requests of one session are answered in the order in which they came. What a newcomer gets
-/// wrong: a write is not answered when the leader has taken it, but when its txn has been applied on this
-/// server.
+/// The requests of a session are answered in order. A write is answered when its txn has been applied on this
+/// server, not when the leader has accepted it.
 @NullMarked
 package io.quorate.replica.clients;
 

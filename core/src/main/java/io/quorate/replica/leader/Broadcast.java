@@ -20,9 +20,14 @@ import io.quorate.protocol.txn.TxnCodec;
 import io.quorate.protocol.txn.TxnHeader;
 import io.quorate.replica.Effect;
 import io.quorate.replica.LinkId;
+import io.quorate.replica.Settings;
 import io.quorate.replica.clients.RequestPipeline;
 import io.quorate.replica.clients.Upstream;
 import io.quorate.replica.state.History;
+import io.quorate.replica.state.Membership;
+import io.quorate.replica.state.Outbox;
+import io.quorate.replica.state.PeerTxnLimits;
+import io.quorate.replica.state.ReplicaClock;
 import io.quorate.replica.state.ServerContext;
 import io.quorate.session.SessionTracker;
 import io.quorate.tree.Applied;
@@ -42,7 +47,12 @@ public final class Broadcast implements Upstream {
     /// The owner of a session whose client is connected to the leader itself.
     private static final long OWNER_SELF = 0;
 
-    private final ServerContext self;
+    private final Settings settings;
+    private final History history;
+    private final Membership membership;
+    private final PeerTxnLimits peerTxnLimits;
+    private final ReplicaClock clock;
+    private final Outbox outbox;
     private final RequestPipeline pipeline;
     private final Collection<Learner> learners;
     private final LearnerSupervision supervision;
@@ -60,31 +70,36 @@ public final class Broadcast implements Upstream {
     private @Nullable Sentence failure;
 
     public Broadcast(
-            ServerContext self, RequestPipeline pipeline, OutstandingProposals proposals, Consumer<Learner> drop) {
-        this.self = self;
+            ServerContext context, RequestPipeline pipeline, OutstandingProposals proposals, Consumer<Learner> drop) {
+        settings = context.settings();
+        history = context.history();
+        membership = context.membership();
+        peerTxnLimits = context.peerTxnLimits();
+        clock = context.clock();
+        outbox = context.outbox();
         this.pipeline = pipeline;
         this.proposals = proposals;
         learners = proposals.learners();
-        supervision = new LearnerSupervision(self, learners, proposals::deciders, drop);
-        sessions = new GlobalSessions(self);
-        here = new GlobalSessions.Origin(self.id(), OWNER_SELF);
-        pendingSyncs = new PendingSyncs(proposals::deciders, self.id());
-        cleaner = new ContainerCleaner(self);
+        supervision = new LearnerSupervision(settings, history, clock, outbox, learners, proposals::deciders, drop);
+        sessions = new GlobalSessions(settings, context.localSessions(), clock);
+        here = new GlobalSessions.Origin(settings.self(), OWNER_SELF);
+        pendingSyncs = new PendingSyncs(proposals::deciders, settings.self());
+        cleaner = new ContainerCleaner(settings.cleaner(), history, clock);
         warnings = new WriteWarnings() {
             @Override
             public void quotaExceeded(String sentence) {
-                self.emit(new Effect.QuotaExceeded(sentence));
+                outbox.emit(new Effect.QuotaExceeded(sentence));
             }
 
             @Override
             public void quotaRefuses(String path) {
-                self.emit(new Effect.QuotaRefused(path));
+                outbox.emit(new Effect.QuotaRefused(path));
             }
 
             @Override
             public void harmsZooKeeper(String sentence) {
-                self.emit(new Effect.Warning("Refused a write: it asks for %s, and server %s may be one"
-                        .formatted(sentence, self.election().peerTxnLimits().silent(self.configurations()))));
+                outbox.emit(new Effect.Warning("Refused a write: it asks for %s, and server %s may be one"
+                        .formatted(sentence, peerTxnLimits.silent(membership.configurations()))));
             }
         };
     }
@@ -92,11 +107,10 @@ public final class Broadcast implements Upstream {
     /// Starts broadcasting in an established epoch. Every session gets a full timeout from now. Ephemeral znodes
     /// whose session no longer exists are removed by a closeSession txn, so that all servers delete them.
     public void begin(long epoch) {
-        History history = self.history();
         proposals.begin(history.tree().zxid());
         next = Zxid.startOf(epoch).next();
-        pingAtNanos = self.nowNanos();
-        self.membership().showConfig();
+        pingAtNanos = clock.nowNanos();
+        membership.showConfig();
         Tree tree = history.tree();
         sessions.begin(tree);
         List<SessionId> dead = new ArrayList<>();
@@ -105,10 +119,10 @@ public final class Broadcast implements Upstream {
                 dead.add(owner);
             }
         });
-        if (self.settings().service().leaderServes()) {
+        if (settings.service().leaderServes()) {
             pipeline.open(this);
         }
-        if (self.settings().auth().closedRoot() && tree.zxid().equals(Zxid.ZERO)) {
+        if (settings.auth().closedRoot() && tree.zxid().equals(Zxid.ZERO)) {
             // This is the very first txn, so no client request can precede it.
             append(SessionId.NONE, 0, new Txn.SetAcl("/", Acl.READ_ONLY, 1));
         }
@@ -134,7 +148,7 @@ public final class Broadcast implements Upstream {
 
     public void forwarded(Learner learner, PeerMessage.Forward forward) {
         if (forward.request().op() == OpCode.SYNC) {
-            pendingSyncs.add(learner, self.history().lastLogged());
+            pendingSyncs.add(learner, history.lastLogged());
             return;
         }
         ServerId server = learner.server();
@@ -162,19 +176,19 @@ public final class Broadcast implements Upstream {
     }
 
     private Txn prepare(Asked asked) {
-        self.election().peerTxnLimits().followedBy(followers());
+        peerTxnLimits.followedBy(followers());
         WriteContext preparation = new WriteContext(
-                self.history().preparedTree(),
-                self.wallMillis(),
-                self.settings().auth(),
-                self.election().peerTxnLimits().leastBytes(self.configurations()),
-                self.election().peerTxnLimits().silent(self.configurations()) != null,
-                self.settings().writes(),
+                history.preparedTree(),
+                clock.wallMillis(),
+                settings.auth(),
+                peerTxnLimits.leastBytes(membership.configurations()),
+                peerTxnLimits.silent(membership.configurations()) != null,
+                settings.writes(),
                 warnings);
         Request request = asked.request();
         Caller caller = new Caller(asked.session(), 0, "", asked.identities());
         if (request instanceof Request.Reconfig reconfig) {
-            return new Reconfiguration(self, next, supervision.followersInStep())
+            return new Reconfiguration(settings, membership, peerTxnLimits, outbox, next, supervision.followersInStep())
                     .prepare(reconfig, caller, preparation);
         }
         Txn txn = Operations.prepare(request, caller, preparation);
@@ -182,10 +196,7 @@ public final class Broadcast implements Upstream {
                 && error == ErrorCode.MARSHALLING_ERROR
                 && !(request instanceof Request.Malformed)) {
             // A request that was decoded gets this error only if its txn is too large.
-            self.emit(new Effect.TxnTooLarge(
-                    asked.session(),
-                    preparation.maxTxnBytes(),
-                    self.election().peerTxnLimits().least()));
+            outbox.emit(new Effect.TxnTooLarge(asked.session(), preparation.maxTxnBytes(), peerTxnLimits.least()));
         }
         return txn;
     }
@@ -207,14 +218,14 @@ public final class Broadcast implements Upstream {
             // The client will reconnect under the next leader.
             return;
         }
-        if (next.counter() > self.settings().peers().epoch().last()) {
+        if (next.counter() > settings.peers().epoch().last()) {
             // No txn, not even one of the leader itself, may overflow the counter into the next epoch.
             failure = Sentence.of("the txns of epoch %d are used up", next.epoch());
             return;
         }
-        TxnHeader header = new TxnHeader(session, cxid, next, self.wallMillis());
-        Applied applied = self.history().preparedTree().apply(header, txn);
-        boolean digested = self.settings().writes().digests() && !(txn instanceof Txn.Failed);
+        TxnHeader header = new TxnHeader(session, cxid, next, clock.wallMillis());
+        Applied applied = history.preparedTree().apply(header, txn);
+        boolean digested = settings.writes().digests() && !(txn instanceof Txn.Failed);
         LoggedTxn logged = TxnCodec.seal(header, txn, digested ? applied.tree().digest() : null);
         next = next.next();
         proposals.propose(logged, applied);
@@ -230,8 +241,7 @@ public final class Broadcast implements Upstream {
     /// Commits the proposals that have a quorum, applies the durable ones, and sends their replies.
     public void commit() {
         proposals.advance(zxid -> tellSynced(pendingSyncs.othersDoneBefore(zxid)));
-        self.history()
-                .apply(proposals.committed(), next -> pipeline.synced(pendingSyncs.ownDoneBefore(next)), this::applied);
+        history.apply(proposals.committed(), next -> pipeline.synced(pendingSyncs.ownDoneBefore(next)), this::applied);
     }
 
     /// Starts a ping round for unconfirmed syncs, then answers the completed syncs. The round starts first
@@ -245,13 +255,13 @@ public final class Broadcast implements Upstream {
             pendingSyncs.begun(supervision.ping());
             pendingSyncs.observe(learners);
         }
-        pipeline.synced(pendingSyncs.ownDone(self.history().tree().zxid()));
+        pipeline.synced(pendingSyncs.ownDone(history.tree().zxid()));
         tellSynced(pendingSyncs.othersDone(proposals.committed()));
         return failure;
     }
 
     private void tellSynced(List<LinkId> askers) {
-        askers.forEach(link -> self.emit(new Effect.Send(link, new PeerMessage.Synced())));
+        askers.forEach(link -> outbox.emit(new Effect.Send(link, new PeerMessage.Synced())));
     }
 
     private void applied(LoggedTxn txn, Applied applied) {
@@ -285,8 +295,8 @@ public final class Broadcast implements Upstream {
 
     private void expireSessions() {
         for (SessionId session : sessions.expire()) {
-            Integer timeoutMillis = self.history().preparedTree().sessions().get(session);
-            self.emit(new Effect.SessionExpired(session, timeoutMillis == null ? 0 : timeoutMillis));
+            Integer timeoutMillis = history.preparedTree().sessions().get(session);
+            outbox.emit(new Effect.SessionExpired(session, timeoutMillis == null ? 0 : timeoutMillis));
             closeSession(session);
         }
     }
@@ -299,14 +309,14 @@ public final class Broadcast implements Upstream {
 
     @Override
     public boolean takesExtensions() {
-        return self.settings().writes().extensions();
+        return settings.writes().extensions();
     }
 
     // ---- sync
 
     @Override
     public void sync(SessionId session, int cxid, Request request, List<Identity> identities) {
-        pendingSyncs.add(null, self.history().lastLogged());
+        pendingSyncs.add(null, history.lastLogged());
     }
 
     // ---- time
@@ -314,10 +324,10 @@ public final class Broadcast implements Upstream {
     /// @return the reason to step down, or null
     @Nullable
     public Sentence timePassed() {
-        long now = self.nowNanos();
-        if (now >= pingAtNanos + self.ticksNanos(1)) {
+        long now = clock.nowNanos();
+        if (now >= pingAtNanos + clock.ticksNanos(1)) {
             // This process was paused, so packets may be waiting unread. Postpone the timeouts by one tick.
-            patientUntilNanos = now + self.ticksNanos(1);
+            patientUntilNanos = now + clock.ticksNanos(1);
         }
         boolean patient = now < patientUntilNanos;
         if (!patient && TimeUnit.MILLISECONDS.toNanos(sessions.nextExpiryMillis()) <= now) {
@@ -325,7 +335,7 @@ public final class Broadcast implements Upstream {
         }
         cleaner.due().forEach(this::deleteContainer);
         if (now >= pingAtNanos) {
-            pingAtNanos = now + self.ticksNanos(1) / 2;
+            pingAtNanos = now + clock.ticksNanos(1) / 2;
             evenPing = !evenPing;
             if (!patient) {
                 supervision.dropSilentLearners();
@@ -340,7 +350,7 @@ public final class Broadcast implements Upstream {
     }
 
     private void deleteContainer(String path) {
-        self.emit(new Effect.Cleaning(path));
+        outbox.emit(new Effect.Cleaning(path));
         Request delete = new Request.DeleteContainer(path);
         append(SessionId.NONE, 0, prepare(new Asked(SessionId.NONE, 0, delete, List.of())));
     }
@@ -348,7 +358,7 @@ public final class Broadcast implements Upstream {
     /// Steps down long before the zxid counter is exhausted, when no proposal is outstanding. The followers are
     /// then up to date, so the next epoch starts quickly.
     private @Nullable Sentence quietHandOver() {
-        long limit = self.settings().peers().epoch().handOver();
+        long limit = settings.peers().epoch().handOver();
         return next.counter() > limit && proposals.outstanding() == 0
                 ? Sentence.of("epoch %d has had %d txns, and nothing is under way", next.epoch(), next.counter() - 1)
                 : null;
@@ -373,6 +383,6 @@ public final class Broadcast implements Upstream {
     }
 
     private void send(Learner learner, PeerMessage.FromLeader message) {
-        self.emit(new Effect.Send(learner.link(), message));
+        outbox.emit(new Effect.Send(learner.link(), message));
     }
 }

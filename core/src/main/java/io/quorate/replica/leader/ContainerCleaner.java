@@ -1,7 +1,8 @@
 package io.quorate.replica.leader;
 
 import io.quorate.replica.CleanerSettings;
-import io.quorate.replica.state.ServerContext;
+import io.quorate.replica.state.History;
+import io.quorate.replica.state.ReplicaClock;
 import io.quorate.tree.OrderedMap;
 import io.quorate.tree.Tree;
 import io.quorate.tree.Znode;
@@ -17,16 +18,19 @@ import java.util.concurrent.TimeUnit;
 final class ContainerCleaner {
     private static final long NEVER = Long.MIN_VALUE;
 
-    private final ServerContext self;
+    private final CleanerSettings settings;
+    private final History history;
+    private final ReplicaClock clock;
     private final long intervalNanos;
     private final long pauseNanos;
     private final Queue<String> found = new ArrayDeque<>();
     private long lookAtNanos = NEVER;
     private long nextAtNanos = NEVER;
 
-    ContainerCleaner(ServerContext self) {
-        this.self = self;
-        CleanerSettings settings = self.settings().cleaner();
+    ContainerCleaner(CleanerSettings settings, History history, ReplicaClock clock) {
+        this.settings = settings;
+        this.history = history;
+        this.clock = clock;
         intervalNanos = TimeUnit.MILLISECONDS.toNanos(settings.checkIntervalMillis());
         pauseNanos = TimeUnit.MILLISECONDS.toNanos(settings.pauseMillis());
     }
@@ -40,7 +44,7 @@ final class ContainerCleaner {
 
     /// The paths to delete now. The first scan runs one interval after the epoch starts.
     List<String> due() {
-        long now = self.nowNanos();
+        long now = clock.nowNanos();
         if (lookAtNanos == NEVER) {
             lookAtNanos = now + intervalNanos;
             nextAtNanos = now;
@@ -52,7 +56,7 @@ final class ContainerCleaner {
         List<String> due = new ArrayList<>();
         while (!found.isEmpty() && now >= nextAtNanos) {
             String path = found.remove();
-            Znode znode = self.history().preparedTree().find(path);
+            Znode znode = history.preparedTree().find(path);
             // The znode may have changed since the scan.
             if (znode != null && mayGo(znode)) {
                 due.add(path);
@@ -63,7 +67,7 @@ final class ContainerCleaner {
     }
 
     private void look() {
-        Tree tree = self.history().preparedTree();
+        Tree tree = history.preparedTree();
         look(tree, tree.containers());
         look(tree, tree.ttls());
     }
@@ -83,11 +87,11 @@ final class ContainerCleaner {
         if (znode.childCount() > 0) {
             return false;
         }
-        long ageMillis = self.wallMillis() - znode.storedStat().mtime();
+        long ageMillis = clock.wallMillis() - znode.storedStat().mtime();
         if (znode.isTtl()) {
             return znode.ttlMillis() > 0 && ageMillis > znode.ttlMillis();
         }
-        long mostMillis = self.settings().cleaner().maxNeverUsedMillis();
+        long mostMillis = settings.maxNeverUsedMillis();
         return znode.isContainer() && (znode.storedStat().cversion() > 0 || (mostMillis > 0 && ageMillis > mostMillis));
     }
 }

@@ -6,8 +6,10 @@ import io.quorate.model.ServerId;
 import io.quorate.model.SessionId;
 import io.quorate.protocol.client.Request;
 import io.quorate.replica.NewSessions;
-import io.quorate.replica.state.ServerContext;
+import io.quorate.replica.Settings;
+import io.quorate.replica.state.ReplicaClock;
 import io.quorate.session.EndedSessions;
+import io.quorate.session.LocalSessions;
 import io.quorate.session.SessionTracker;
 import io.quorate.tree.Tree;
 import java.util.List;
@@ -18,7 +20,9 @@ import java.util.SortedMap;
 /// If local sessions are enabled, the leader also receives writes of sessions that it does not know. It accepts
 /// them only from the server that created the session.
 public final class GlobalSessions {
-    private final ServerContext self;
+    private final Settings settings;
+    private final LocalSessions localSessions;
+    private final ReplicaClock clock;
     private final SessionTracker tracker;
     private final EndedSessions ended = new EndedSessions();
 
@@ -28,14 +32,16 @@ public final class GlobalSessions {
     /// @param owner the id of the link to that server
     public record Origin(ServerId server, long owner) {}
 
-    public GlobalSessions(ServerContext self) {
-        this.self = self;
-        tracker = new SessionTracker(self.settings().tickMillis());
+    public GlobalSessions(Settings settings, LocalSessions localSessions, ReplicaClock clock) {
+        this.settings = settings;
+        this.localSessions = localSessions;
+        this.clock = clock;
+        tracker = new SessionTracker(settings.tickMillis());
     }
 
     /// Gives every session a full timeout from now, regardless of its expiry time under the previous leader.
     public void begin(Tree tree) {
-        tree.sessions().forEach(entry -> tracker.add(entry.getKey(), entry.getValue(), self.nowMillis()));
+        tree.sessions().forEach(entry -> tracker.add(entry.getKey(), entry.getValue(), clock.nowMillis()));
     }
 
     /// Checks whether the session may write through `from`, and starts tracking a new session.
@@ -43,7 +49,7 @@ public final class GlobalSessions {
     /// @return `OK`, or the error for the write
     public ErrorCode objection(SessionId session, Request request, Origin from) {
         if (request instanceof Request.CreateSession(int timeoutMillis)) {
-            tracker.add(session, timeoutMillis, self.nowMillis());
+            tracker.add(session, timeoutMillis, clock.nowMillis());
             tracker.setOwner(session, from.owner());
             return ErrorCode.OK;
         }
@@ -62,11 +68,11 @@ public final class GlobalSessions {
     }
 
     private boolean mayBeLocal(SessionId session, ServerId server) {
-        if (self.settings().service().newSessions() == NewSessions.GLOBAL || tracker.isTracked(session)) {
+        if (settings.service().newSessions() == NewSessions.GLOBAL || tracker.isTracked(session)) {
             return false;
         }
-        if (server.equals(self.id())) {
-            return self.localSessions().contains(session);
+        if (server.equals(settings.self())) {
+            return localSessions.contains(session);
         }
         boolean isFromItsMaker = session.isMadeBy(server) || mayHaveComeThrough(session);
         return isFromItsMaker && !ended.contains(session);
@@ -75,11 +81,11 @@ public final class GlobalSessions {
     /// An observer master forwards requests of sessions that other servers created. The creator need not be an
     /// observer any more: it may have become a voter or left the ensemble since.
     private boolean mayHaveComeThrough(SessionId session) {
-        return self.settings().membership().observers().masters() && !session.isMadeBy(self.id());
+        return settings.membership().observers().masters() && !session.isMadeBy(settings.self());
     }
 
     boolean touch(SessionId session, int timeoutMillis) {
-        return tracker.touch(session, timeoutMillis, self.nowMillis());
+        return tracker.touch(session, timeoutMillis, clock.nowMillis());
     }
 
     /// Touches the session and makes `owner` its owner.
@@ -95,7 +101,7 @@ public final class GlobalSessions {
 
     /// Returns the expired sessions. The caller must close each of them with a txn.
     List<SessionId> expire() {
-        return tracker.expire(self.nowMillis());
+        return tracker.expire(clock.nowMillis());
     }
 
     long nextExpiryMillis() {
@@ -112,7 +118,7 @@ public final class GlobalSessions {
 
     public void closed(SessionId session) {
         tracker.remove(session);
-        if (self.settings().service().newSessions() != NewSessions.GLOBAL) {
+        if (settings.service().newSessions() != NewSessions.GLOBAL) {
             ended.add(session);
         }
     }

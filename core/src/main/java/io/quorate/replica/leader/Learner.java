@@ -6,7 +6,7 @@ import io.quorate.protocol.peer.PeerCodec;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.SnapshotPart;
 import io.quorate.replica.LinkId;
-import io.quorate.replica.state.ServerContext;
+import io.quorate.zab.quorum.Configurations;
 import org.jspecify.annotations.Nullable;
 
 /// The state that a leader or observer master keeps for one connected learner.
@@ -81,17 +81,17 @@ public final class Learner {
 
     /// Why the learner must be rejected by the server `master`, or null if it is accepted.
     @Nullable
-    public String objection(PeerMessage.LearnerInfo info, ServerContext master) {
+    public String objection(PeerMessage.LearnerInfo info, ServerId master, Configurations configurations) {
         if (isAtLeast(Stage.INTRODUCED)) {
             return "it introduced itself twice";
         }
-        if (info.server().equals(master.id())) {
+        if (info.server().equals(master)) {
             return "it has the id of this server; check its myid file";
         }
         if (info.protocolVersion() < PROTOCOL_VERSION) {
             return "it speaks a protocol older than that of ZooKeeper 3.4";
         }
-        if (info.configVersion() > master.configurations().newest().version()) {
+        if (info.configVersion() > configurations.newest().version()) {
             return "it has seen a newer configuration";
         }
         return null;

@@ -4,7 +4,10 @@ import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.replica.Effect;
 import io.quorate.replica.LinkId;
-import io.quorate.replica.state.ServerContext;
+import io.quorate.replica.Settings;
+import io.quorate.replica.state.History;
+import io.quorate.replica.state.Outbox;
+import io.quorate.replica.state.ReplicaClock;
 import io.quorate.zab.quorum.Configurations;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -16,18 +19,27 @@ import java.util.function.Supplier;
 
 /// Pings the learners, disconnects those that time out, and checks that the leader still has a quorum.
 final class LearnerSupervision {
-    private final ServerContext self;
+    private final Settings settings;
+    private final History history;
+    private final ReplicaClock clock;
+    private final Outbox outbox;
     private final Collection<Learner> learners;
     private final Supplier<Configurations> deciders;
     private final Consumer<Learner> drop;
 
     /// @param quorumConfigs supplies the configurations whose quorums are currently required
     LearnerSupervision(
-            ServerContext self,
+            Settings settings,
+            History history,
+            ReplicaClock clock,
+            Outbox outbox,
             Collection<Learner> learners,
             Supplier<Configurations> deciders,
             Consumer<Learner> drop) {
-        this.self = self;
+        this.settings = settings;
+        this.history = history;
+        this.clock = clock;
+        this.outbox = outbox;
         this.learners = learners;
         this.deciders = deciders;
         this.drop = drop;
@@ -37,7 +49,7 @@ final class LearnerSupervision {
     /// crashed follower can appear connected for a long time. A reconfiguration that needed its vote would block
     /// all commits.
     List<ServerId> followersInStep() {
-        long recently = self.nowNanos() - self.ticksNanos(1);
+        long recently = clock.nowNanos() - clock.ticksNanos(1);
         List<ServerId> servers = new ArrayList<>();
         for (Learner learner : learners) {
             ServerId server = learner.server();
@@ -51,17 +63,16 @@ final class LearnerSupervision {
 
     /// Disconnects the learners that have sent nothing, or have not acknowledged a proposal, within the timeout.
     void dropSilentLearners() {
-        long syncLimit = self.nowNanos() - self.ticksNanos(self.settings().syncLimitTicks());
-        long initLimit = self.nowNanos()
-                - self.ticksNanos(
-                        self.settings().initLimitTicks() + self.settings().syncLimitTicks());
+        long syncLimit = clock.nowNanos() - clock.ticksNanos(settings.syncLimitTicks());
+        long initLimit = clock.nowNanos() - clock.ticksNanos(settings.initLimitTicks() + settings.syncLimitTicks());
         for (Learner learner : List.copyOf(learners)) {
             boolean active = learner.isAtLeast(Learner.Stage.ACTIVE);
             if (learner.isSilentSince(active ? syncLimit : initLimit)) {
-                self.warn("Closed the link to server %s: it has been silent for too long".formatted(learner.server()));
+                outbox.warn(
+                        "Closed the link to server %s: it has been silent for too long".formatted(learner.server()));
                 drop.accept(learner);
             } else if (active && learner.lagsSince(syncLimit)) {
-                self.warn("Closed the link to server %s: it lags behind".formatted(learner.server()));
+                outbox.warn("Closed the link to server %s: it lags behind".formatted(learner.server()));
                 drop.accept(learner);
             }
         }
@@ -70,7 +81,7 @@ final class LearnerSupervision {
     /// Whether this server and its synchronized learners form a quorum.
     boolean isQuorumHeard() {
         List<ServerId> heard = new ArrayList<>();
-        heard.add(self.id());
+        heard.add(settings.self());
         for (Learner learner : learners) {
             if (learner.isAtLeast(Learner.Stage.SYNCHRONISED) && learner.server() != null) {
                 heard.add(learner.server());
@@ -82,7 +93,7 @@ final class LearnerSupervision {
     /// Pings the up-to-date learners, as only these answer every ping. Returns the ping's number for each link.
     Map<LinkId, Long> ping() {
         Map<LinkId, Long> pings = new LinkedHashMap<>();
-        PeerMessage.LeaderPing ping = new PeerMessage.LeaderPing(self.history().lastLogged());
+        PeerMessage.LeaderPing ping = new PeerMessage.LeaderPing(history.lastLogged());
         for (Learner learner : learners) {
             if (learner.isAtLeast(Learner.Stage.ACTIVE)) {
                 send(learner, ping);
@@ -94,7 +105,7 @@ final class LearnerSupervision {
 
     /// Pings the learners that are still synchronizing, so that they do not time out. They do not reply.
     void reassure() {
-        PeerMessage.LeaderPing ping = new PeerMessage.LeaderPing(self.history().lastLogged());
+        PeerMessage.LeaderPing ping = new PeerMessage.LeaderPing(history.lastLogged());
         for (Learner learner : learners) {
             if (learner.isAtLeast(Learner.Stage.SYNCHRONISING) && !learner.isAtLeast(Learner.Stage.ACTIVE)) {
                 send(learner, ping);
@@ -103,6 +114,6 @@ final class LearnerSupervision {
     }
 
     private void send(Learner learner, PeerMessage.FromLeader message) {
-        self.emit(new Effect.Send(learner.link(), message));
+        outbox.emit(new Effect.Send(learner.link(), message));
     }
 }

@@ -6,6 +6,11 @@ import io.quorate.protocol.peer.SnapshotPart;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
+import io.quorate.replica.Settings;
+import io.quorate.replica.state.History;
+import io.quorate.replica.state.Membership;
+import io.quorate.replica.state.Outbox;
+import io.quorate.replica.state.ReplicaClock;
 import io.quorate.replica.state.ServerContext;
 import io.quorate.tree.Tree;
 import io.quorate.zab.quorum.EnsembleConfig;
@@ -22,7 +27,11 @@ import org.jspecify.annotations.Nullable;
 /// sent in rounds, until the txn cache covers the rest. Only then does the learner receive new proposals, so they
 /// do not queue up behind a long transfer.
 public final class LearnerSynchronizer {
-    private final ServerContext self;
+    private final Settings settings;
+    private final History history;
+    private final Membership membership;
+    private final ReplicaClock clock;
+    private final Outbox outbox;
     private final Collection<Learner> learners;
     private final LearnerSyncThrottler turns;
     private final UnfinishedSnapshots unfinished = new UnfinishedSnapshots();
@@ -33,24 +42,28 @@ public final class LearnerSynchronizer {
     /// @param onCaughtUp called when a learner has been sent all applied txns; must send the pending txns immediately
     /// @param retry called when a learner needs a different plan, which the next call of {@link #start} chooses
     public LearnerSynchronizer(
-            ServerContext self,
+            ServerContext context,
             Collection<Learner> learners,
             Consumer<Learner> brought,
             Consumer<Learner> again,
             Consumer<Learner> drop) {
-        this.self = self;
+        settings = context.settings();
+        history = context.history();
+        membership = context.membership();
+        clock = context.clock();
+        outbox = context.outbox();
         this.learners = learners;
         this.brought = brought;
         this.again = again;
         this.drop = drop;
-        turns = new LearnerSyncThrottler(self.settings().peers().syncs(), learners);
+        turns = new LearnerSyncThrottler(settings.peers().syncs(), learners);
     }
 
     /// Starts to synchronize the learner.
     ///
     /// @return false if the learner is throttled; nothing has been sent in that case
     public boolean begin(Learner learner) {
-        SyncPlan plan = turns.plan(learner, self.history());
+        SyncPlan plan = turns.plan(learner, history);
         if (!turns.admits(learner, plan)) {
             return false;
         }
@@ -59,7 +72,7 @@ public final class LearnerSynchronizer {
     }
 
     private void carryOut(Learner learner, SyncPlan plan) {
-        Tree tree = self.history().tree();
+        Tree tree = history.tree();
         Zxid last = tree.zxid();
         switch (plan) {
             case SyncPlan.Diff(Zxid upTo, var missing) -> {
@@ -75,8 +88,8 @@ public final class LearnerSynchronizer {
                 bring(learner, last);
             }
             case SyncPlan.Survey() -> {
-                learner.reading(Learner.Stage.SURVEYED, learner.lastZxid(), self.nowNanos());
-                self.emit(new Effect.SurveyLog(
+                learner.reading(Learner.Stage.SURVEYED, learner.lastZxid(), clock.nowNanos());
+                outbox.emit(new Effect.SurveyLog(
                         learner.link(), learner.lastZxid(), last, turns.mostLogBytes(learner, tree)));
             }
             case SyncPlan.Replay(Zxid from, boolean cuts) -> {
@@ -109,10 +122,10 @@ public final class LearnerSynchronizer {
 
     private void sendSnapshot(Learner learner, Tree tree, SnapshotPart held) {
         send(learner, new PeerMessage.Snap(tree.zxid(), held));
-        self.emit(new Effect.SendSnapshot(learner.link(), tree, held));
+        outbox.emit(new Effect.SendSnapshot(learner.link(), tree, held));
         learner.sendingSnapshot();
         if (!learner.isZooKeepers()) {
-            unfinished.add(learner, tree, self.nowNanos());
+            unfinished.add(learner, tree, clock.nowNanos());
         }
     }
 
@@ -124,11 +137,11 @@ public final class LearnerSynchronizer {
     /// The tree to send. It contains the last proposed configuration, even if that is not active yet, because the
     /// learner would also know this configuration if it had received the reconfig txn.
     private Tree wholeState() {
-        Tree tree = self.history().tree();
-        EnsembleConfig newest = self.configurations().newest();
+        Tree tree = history.tree();
+        EnsembleConfig newest = membership.configurations().newest();
         Zxid proposed = new Zxid(newest.version());
-        return self.configurations().isChanging() && !proposed.isEpochStart() && proposed.isAtMost(tree.zxid())
-                ? tree.withConfig(newest.text(), newest.version(), self.wallMillis())
+        return membership.configurations().isChanging() && !proposed.isEpochStart() && proposed.isAtMost(tree.zxid())
+                ? tree.withConfig(newest.text(), newest.version(), clock.wallMillis())
                 : tree;
     }
 
@@ -143,7 +156,7 @@ public final class LearnerSynchronizer {
     public void sendNewLeader(Learner learner, long epoch, EnsembleConfig config) {
         send(learner, new PeerMessage.NewLeader(Zxid.startOf(epoch), config.text()));
         if (learner.server() != null) {
-            self.emit(new Effect.Synchronised(learner.server(), learner.how(), learner.base()));
+            outbox.emit(new Effect.Synchronised(learner.server(), learner.how(), learner.base()));
         }
     }
 
@@ -163,7 +176,7 @@ public final class LearnerSynchronizer {
             when catchesUp -> {
                 // The learner will reconnect, with some or none of the txns that it was sent.
                 turns.unproven(learner, learner.base());
-                self.warn("Closed the link to server %s, which was being sent what it missed: %s"
+                outbox.warn("Closed the link to server %s, which was being sent what it missed: %s"
                         .formatted(learner.server(), why));
                 drop.accept(learner);
             }
@@ -193,15 +206,15 @@ public final class LearnerSynchronizer {
     /// A learner waits `initLimit` for the first packet. If the log search takes more than half of that, the
     /// learner gets a snapshot. A backup waits without limit and is pinged in the meantime.
     public void timePassed() {
-        unfinished.expire(learners, self.nowNanos());
-        long late = self.nowNanos() - self.ticksNanos(self.settings().initLimitTicks()) / 2;
+        unfinished.expire(learners, clock.nowNanos());
+        long late = clock.nowNanos() - clock.ticksNanos(settings.initLimitTicks()) / 2;
         for (Learner learner : List.copyOf(learners)) {
             if (learner.stage() != Learner.Stage.SURVEYED || !learner.isSilentSince(late)) {
                 continue;
             }
             if (learner.isBackup()) {
-                learner.moved(self.nowNanos());
-                send(learner, new PeerMessage.LeaderPing(self.history().lastLogged()));
+                learner.moved(clock.nowNanos());
+                send(learner, new PeerMessage.LeaderPing(history.lastLogged()));
             } else {
                 lookElsewhere(learner, "the log files took too long to read");
             }
@@ -209,15 +222,15 @@ public final class LearnerSynchronizer {
     }
 
     private void sendLog(Learner learner, Zxid from, Zxid upTo) {
-        learner.reading(Learner.Stage.CATCHING_UP, upTo, self.nowNanos());
-        self.emit(new Effect.SendLog(learner.link(), from, upTo));
+        learner.reading(Learner.Stage.CATCHING_UP, upTo, clock.nowNanos());
+        outbox.emit(new Effect.SendLog(learner.link(), from, upTo));
     }
 
     /// Sends the txns after `sent`: from the cache, which ends the synchronization, or in another round from the log.
     private void sendAfter(Learner learner, Zxid sent) {
-        Zxid last = self.history().tree().zxid();
+        Zxid last = history.tree().zxid();
         if (remembersAllAfter(sent)) {
-            sendCommitted(learner, self.history().recent().after(sent));
+            sendCommitted(learner, history.recent().after(sent));
             bring(learner, last);
         } else {
             sendLog(learner, sent, last);
@@ -225,12 +238,12 @@ public final class LearnerSynchronizer {
     }
 
     private boolean remembersAllAfter(Zxid sent) {
-        RecentTxns recent = self.history().recent();
-        Zxid last = self.history().tree().zxid();
+        RecentTxns recent = history.recent();
+        Zxid last = history.tree().zxid();
         return sent.equals(last) || (!recent.isEmpty() && recent.first().isAtMost(sent));
     }
 
     private void send(Learner learner, PeerMessage.FromLeader message) {
-        self.emit(new Effect.Send(learner.link(), message));
+        outbox.emit(new Effect.Send(learner.link(), message));
     }
 }

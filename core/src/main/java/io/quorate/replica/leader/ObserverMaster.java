@@ -13,6 +13,10 @@ import io.quorate.replica.Settings;
 import io.quorate.replica.Status;
 import io.quorate.replica.clients.RequestPipeline;
 import io.quorate.replica.learner.RequestForwarding;
+import io.quorate.replica.state.History;
+import io.quorate.replica.state.Membership;
+import io.quorate.replica.state.Outbox;
+import io.quorate.replica.state.ReplicaClock;
 import io.quorate.replica.state.ServerContext;
 import java.util.HashMap;
 import java.util.List;
@@ -25,7 +29,11 @@ import java.util.TreeMap;
 /// Observers are sent a txn when it is applied on this server. A new observer is synchronized to the applied
 /// state, so there is no gap between its synchronization and the txns that follow.
 public final class ObserverMaster {
-    private final ServerContext self;
+    private final Settings settings;
+    private final History history;
+    private final Membership membership;
+    private final ReplicaClock clock;
+    private final Outbox outbox;
     private final RequestPipeline pipeline;
     private final RequestForwarding leader;
     private final Map<LinkId, Learner> observers = new TreeMap<>((a, b) -> Long.compare(a.value(), b.value()));
@@ -37,12 +45,16 @@ public final class ObserverMaster {
     private long epoch;
     private long pingAtNanos = Long.MAX_VALUE;
 
-    public ObserverMaster(ServerContext self, RequestPipeline pipeline, RequestForwarding leader) {
-        this.self = self;
+    public ObserverMaster(ServerContext context, RequestPipeline pipeline, RequestForwarding leader) {
+        settings = context.settings();
+        history = context.history();
+        membership = context.membership();
+        clock = context.clock();
+        outbox = context.outbox();
         this.pipeline = pipeline;
         this.leader = leader;
         synchronizer = new LearnerSynchronizer(
-                self,
+                context,
                 observers.values(),
                 this::join,
                 observer -> {
@@ -54,8 +66,8 @@ public final class ObserverMaster {
     /// Starts accepting observers. This server is synchronized with the leader of `epoch`.
     public void open(long epoch) {
         this.epoch = epoch;
-        pingAtNanos = self.nowNanos();
-        self.emit(new Effect.AcceptObservers(true));
+        pingAtNanos = clock.nowNanos();
+        outbox.emit(new Effect.AcceptObservers(true));
     }
 
     private boolean isOpen() {
@@ -64,9 +76,9 @@ public final class ObserverMaster {
 
     public void close() {
         if (isOpen()) {
-            observers.keySet().forEach(link -> self.emit(new Effect.DropLink(link)));
+            observers.keySet().forEach(link -> outbox.emit(new Effect.DropLink(link)));
             observers.clear();
-            self.emit(new Effect.AcceptObservers(false));
+            outbox.emit(new Effect.AcceptObservers(false));
             pingAtNanos = Long.MAX_VALUE;
         }
     }
@@ -75,7 +87,7 @@ public final class ObserverMaster {
 
     public void arrived(LinkId link) {
         if (isOpen()) {
-            observers.put(link, new Learner(link, self.nowNanos()));
+            observers.put(link, new Learner(link, clock.nowNanos()));
         }
     }
 
@@ -86,7 +98,7 @@ public final class ObserverMaster {
     public void moved(LinkId link) {
         Learner observer = observers.get(link);
         if (observer != null) {
-            observer.moved(self.nowNanos());
+            observer.moved(clock.nowNanos());
         }
     }
 
@@ -95,30 +107,30 @@ public final class ObserverMaster {
         if (observer == null) {
             return;
         }
-        observer.heard(self.nowNanos());
+        observer.heard(clock.nowNanos());
         switch (message) {
             case PeerMessage.LearnerInfo info -> introduced(observer, info);
             case PeerMessage.AckEpoch ack -> promised(observer, ack);
             case PeerMessage.Ack(Zxid zxid) -> acknowledged(observer, zxid);
             case PeerMessage.OfSessions ignored
             when !observer.isAtLeast(Learner.Stage.ACTIVE) ->
-                self.warn("Observer %s spoke of sessions before it was in step; it is ignored"
+                outbox.warn("Observer %s spoke of sessions before it was in step; it is ignored"
                         .formatted(observer.server()));
             case PeerMessage.LearnerPing(Zxid ignored, var touched) -> touched.forEach(leader::touch);
             case PeerMessage.Revalidate asked -> leader.revalidate(link, asked);
             case PeerMessage.Forward asked -> leader.forward(link, asked);
             case PeerMessage.Unrecognised(int type) ->
-                self.warn("Observer %s sent a packet of the unknown type %d; it is ignored"
+                outbox.warn("Observer %s sent a packet of the unknown type %d; it is ignored"
                         .formatted(observer.server(), type));
         }
     }
 
     private void introduced(Learner observer, PeerMessage.LearnerInfo info) {
         String objection = info.observer()
-                ? observer.objection(info, self)
+                ? observer.objection(info, settings.self(), membership.configurations())
                 : "it wants to follow, and only the leader is followed";
         if (objection != null) {
-            self.warn("Turned away server %s: %s".formatted(info.server(), objection));
+            outbox.warn("Turned away server %s: %s".formatted(info.server(), objection));
             drop(observer);
             return;
         }
@@ -135,13 +147,13 @@ public final class ObserverMaster {
         if (observer.stage() == Learner.Stage.INVITED) {
             observer.promised(ack);
         } else {
-            self.warn("Observer %s promised an epoch that it was not asked for".formatted(observer.server()));
+            outbox.warn("Observer %s promised an epoch that it was not asked for".formatted(observer.server()));
             drop(observer);
         }
     }
 
     private void join(Learner observer) {
-        synchronizer.sendNewLeader(observer, epoch, self.config());
+        synchronizer.sendNewLeader(observer, epoch, membership.config());
     }
 
     public void read(Event.OfLog event) {
@@ -154,7 +166,7 @@ public final class ObserverMaster {
         Zxid theirs = observer.lastZxid();
         return theirs.epoch() == epoch
                 && !theirs.isEpochStart()
-                && theirs.isAfter(self.history().tree().zxid());
+                && theirs.isAfter(history.tree().zxid());
     }
 
     /// UPTODATE is sent immediately: a quorum had the history before this server started to accept observers.
@@ -228,26 +240,25 @@ public final class ObserverMaster {
 
     private void answer(LinkId asker, PeerMessage.FromLeader answer) {
         if (observers.containsKey(asker)) {
-            self.emit(new Effect.Send(asker, answer));
+            outbox.emit(new Effect.Send(asker, answer));
         }
     }
 
     // ---- time
 
     public void timePassed() {
-        long now = self.nowNanos();
+        long now = clock.nowNanos();
         if (now < pingAtNanos) {
             return;
         }
         // After a pause of this process, packets may be waiting unread, so no observer is timed out.
-        boolean wasAsleep = now >= pingAtNanos + self.ticksNanos(1);
-        pingAtNanos = now + self.ticksNanos(1) / 2;
+        boolean wasAsleep = now >= pingAtNanos + clock.ticksNanos(1);
+        pingAtNanos = now + clock.ticksNanos(1) / 2;
         synchronizer.timePassed();
         if (!wasAsleep) {
             dropSilent();
         }
-        PeerMessage.LeaderPing ping =
-                new PeerMessage.LeaderPing(self.history().tree().zxid());
+        PeerMessage.LeaderPing ping = new PeerMessage.LeaderPing(history.tree().zxid());
         for (Learner observer : observers.values()) {
             if (observer.isAtLeast(Learner.Stage.SYNCHRONISING)) {
                 send(observer, ping);
@@ -256,12 +267,11 @@ public final class ObserverMaster {
     }
 
     private void dropSilent() {
-        Settings settings = self.settings();
-        long inStep = self.nowNanos() - self.ticksNanos(settings.syncLimitTicks());
-        long joining = inStep - self.ticksNanos(settings.initLimitTicks());
+        long inStep = clock.nowNanos() - clock.ticksNanos(settings.syncLimitTicks());
+        long joining = inStep - clock.ticksNanos(settings.initLimitTicks());
         for (Learner observer : List.copyOf(observers.values())) {
             if (observer.isSilentSince(observer.isAtLeast(Learner.Stage.ACTIVE) ? inStep : joining)) {
-                self.warn(
+                outbox.warn(
                         "Closed the link to observer %s: it has been silent for too long".formatted(observer.server()));
                 drop(observer);
             }
@@ -273,7 +283,7 @@ public final class ObserverMaster {
     }
 
     private void drop(Learner observer) {
-        self.emit(new Effect.DropLink(observer.link()));
+        outbox.emit(new Effect.DropLink(observer.link()));
         observers.remove(observer.link());
     }
 
@@ -289,6 +299,6 @@ public final class ObserverMaster {
     }
 
     private void send(Learner observer, PeerMessage.FromLeader message) {
-        self.emit(new Effect.Send(observer.link(), message));
+        outbox.emit(new Effect.Send(observer.link(), message));
     }
 }

@@ -7,7 +7,11 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.replica.Effect;
+import io.quorate.replica.state.History;
 import io.quorate.replica.state.Membership;
+import io.quorate.replica.state.Oracle;
+import io.quorate.replica.state.Outbox;
+import io.quorate.replica.state.ReplicaClock;
 import io.quorate.replica.state.ServerContext;
 import io.quorate.tree.Applied;
 import io.quorate.zab.broadcast.Acks;
@@ -21,7 +25,12 @@ import org.jspecify.annotations.Nullable;
 /// Sends the leader's proposals, counts their acknowledgements and commits them. A reconfiguration is committed
 /// in the same way, and may designate another leader.
 public final class OutstandingProposals {
-    private final ServerContext self;
+    private final ServerId self;
+    private final History history;
+    private final Membership membership;
+    private final Oracle oracle;
+    private final ReplicaClock clock;
+    private final Outbox outbox;
     private final Collection<Learner> learners;
     private final Acks acks = new Acks();
 
@@ -37,8 +46,13 @@ public final class OutstandingProposals {
     private @Nullable ServerId successor;
     private boolean closed;
 
-    public OutstandingProposals(ServerContext self, Collection<Learner> learners) {
-        this.self = self;
+    public OutstandingProposals(ServerContext context, Collection<Learner> learners) {
+        self = context.settings().self();
+        history = context.history();
+        membership = context.membership();
+        oracle = context.oracle();
+        clock = context.clock();
+        outbox = context.outbox();
         this.learners = learners;
     }
 
@@ -54,7 +68,7 @@ public final class OutstandingProposals {
 
     /// Counts this server's durable log as its acknowledgement.
     public void flushed() {
-        acks.acknowledged(self.id(), self.history().durable());
+        acks.acknowledged(self, history.durable());
     }
 
     Zxid committed() {
@@ -80,7 +94,7 @@ public final class OutstandingProposals {
             proposeConfig(txn);
         }
         outstanding.add(txn);
-        self.history().append(txn, applied, self.effects());
+        history.append(txn, applied);
         PeerMessage.Proposal proposal = new PeerMessage.Proposal(txn);
         for (Learner learner : learners) {
             if (learner.isAtLeast(Learner.Stage.SYNCHRONISING) && !learner.isObserver()) {
@@ -92,7 +106,7 @@ public final class OutstandingProposals {
     private void sendProposal(Learner learner, PeerMessage.Proposal proposal) {
         send(learner, proposal);
         if (!learner.isObserver()) {
-            learner.proposed(proposal.txn().zxid(), self.nowNanos());
+            learner.proposed(proposal.txn().zxid(), clock.nowNanos());
         }
     }
 
@@ -100,7 +114,7 @@ public final class OutstandingProposals {
 
     /// Sends the learner the txns that it lacks and that are logged but not yet applied here. Some may be committed.
     public void sendPending(Learner learner) {
-        for (LoggedTxn txn : self.history().pending()) {
+        for (LoggedTxn txn : history.pending()) {
             boolean isCommitted = txn.zxid().isAtMost(committed);
             if (txn.zxid().isAtMost(learner.base()) || (learner.isObserver() && !isCommitted)) {
                 continue;
@@ -146,15 +160,15 @@ public final class OutstandingProposals {
 
     /// The configurations whose quorums are required now. The oracle never overrides a synchronized voter.
     public Configurations deciders() {
-        return self.oracle().isAsked()
-                ? self.oracle().deciders(learners.stream().anyMatch(this::votes))
-                : self.configurations();
+        return oracle.isAsked()
+                ? oracle.deciders(learners.stream().anyMatch(this::votes))
+                : membership.configurations();
     }
 
     private boolean votes(Learner learner) {
         return learner.isAtLeast(Learner.Stage.SYNCHRONISED)
                 && learner.server() != null
-                && self.config().isVoter(learner.server());
+                && membership.config().isVoter(learner.server());
     }
 
     /// The highest zxid that may be committed.
@@ -163,7 +177,7 @@ public final class OutstandingProposals {
         if (change.equals(Zxid.UNKNOWN) || change.isAfter(held)) {
             return held;
         }
-        Zxid both = acks.heldByQuorum(self.configurations().lastSeen());
+        Zxid both = acks.heldByQuorum(membership.configurations().lastSeen());
         // Txns proposed before the reconfiguration need only the old quorum.
         return both.isAfter(held) ? held : Zxid.max(both, new Zxid(change.value() - 1));
     }
@@ -186,23 +200,22 @@ public final class OutstandingProposals {
     private void proposeConfig(LoggedTxn reconfiguration) {
         change = reconfiguration.zxid();
         EnsembleConfig config = Membership.proposedBy(reconfiguration);
-        self.membership()
-                .propose(Invariant.present(config, "a reconfiguration without a configuration: %s", reconfiguration));
+        membership.propose(Invariant.present(config, "a reconfiguration without a configuration: %s", reconfiguration));
     }
 
     /// Activates the new configuration and sends the commit to the learners. If another server is to lead, this
     /// is the last txn that this leader commits.
     private void commitChange(LoggedTxn reconfiguration) {
         change = Zxid.UNKNOWN;
-        EnsembleConfig before = self.config();
-        EnsembleConfig after = self.configurations().lastSeen();
-        ServerId leader = Reconfiguration.leader(self.id(), before, after, acks);
+        EnsembleConfig before = membership.config();
+        EnsembleConfig after = membership.configurations().lastSeen();
+        ServerId leader = Reconfiguration.leader(self, before, after, acks);
         tellCommitted(
                 reconfiguration,
                 new PeerMessage.CommitAndActivate(reconfiguration.zxid(), leader),
                 new PeerMessage.InformAndActivate(reconfiguration, leader));
-        self.membership().activate(after);
-        if (!leader.equals(self.id())) {
+        membership.activate(after);
+        if (!leader.equals(self)) {
             successor = leader;
         }
     }
@@ -221,10 +234,10 @@ public final class OutstandingProposals {
     /// The leader that a committed reconfiguration has designated, once its txn is applied here; otherwise null.
     @Nullable
     public ServerId successor() {
-        return successor != null && committed.isAtMost(self.history().tree().zxid()) ? successor : null;
+        return successor != null && committed.isAtMost(history.tree().zxid()) ? successor : null;
     }
 
     private void send(Learner learner, PeerMessage.FromLeader message) {
-        self.emit(new Effect.Send(learner.link(), message));
+        outbox.emit(new Effect.Send(learner.link(), message));
     }
 }

@@ -8,7 +8,10 @@ import io.quorate.operation.Reconfigure;
 import io.quorate.operation.WriteContext;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.txn.Txn;
-import io.quorate.replica.state.ServerContext;
+import io.quorate.replica.Settings;
+import io.quorate.replica.state.Membership;
+import io.quorate.replica.state.Outbox;
+import io.quorate.replica.state.PeerTxnLimits;
 import io.quorate.zab.broadcast.Acks;
 import io.quorate.zab.quorum.Configurations;
 import io.quorate.zab.quorum.EnsembleConfig;
@@ -28,14 +31,26 @@ final class Reconfiguration {
     /// With `standaloneEnabled`, a single remaining voter would run standalone, without elections.
     private static final int FEWEST_WHERE_ALONE_IS_STANDALONE = 2;
 
-    private final ServerContext self;
+    private final Settings settings;
+    private final Membership membership;
+    private final PeerTxnLimits peerTxnLimits;
+    private final Outbox outbox;
     private final Zxid zxid;
     private final Collection<ServerId> synced;
 
     /// @param zxid the txn's zxid, which becomes the version of the new configuration
     /// @param synced the synchronized followers
-    Reconfiguration(ServerContext self, Zxid zxid, Collection<ServerId> synced) {
-        this.self = self;
+    Reconfiguration(
+            Settings settings,
+            Membership membership,
+            PeerTxnLimits peerTxnLimits,
+            Outbox outbox,
+            Zxid zxid,
+            Collection<ServerId> synced) {
+        this.settings = settings;
+        this.membership = membership;
+        this.peerTxnLimits = peerTxnLimits;
+        this.outbox = outbox;
         this.zxid = zxid;
         this.synced = synced;
     }
@@ -50,10 +65,10 @@ final class Reconfiguration {
             wanted = wanted(asked).withVersion(zxid.value());
             checkReaders(wanted);
         } catch (MalformedConfigException e) {
-            self.warn("A reconfiguration was refused: " + e.getMessage());
+            outbox.warn("A reconfiguration was refused: " + e.getMessage());
             return new Txn.Failed(ErrorCode.BAD_ARGUMENTS);
         } catch (Refused e) {
-            self.warn("A reconfiguration was refused: " + e.getMessage());
+            outbox.warn("A reconfiguration was refused: " + e.getMessage());
             return new Txn.Failed(e.error());
         }
         return hasQuorum(wanted)
@@ -62,11 +77,11 @@ final class Reconfiguration {
     }
 
     private ErrorCode untimely(Request.Reconfig asked) {
-        Configurations configurations = self.configurations();
-        if (!self.settings().membership().reconfigurable()) {
+        Configurations configurations = membership.configurations();
+        if (!settings.membership().reconfigurable()) {
             return ErrorCode.RECONFIG_DISABLED;
         }
-        if (self.settings().standalone()) {
+        if (settings.standalone()) {
             return ErrorCode.UNIMPLEMENTED;
         }
         if (configurations.isChanging()) {
@@ -78,10 +93,10 @@ final class Reconfiguration {
     }
 
     private EnsembleConfig wanted(Request.Reconfig asked) throws MalformedConfigException, Refused {
-        boolean aloneIsStandalone = self.settings().membership().aloneIsStandalone();
+        boolean aloneIsStandalone = settings.membership().aloneIsStandalone();
         EnsembleConfig wanted = asked.newMembers() != null
                 ? MembershipChange.whole(asked.newMembers(), aloneIsStandalone)
-                : MembershipChange.of(self.config(), asked.joining(), asked.leaving());
+                : MembershipChange.of(membership.config(), asked.joining(), asked.leaving());
         int fewest = aloneIsStandalone ? FEWEST_WHERE_ALONE_IS_STANDALONE : 1;
         if (wanted.voters() < fewest) {
             throw new Refused(
@@ -95,7 +110,7 @@ final class Reconfiguration {
     /// Without `multiAddress.enabled`, ZooKeeper cannot parse several addresses for a server and would fail to start.
     private void checkAddresses(EnsembleConfig wanted) throws Refused {
         for (Member member : wanted.members().values()) {
-            if (member.addresses().size() > 1 && !self.settings().membership().severalAddresses()) {
+            if (member.addresses().size() > 1 && !settings.membership().severalAddresses()) {
                 throw new Refused(
                         ErrorCode.BAD_ARGUMENTS,
                         "it gives server %s %d addresses, which needs multiAddress.enabled=true on all servers"
@@ -107,9 +122,9 @@ final class Reconfiguration {
     /// ZooKeeper before 3.10 cannot parse a secure client port in a server line and would never find a leader
     /// again. If the active configuration already has such a port, the ensemble has no such servers.
     private void checkReaders(EnsembleConfig wanted) throws Refused {
-        Configurations configurations = self.configurations();
+        Configurations configurations = membership.configurations();
         Member secure = secure(wanted);
-        ServerId old = self.election().peerTxnLimits().silent(configurations.propose(wanted));
+        ServerId old = peerTxnLimits.silent(configurations.propose(wanted));
         if (secure != null && old != null && secure(configurations.current()) == null) {
             throw new Refused(
                     ErrorCode.BAD_ARGUMENTS,
@@ -128,7 +143,7 @@ final class Reconfiguration {
 
     private boolean hasQuorum(EnsembleConfig wanted) {
         List<ServerId> here = new ArrayList<>(synced);
-        here.add(self.id());
+        here.add(settings.self());
         return wanted.isQuorum(here);
     }
 

@@ -4,7 +4,10 @@ import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnHeader;
-import io.quorate.replica.state.ServerContext;
+import io.quorate.replica.Settings;
+import io.quorate.replica.state.History;
+import io.quorate.replica.state.Membership;
+import io.quorate.replica.state.ReplicaClock;
 import io.quorate.tree.OrderedMap;
 import io.quorate.tree.Tree;
 import io.quorate.tree.Znode;
@@ -25,10 +28,10 @@ import java.util.Map;
 public final class Restoration {
     private Restoration() {}
 
-    public static Tree of(Tree sent, ServerContext self) {
-        Tree present = self.history().preparedTree();
-        Zxid last = self.history().lastLogged();
-        boolean alone = self.settings().standalone();
+    public static Tree of(Tree sent, Settings settings, History history, Membership membership, ReplicaClock clock) {
+        Tree present = history.preparedTree();
+        Zxid last = history.lastLogged();
+        boolean alone = settings.standalone();
         Tree tree = alone && sent.zxid().isAfter(last) ? sent : sent.as(last.next());
         for (Map.Entry<SessionId, Integer> living : present.sessions().entries()) {
             SessionId session = living.getKey();
@@ -37,14 +40,14 @@ public final class Restoration {
             boolean isThere = sent.sessions().containsKey(session);
             if (goesOn != isThere) {
                 Txn txn = goesOn ? new Txn.CreateSession(living.getValue()) : new Txn.CloseSession(List.of());
-                TxnHeader header = new TxnHeader(session, 0, tree.zxid().next(), self.wallMillis());
+                TxnHeader header = new TxnHeader(session, 0, tree.zxid().next(), clock.wallMillis());
                 tree = tree.apply(header, txn).tree();
             }
         }
         // Keep this ensemble's configuration, not the one in the snapshot.
         return alone
                 ? tree
-                : tree.withConfig(self.membership().configText(), self.config().version(), self.wallMillis());
+                : tree.withConfig(membership.configText(), membership.config().version(), clock.wallMillis());
     }
 
     /// The paths of a session's ephemeral znodes, each with its mzxid.

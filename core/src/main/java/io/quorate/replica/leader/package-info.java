@@ -1,7 +1,8 @@
-/// What a leader does for its learners and with them: propose, count acknowledgements, commit, bring learners
-/// into step, keep sessions, confirm syncs. A follower that serves observers does part of it, too.
+/// The parts of a leader: they synchronize learners, propose and commit txns, track sessions and confirm syncs.
+/// An observer master uses some of them too.
 ///
-/// The phases before an epoch is established are in {@link io.quorate.replica.roles.Leading}.
+/// `roles.Leading` runs the phases before the epoch is established. The package `learner` describes the
+/// synchronization step by step.
 @NullMarked
 package io.quorate.replica.leader;
 

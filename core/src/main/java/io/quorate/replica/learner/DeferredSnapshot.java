@@ -1,18 +1,25 @@
 package io.quorate.replica.learner;
 
-import io.quorate.replica.state.ServerContext;
+import io.quorate.replica.Settings;
+import io.quorate.replica.state.Membership;
+import io.quorate.replica.state.ReplicaClock;
 
 /// Lets a follower that needs a snapshot first join a new epoch that has no quorum without it. Until it requests
 /// the snapshot, it logs and acknowledges proposals as usual, but serves no clients.
 public final class DeferredSnapshot {
-    private final ServerContext self;
+    private final Settings settings;
+    private final Membership membership;
+    private final ReplicaClock clock;
     private final boolean helps;
     private long asksAtNanos = Long.MAX_VALUE;
     private boolean passedOver;
 
-    public DeferredSnapshot(ServerContext self) {
-        this.self = self;
-        helps = self.needsSnapshot() && self.isMissed() && !self.isObserver();
+    /// @param helps whether this server defers its snapshot
+    public DeferredSnapshot(Settings settings, Membership membership, ReplicaClock clock, boolean helps) {
+        this.settings = settings;
+        this.membership = membership;
+        this.clock = clock;
+        this.helps = helps;
     }
 
     public boolean helps() {
@@ -23,8 +30,8 @@ public final class DeferredSnapshot {
     /// leader sends a snapshot.
     ///
     /// @param counts whether this ACKEPOCH would count towards the leader's quorum
-    public boolean showsHistory(boolean counts) {
-        boolean shows = !self.needsSnapshot() || (helps && counts);
+    public boolean showsHistory(boolean needsSnapshot, boolean counts) {
+        boolean shows = !needsSnapshot || (helps && counts);
         passedOver |= counts && !shows;
         return shows;
     }
@@ -36,15 +43,15 @@ public final class DeferredSnapshot {
 
     /// Schedules the snapshot request, as the epoch is now established.
     public void hasHelped() {
-        asksAtNanos = self.nowNanos() + turnNanos();
+        asksAtNanos = clock.nowNanos() + turnNanos();
     }
 
     /// Voters request their snapshots in id order, `initLimit` apart, so that the leader keeps its quorum.
     private long turnNanos() {
-        long before = self.config().members().keySet().stream()
-                .filter(server -> self.config().isVoter(server) && server.compareTo(self.id()) < 0)
+        long before = membership.config().members().keySet().stream()
+                .filter(server -> membership.config().isVoter(server) && server.compareTo(settings.self()) < 0)
                 .count();
-        return self.ticksNanos(1) + before * self.ticksNanos(self.settings().initLimitTicks());
+        return clock.ticksNanos(1) + before * clock.ticksNanos(settings.initLimitTicks());
     }
 
     /// When to reconnect and request the snapshot.

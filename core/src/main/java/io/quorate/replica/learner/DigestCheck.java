@@ -2,18 +2,21 @@ package io.quorate.replica.learner;
 
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.TxnDigest;
-import io.quorate.replica.state.ServerContext;
+import io.quorate.replica.state.History;
+import io.quorate.replica.state.Outbox;
 import io.quorate.tree.Tree;
 
 /// Compares this server's tree with the digests in the leader's txns. A fuzzy snapshot from ZooKeeper may include
 /// effects of later txns, so after a snapshot, mismatches are ignored until the first match.
 public final class DigestCheck {
-    private final ServerContext self;
+    private final History history;
+    private final Outbox outbox;
     private boolean trusted = true;
     private boolean warned;
 
-    public DigestCheck(ServerContext self) {
-        this.self = self;
+    public DigestCheck(History history, Outbox outbox) {
+        this.history = history;
+        this.outbox = outbox;
     }
 
     public void distrust() {
@@ -30,10 +33,10 @@ public final class DigestCheck {
         boolean same = expected.equals(tree.digest());
         if (same && !trusted) {
             trusted = true;
-            self.history().forgetDigests();
+            history.forgetDigests();
         } else if (!trusted && !warned) {
             warned = true;
-            self.warn("The tree's digest after txn %s is not the leader's yet: the snapshot it sent was being changed"
+            outbox.warn("The tree's digest after txn %s is not the leader's yet: the snapshot it sent was being changed"
                     .formatted(txn.zxid()));
         }
         return same || !trusted;

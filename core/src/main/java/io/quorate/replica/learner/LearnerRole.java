@@ -4,7 +4,7 @@ import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.replica.Effect;
 import io.quorate.replica.LinkId;
-import io.quorate.replica.state.ServerContext;
+import io.quorate.replica.state.Membership;
 import io.quorate.zab.quorum.EnsembleConfig;
 import io.quorate.zab.quorum.Member;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 /// Whether a learner is a follower or an observer, and which server it follows. If a new configuration changes
 /// either, the learner must reconnect.
 public final class LearnerRole {
-    private final ServerContext self;
+    private final ServerId self;
+    private final Membership membership;
     private final ServerId leader;
 
     /// The server to connect to: the leader or an observer master.
@@ -23,11 +24,12 @@ public final class LearnerRole {
     /// The configuration from NEWLEADER, which becomes active with UPTODATE.
     private @Nullable EnsembleConfig announced;
 
-    public LearnerRole(ServerContext self, ServerId leader) {
+    public LearnerRole(ServerId self, Membership membership, ServerId leader, ServerId master) {
         this.self = self;
+        this.membership = membership;
         this.leader = leader;
-        master = self.nextMaster(leader);
-        observes = self.isObserver();
+        this.master = master;
+        observes = membership.isObserver();
     }
 
     public boolean observes() {
@@ -51,9 +53,9 @@ public final class LearnerRole {
     }
 
     public void announce(String config) {
-        announced = self.membership().parsed(config);
+        announced = membership.parsed(config);
         if (announced != null) {
-            self.membership().adopt(announced);
+            membership.adopt(announced);
         }
     }
 
@@ -61,10 +63,10 @@ public final class LearnerRole {
     ///
     /// @return whether the learner must reconnect
     public boolean changesWithAnnounced(long epoch, Zxid committed) {
-        EnsembleConfig before = self.config();
+        EnsembleConfig before = membership.config();
         return announced != null
                 && isCommitted(announced, epoch, committed)
-                && self.membership().activate(announced)
+                && membership.activate(announced)
                 && isAnother(before, announced);
     }
 
@@ -79,7 +81,7 @@ public final class LearnerRole {
         Member was = before.member(master);
         Member is = after.member(master);
         boolean ledOn = was != null && is != null && after.isVoter(master) && was.leadsWhere(is);
-        return after.isObserver(self.id()) != observes || !ledOn;
+        return after.isObserver(self) != observes || !ledOn;
     }
 
     /// Activates the configuration that the txn `zxid` proposed.
@@ -87,9 +89,9 @@ public final class LearnerRole {
     /// @param designated the leader of the new configuration
     /// @return whether the learner must reconnect
     public boolean changesWith(Zxid zxid, ServerId designated) {
-        EnsembleConfig proposed = self.configurations().lastSeen();
+        EnsembleConfig proposed = membership.configurations().lastSeen();
         return proposed.version() == zxid.value()
-                && self.membership().activate(proposed)
-                && (self.isObserver() != observes || (knowsLeader() && !designated.equals(leader)));
+                && membership.activate(proposed)
+                && (membership.isObserver() != observes || (knowsLeader() && !designated.equals(leader)));
     }
 }

@@ -4,8 +4,8 @@ import io.quorate.model.Sentence;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.txn.LoggedTxn;
+import io.quorate.replica.state.History;
 import io.quorate.replica.state.Membership;
-import io.quorate.replica.state.ServerContext;
 import io.quorate.zab.quorum.EnsembleConfig;
 import java.util.ArrayDeque;
 import java.util.function.Consumer;
@@ -15,7 +15,8 @@ import java.util.function.Consumer;
 /// Each txn must directly follow the previous one, and only proposed txns may be committed. A violation means
 /// that the histories differ, which only a snapshot can repair.
 public final class ReceivedProposals {
-    private final ServerContext self;
+    private final History history;
+    private final Membership membership;
     private final Consumer<Sentence> misfit;
 
     /// Each proposal needs its own ACK, because the ACK of NEWLEADER covers only the txns committed before it.
@@ -25,8 +26,9 @@ public final class ReceivedProposals {
     private int received;
 
     /// @param onMismatch called with the reason if a packet does not fit this server's history
-    public ReceivedProposals(ServerContext self, Consumer<Sentence> misfit) {
-        this.self = self;
+    public ReceivedProposals(History history, Membership membership, Consumer<Sentence> misfit) {
+        this.history = history;
+        this.membership = membership;
         this.misfit = misfit;
     }
 
@@ -46,7 +48,7 @@ public final class ReceivedProposals {
 
     /// @param upToDate whether UPTODATE has been received; before that, the leader may send duplicates
     public void propose(LoggedTxn txn, boolean inStep) {
-        Zxid last = self.history().lastLogged();
+        Zxid last = history.lastLogged();
         if (txn.zxid().isAtMost(last) && !inStep) {
             // The snapshot already contains this txn: it may be newer than the first txns sent after it.
             return;
@@ -57,9 +59,9 @@ public final class ReceivedProposals {
         }
         EnsembleConfig config = Membership.proposedBy(txn);
         if (config != null) {
-            self.membership().propose(config);
+            membership.propose(config);
         }
-        self.history().append(txn, null, self.effects());
+        history.append(txn, null);
         unacknowledged.add(txn.zxid());
         received++;
     }
@@ -69,7 +71,7 @@ public final class ReceivedProposals {
         if (zxid.isAtMost(committed)) {
             return;
         }
-        if (zxid.isAfter(self.history().lastLogged())) {
+        if (zxid.isAfter(history.lastLogged())) {
             misfit.accept(Sentence.of("the leader committed %s, which it has not proposed", zxid));
         } else if (inStep && !zxid.follows(committed)) {
             misfit.accept(Sentence.of("the leader committed %s after %s", zxid, committed));
@@ -87,7 +89,7 @@ public final class ReceivedProposals {
 
     /// Acknowledges the proposals that have been flushed.
     public void acknowledgeWhatIsDurable(Consumer<PeerMessage.Ack> leader) {
-        Zxid durable = self.history().durable();
+        Zxid durable = history.durable();
         while (!unacknowledged.isEmpty() && unacknowledged.getFirst().isAtMost(durable)) {
             leader.accept(new PeerMessage.Ack(unacknowledged.removeFirst()));
         }

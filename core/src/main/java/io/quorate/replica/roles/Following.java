@@ -14,6 +14,7 @@ import io.quorate.protocol.txn.Txn;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.LinkId;
+import io.quorate.replica.Settings;
 import io.quorate.replica.Status;
 import io.quorate.replica.clients.RequestPipeline;
 import io.quorate.replica.leader.Learner;
@@ -24,9 +25,12 @@ import io.quorate.replica.learner.LearnerRole;
 import io.quorate.replica.learner.ReceivedProposals;
 import io.quorate.replica.learner.RequestForwarding;
 import io.quorate.replica.state.History;
+import io.quorate.replica.state.Outbox;
+import io.quorate.replica.state.ReplicaClock;
 import io.quorate.replica.state.ServerContext;
 import io.quorate.tree.Applied;
 import java.util.ArrayDeque;
+import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +59,21 @@ public final class Following implements Role {
         BROADCAST
     }
 
-    private final ServerContext self;
+    private enum SyncMode {
+        DIFF,
+        TRUNC,
+        SNAP;
+
+        String text() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    private final ServerContext context;
+    private final Settings settings;
+    private final History history;
+    private final ReplicaClock clock;
+    private final Outbox outbox;
     private final RequestPipeline pipeline;
 
     /// The leader or, for an observer, possibly an observer master, which acts as its leader.
@@ -72,7 +90,7 @@ public final class Following implements Role {
     private Phase phase = Phase.DIALLING;
     private long epoch;
     private boolean epochOrdered;
-    private String how = "";
+    private SyncMode syncMode = SyncMode.DIFF;
 
     /// The last zxid of the leader's initial history, which must be durable before NEWLEADER is acknowledged.
     private Zxid initialHistory = Zxid.ZERO;
@@ -89,16 +107,21 @@ public final class Following implements Role {
     private long deadlineNanos;
     private @Nullable Sentence failure;
 
-    Following(ServerContext self, RequestPipeline pipeline, ServerId elected) {
-        this.self = self;
+    Following(ServerContext context, RequestPipeline pipeline, ServerId elected) {
+        this.context = context;
+        settings = context.settings();
+        history = context.history();
+        clock = context.clock();
+        outbox = context.outbox();
         this.pipeline = pipeline;
-        role = new LearnerRole(self, elected);
+        role = new LearnerRole(settings.self(), context.membership(), elected, context.nextMaster(elected));
         leader = role.master();
-        link = self.nextDialledLink();
-        observers = new ObserverMaster(self, pipeline, forwarding);
-        proposals = new ReceivedProposals(self, this::resynchronise);
-        digests = new DigestCheck(self);
-        deferredSnapshot = new DeferredSnapshot(self);
+        link = context.nextDialledLink();
+        observers = new ObserverMaster(context, pipeline, forwarding);
+        proposals = new ReceivedProposals(history, context.membership(), this::resynchronise);
+        digests = new DigestCheck(history, outbox);
+        boolean defers = context.needsSnapshot() && context.isNeededForQuorum() && !role.observes();
+        deferredSnapshot = new DeferredSnapshot(settings, context.membership(), clock, defers);
         if (deferredSnapshot.helps()) {
             digests.distrust();
         }
@@ -106,12 +129,12 @@ public final class Following implements Role {
 
     @Override
     public Role enter() {
-        self.emit(new Effect.StateChanged(state(), word() + " - discovery"));
-        int asked = self.settings().peers().connectTicks();
-        int limitTicks = asked == 0 ? self.settings().initLimitTicks() : asked;
+        outbox.emit(new Effect.StateChanged(state(), word() + " - discovery"));
+        int asked = settings.peers().connectTicks();
+        int limitTicks = asked == 0 ? settings.initLimitTicks() : asked;
         hear(limitTicks);
-        long limitMillis = (long) limitTicks * self.settings().tickMillis();
-        self.emit(role.dial(link, limitMillis));
+        long limitMillis = (long) limitTicks * settings.tickMillis();
+        outbox.emit(role.dial(link, limitMillis));
         return this;
     }
 
@@ -130,24 +153,24 @@ public final class Following implements Role {
             }
             case Event.SnapshotReceived(LinkId of, var tree)
             when of.equals(link) -> {
-                self.membership().proposeWhatIsIn(tree);
-                self.history().install(tree, self.effects());
+                context.membership().proposeWhatIsIn(tree);
+                history.install(tree);
                 proposals.begin(tree.zxid());
             }
             case Event.BytesMoved(LinkId of) when of.equals(link) -> hear();
             case Event.LinkLost(LinkId of)
             when of.equals(link) ->
                 fail(
-                        phase == Phase.DISCOVERY && self.election().vote().hasLongCounter()
+                        phase == Phase.DISCOVERY && context.election().vote().hasLongCounter()
                                 ? longCounters()
                                 : Sentence.of("the link to leader %s broke", leader));
             case Event.Tick ignored
-            when self.nowNanos() >= deferredSnapshot.asksAtNanos() ->
+            when clock.nowNanos() >= deferredSnapshot.asksAtNanos() ->
                 fail(Sentence.of("the epoch has begun, and a snapshot is due"));
             case Event.Tick ignored
-            when self.nowNanos() >= deadlineNanos -> fail(Sentence.of("leader %s has been silent", leader));
+            when clock.nowNanos() >= deadlineNanos -> fail(Sentence.of("leader %s has been silent", leader));
             case Event.Tick ignored
-            when phase == Phase.BROADCAST && self.disk().isStalled() ->
+            when phase == Phase.BROADCAST && context.disk().isStalled() ->
                 fail(Sentence.of("its disk does not complete writes"));
             case Event.EpochsSaved ignored -> epochSaved();
             case Event.LogTruncated ignored -> truncated();
@@ -174,19 +197,19 @@ public final class Following implements Role {
             return lookAgain();
         }
         return successor != null
-                        && proposals.committed().isAtMost(self.history().tree().zxid())
-                ? Looking.after(self, pipeline, successor)
+                        && proposals.committed().isAtMost(history.tree().zxid())
+                ? Looking.after(context, pipeline, successor)
                 : this;
     }
 
     /// A leader that rejects this server closes the link and would do so again. The delay prevents a busy loop.
     private Role lookAgain() {
         if (role.observes()) {
-            return Looking.after(self, pipeline, self.observerDelayNanos());
+            return Looking.after(context, pipeline, context.observerDelayNanos());
         }
         boolean turnedAway = phase != Phase.DIALLING && phase.compareTo(Phase.SYNCHRONIZATION) < 0;
-        int pauseMillis = turnedAway ? self.settings().peers().minRepeatMillis() : 0;
-        return Looking.after(self, pipeline, TimeUnit.MILLISECONDS.toNanos(pauseMillis));
+        int pauseMillis = turnedAway ? settings.peers().minRepeatMillis() : 0;
+        return Looking.after(context, pipeline, TimeUnit.MILLISECONDS.toNanos(pauseMillis));
     }
 
     @Override
@@ -217,23 +240,23 @@ public final class Following implements Role {
 
     private void introduce() {
         phase = Phase.DISCOVERY;
-        hear(self.settings().initLimitTicks());
+        hear(settings.initLimitTicks());
         send(new PeerMessage.LearnerInfo(
                 role.observes(),
-                self.history().acceptedEpoch(),
-                self.id(),
+                history.acceptedEpoch(),
+                settings.self(),
                 Learner.PROTOCOL_VERSION,
-                self.config().version(),
-                self.election().peerTxnLimits().ownBytes()));
+                context.membership().config().version(),
+                context.peerTxnLimits().ownBytes()));
     }
 
     private void received(PeerMessage.FromLeader message) {
         switch (message) {
             case PeerMessage.LeaderInfo info -> promise(info);
-            case PeerMessage.Diff ignored -> synchronise("diff");
+            case PeerMessage.Diff ignored -> synchronise(SyncMode.DIFF);
             case PeerMessage.Trunc(Zxid zxid) -> truncate(zxid);
             case PeerMessage.Snap ignored -> {
-                synchronise("snap");
+                synchronise(SyncMode.SNAP);
                 digests.distrust();
             }
             case PeerMessage.Proposal(LoggedTxn txn) -> proposed(txn);
@@ -250,7 +273,7 @@ public final class Following implements Role {
                 activate(txn.zxid(), designated);
             }
             case PeerMessage.Unrecognised(int type) ->
-                self.warn("Leader %s sent a packet of the unknown type %d; it is ignored".formatted(leader, type));
+                outbox.warn("Leader %s sent a packet of the unknown type %d; it is ignored".formatted(leader, type));
         }
     }
 
@@ -273,7 +296,6 @@ public final class Following implements Role {
         }
         epoch = info.newEpoch();
         forwarding.extensions(info.extensions());
-        History history = self.history();
         if (epoch < history.acceptedEpoch()) {
             fail(Sentence.of(
                     "leader %s proposes epoch %d, but %d is promised", leader, epoch, history.acceptedEpoch()));
@@ -281,7 +303,7 @@ public final class Following implements Role {
             acknowledgeEpoch(OptionalLong.empty());
         } else {
             phase = Phase.PROMISING;
-            history.saveEpochs(epoch, history.currentEpoch(), self.effects());
+            history.saveEpochs(epoch, history.currentEpoch());
         }
     }
 
@@ -291,8 +313,8 @@ public final class Following implements Role {
 
     private void acknowledgeEpoch(OptionalLong currentEpoch) {
         phase = Phase.PROMISED;
-        if (deferredSnapshot.showsHistory(currentEpoch.isPresent())) {
-            send(new PeerMessage.AckEpoch(self.history().lastLogged(), currentEpoch));
+        if (deferredSnapshot.showsHistory(context.needsSnapshot(), currentEpoch.isPresent())) {
+            send(new PeerMessage.AckEpoch(history.lastLogged(), currentEpoch));
         } else {
             send(new PeerMessage.AckEpoch(Zxid.ZERO, OptionalLong.empty()));
         }
@@ -300,27 +322,27 @@ public final class Following implements Role {
 
     private void epochSaved() {
         if (phase == Phase.PROMISING) {
-            acknowledgeEpoch(OptionalLong.of(self.history().currentEpoch()));
+            acknowledgeEpoch(OptionalLong.of(history.currentEpoch()));
         } else if (phase == Phase.ADOPTING) {
             acknowledgeHistory();
         }
     }
 
-    private void synchronise(String how) {
-        if (expect(Phase.PROMISED, how)) {
+    private void synchronise(SyncMode mode) {
+        if (expect(Phase.PROMISED, mode.name())) {
             phase = Phase.SYNCHRONIZATION;
-            this.how = how;
-            proposals.begin(self.history().tree().zxid());
-            self.emit(new Effect.StateChanged(state(), word() + " - synchronization - " + how));
+            syncMode = mode;
+            proposals.begin(history.tree().zxid());
+            outbox.emit(new Effect.StateChanged(state(), word() + " - synchronization - " + mode.text()));
         }
     }
 
     /// Txns that follow TRUNC must not be appended until the truncation is complete.
     private void truncate(Zxid end) {
-        synchronise("trunc");
+        synchronise(SyncMode.TRUNC);
         if (failure == null) {
             truncating = true;
-            self.history().truncate(end, self.effects());
+            history.truncate(end);
         }
     }
 
@@ -333,14 +355,14 @@ public final class Following implements Role {
             heldBytes += txn.encoded().length;
         }
         // Allow for a DIFF from the leader's txn cache, and the same amount of new txns.
-        if (heldBytes > 2 * self.settings().txnCacheBytes()) {
+        if (heldBytes > 2 * settings.txnCacheBytes()) {
             fail(Sentence.of("it sends more than fits into memory while the log is being cut"));
         }
     }
 
     private void truncated() {
         truncating = false;
-        proposals.begin(self.history().lastLogged());
+        proposals.begin(history.lastLogged());
         while (!held.isEmpty() && failure == null) {
             received(held.removeFirst());
         }
@@ -357,7 +379,7 @@ public final class Following implements Role {
     /// INFORM is a proposal and its commit in one packet, for observers.
     private void informed(LoggedTxn txn) {
         if (!role.observes()) {
-            self.warn("Leader " + leader + " sent this follower a packet for observers; it is ignored");
+            outbox.warn("Leader " + leader + " sent this follower a packet for observers; it is ignored");
             return;
         }
         proposed(txn);
@@ -390,16 +412,16 @@ public final class Following implements Role {
         if (expect(Phase.SYNCHRONIZATION, "NEWLEADER")) {
             phase = Phase.ADOPTING;
             role.announce(config);
-            initialHistory = self.history().lastLogged();
+            initialHistory = history.lastLogged();
             proposals.coverCommitted();
         }
     }
 
     private void acknowledgeHistory() {
         phase = Phase.ADOPTED;
-        self.hasSynchronised();
+        context.markSynchronized();
         if (!isOnlyHelping()) {
-            self.hasSnapshot();
+            context.clearSnapshotRequest();
         }
         send(new PeerMessage.Ack(Zxid.startOf(epoch)));
     }
@@ -414,25 +436,27 @@ public final class Following implements Role {
             return;
         }
         phase = Phase.BROADCAST;
-        hear(self.settings().syncLimitTicks());
-        self.membership().showConfig();
-        self.election().adoptEpoch(epoch);
+        hear(settings.syncLimitTicks());
+        context.membership().showConfig();
+        context.election().adoptEpoch(epoch);
         send(new PeerMessage.Ack(Zxid.startOf(epoch)));
         if (isOnlyHelping()) {
             deferredSnapshot.hasHelped();
         } else {
             pipeline.open(forwarding);
-            if (!role.observes() && self.settings().membership().observers().masters()) {
+            if (!role.observes() && settings.membership().observers().masters()) {
                 observers.open(epoch);
             }
         }
-        self.emit(new Effect.Synchronised(
-                self.id(), "%s and %d txns".formatted(how, proposals.received()), proposals.committed()));
-        self.emit(new Effect.StateChanged(state(), word() + " - broadcast"));
+        outbox.emit(new Effect.Synchronised(
+                settings.self(),
+                "%s and %d txns".formatted(syncMode.text(), proposals.received()),
+                proposals.committed()));
+        outbox.emit(new Effect.StateChanged(state(), word() + " - broadcast"));
     }
 
     private boolean isOnlyHelping() {
-        return deferredSnapshot.helps() && !how.equals("snap");
+        return deferredSnapshot.helps() && syncMode != SyncMode.SNAP;
     }
 
     // ---- work that any event may enable
@@ -441,10 +465,9 @@ public final class Following implements Role {
         if (failure != null) {
             return;
         }
-        History history = self.history();
         if (phase == Phase.ADOPTING && !epochOrdered && history.isDurable(initialHistory)) {
             epochOrdered = true;
-            history.saveEpochs(Math.max(epoch, history.acceptedEpoch()), epoch, self.effects());
+            history.saveEpochs(Math.max(epoch, history.acceptedEpoch()), epoch);
         }
         if (phase == Phase.SYNCHRONIZATION) {
             proposals.coverCommitted();
@@ -493,34 +516,31 @@ public final class Following implements Role {
 
     /// Restarts the timeout for the leader. It limits inactivity, not the duration of a transfer.
     private void hear() {
-        hear(
-                phase == Phase.BROADCAST
-                        ? self.settings().syncLimitTicks()
-                        : self.settings().initLimitTicks());
+        hear(phase == Phase.BROADCAST ? settings.syncLimitTicks() : settings.initLimitTicks());
     }
 
     private void hear(int ticks) {
-        deadlineNanos = self.nowNanos() + self.ticksNanos(ticks);
+        deadlineNanos = clock.nowNanos() + clock.ticksNanos(ticks);
     }
 
     private void resynchronise(Sentence why) {
-        self.requireSnapshot(why);
+        context.requireSnapshot(why);
         fail(why);
     }
 
     private void fail(Sentence why) {
         if (failure == null) {
             failure = why;
-            self.explain(Sentence.of("no longer follows %s: %s", leader, why));
+            outbox.explain(Sentence.of("no longer follows %s: %s", leader, why));
         }
     }
 
     /// ZooKeeper's leader closes the link if a packet exceeds its size limit. An oversized request is therefore
     /// replaced by a malformed multi, the only request that every leader answers with the right error.
     private void ask(PeerMessage.FromLearner message) {
-        int bytes = self.election().peerTxnLimits().bytesOf(leader);
+        int bytes = context.peerTxnLimits().bytesOf(leader);
         if (message instanceof PeerMessage.Forward asked && !RequestSize.isWithin(bytes, asked.request())) {
-            self.emit(new Effect.TxnTooLarge(asked.session(), bytes, leader));
+            outbox.emit(new Effect.TxnTooLarge(asked.session(), bytes, leader));
             Request unreadable = new Request.Malformed(OpCode.MULTI, "more than the leader can read");
             send(new PeerMessage.Forward(asked.session(), asked.cxid(), unreadable, asked.identities()));
         } else {
@@ -529,21 +549,26 @@ public final class Following implements Role {
     }
 
     private void send(PeerMessage.FromLearner message) {
-        self.emit(new Effect.Send(link, message));
+        outbox.emit(new Effect.Send(link, message));
     }
 
     @Override
     public void leave() {
         // If this server withheld its history and no epoch was established, the quorum needs it next time.
-        self.isMissed(deferredSnapshot.isPassedOver() && phase == Phase.PROMISED);
+        context.setNeededForQuorum(deferredSnapshot.isPassedOver() && phase == Phase.PROMISED);
         pipeline.close();
         observers.close();
-        self.emit(new Effect.DropLink(link));
+        outbox.emit(new Effect.DropLink(link));
     }
 
     @Override
     public long wakeAtNanos() {
         return Math.min(Math.min(deadlineNanos, deferredSnapshot.asksAtNanos()), observers.wakeAtNanos());
+    }
+
+    @Override
+    public boolean isBroadcasting() {
+        return phase == Phase.BROADCAST;
     }
 
     @Override

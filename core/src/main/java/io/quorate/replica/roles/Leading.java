@@ -9,6 +9,7 @@ import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.LinkId;
+import io.quorate.replica.Settings;
 import io.quorate.replica.Status;
 import io.quorate.replica.clients.RequestPipeline;
 import io.quorate.replica.leader.Broadcast;
@@ -17,6 +18,9 @@ import io.quorate.replica.leader.LearnerSynchronizer;
 import io.quorate.replica.leader.OutstandingProposals;
 import io.quorate.replica.leader.Restoration;
 import io.quorate.replica.state.History;
+import io.quorate.replica.state.Membership;
+import io.quorate.replica.state.Outbox;
+import io.quorate.replica.state.ReplicaClock;
 import io.quorate.replica.state.ServerContext;
 import io.quorate.tree.Tree;
 import io.quorate.zab.discovery.Discovery;
@@ -49,7 +53,12 @@ public final class Leading implements Role {
         BROADCAST
     }
 
-    private final ServerContext self;
+    private final ServerContext context;
+    private final Settings settings;
+    private final History history;
+    private final Membership membership;
+    private final ReplicaClock clock;
+    private final Outbox outbox;
     private final RequestPipeline pipeline;
     private final Discovery discovery;
     private final Map<LinkId, Learner> learners = new TreeMap<>((a, b) -> Long.compare(a.value(), b.value()));
@@ -71,29 +80,33 @@ public final class Leading implements Role {
     /// Set while a restored snapshot is being written. No client is served and nothing is proposed.
     private boolean isRestoring;
 
-    Leading(ServerContext self, RequestPipeline pipeline) {
-        this.self = self;
+    Leading(ServerContext context, RequestPipeline pipeline) {
+        this.context = context;
+        settings = context.settings();
+        history = context.history();
+        membership = context.membership();
+        clock = context.clock();
+        outbox = context.outbox();
         this.pipeline = pipeline;
-        History history = self.history();
-        boolean alone = self.election().leadsAlone();
-        long promised = self.highestPromise();
+        boolean alone = context.election().leadsAlone();
+        long promised = context.highestPromise();
         discovery = new Discovery(
-                self.oracle().deciders(!alone).current(),
-                self.id(),
-                alone ? self.oracle().epochBefore(promised) : promised,
+                context.oracle().deciders(!alone).current(),
+                settings.self(),
+                alone ? context.oracle().epochBefore(promised) : promised,
                 history.currentEpoch(),
                 history.lastLogged());
-        proposals = new OutstandingProposals(self, learners.values());
-        synchronizer = new LearnerSynchronizer(self, learners.values(), this::join, this::synchronise, this::drop);
-        broadcast = new Broadcast(self, pipeline, proposals, this::drop);
-        synchronised.add(self.id());
+        proposals = new OutstandingProposals(context, learners.values());
+        synchronizer = new LearnerSynchronizer(context, learners.values(), this::join, this::synchronise, this::drop);
+        broadcast = new Broadcast(context, pipeline, proposals, this::drop);
+        synchronised.add(settings.self());
     }
 
     @Override
     public Role enter() {
-        self.emit(new Effect.StateChanged(ServerState.LEADING, "leading - discovery"));
-        if (!self.settings().standalone()) {
-            self.emit(new Effect.AcceptLearners(true));
+        outbox.emit(new Effect.StateChanged(ServerState.LEADING, "leading - discovery"));
+        if (!settings.standalone()) {
+            outbox.emit(new Effect.AcceptLearners(true));
         }
         begin(Phase.DISCOVERY);
         return advance();
@@ -102,11 +115,11 @@ public final class Leading implements Role {
     @Override
     public Role step(Event event) {
         switch (event) {
-            case Event.LearnerArrived(LinkId link) -> learners.put(link, new Learner(link, self.nowNanos()));
+            case Event.LearnerArrived(LinkId link) -> learners.put(link, new Learner(link, clock.nowNanos()));
             case Event.FromLearner(LinkId link, PeerMessage.FromLearner message) -> {
                 Learner learner = learners.get(link);
                 if (learner != null) {
-                    learner.heard(self.nowNanos());
+                    learner.heard(clock.nowNanos());
                     received(learner, message);
                 }
             }
@@ -152,14 +165,14 @@ public final class Leading implements Role {
             // Send UPTODATE first, so that these learners can confirm the leadership for syncs.
             activate();
             failure = broadcast.confirm();
-            if (failure == null && !proposals.isOver() && !self.config().mayLead(self.id())) {
+            if (failure == null && !proposals.isOver() && !membership.config().mayLead(settings.self())) {
                 // An earlier leader proposed this configuration. A quorum has it now, so this server can step down.
                 failure = Sentence.of("the configuration that is in force does not let it lead");
             }
         }
         if (failure != null) {
-            self.explain(Sentence.of("no longer leads: %s", failure));
-            return new Looking(self, pipeline);
+            outbox.explain(Sentence.of("no longer leads: %s", failure));
+            return new Looking(context, pipeline);
         }
         ServerId successor = proposals.successor();
         return successor != null && isReadyToLeave() ? handOver(successor) : this;
@@ -169,15 +182,15 @@ public final class Leading implements Role {
     /// commit yet. The leader waits up to one tick for them.
     private boolean isReadyToLeave() {
         if (handsOverAtNanos == Long.MAX_VALUE) {
-            handsOverAtNanos = self.nowNanos() + self.ticksNanos(1);
+            handsOverAtNanos = clock.nowNanos() + clock.ticksNanos(1);
         }
         boolean alone = learners.values().stream().noneMatch(learner -> learner.isAtLeast(Learner.Stage.SYNCHRONISING));
-        return alone || self.nowNanos() >= handsOverAtNanos;
+        return alone || clock.nowNanos() >= handsOverAtNanos;
     }
 
     private Role handOver(ServerId successor) {
-        self.explain(Sentence.of("hands over to %s, as the new configuration says", successor));
-        return Looking.after(self, pipeline, successor);
+        outbox.explain(Sentence.of("hands over to %s, as the new configuration says", successor));
+        return Looking.after(context, pipeline, successor);
     }
 
     // ---- discovery
@@ -189,21 +202,21 @@ public final class Leading implements Role {
             case PeerMessage.Ack(Zxid zxid) -> acknowledged(learner, zxid);
             case PeerMessage.OfSessions ignored
             when phase != Phase.BROADCAST ->
-                self.warn("Learner %s spoke of sessions before it was in step; it is ignored"
+                outbox.warn("Learner %s spoke of sessions before it was in step; it is ignored"
                         .formatted(learner.server()));
             case PeerMessage.LearnerPing(Zxid ignored, var touched) -> broadcast.answered(learner, touched);
             case PeerMessage.Revalidate revalidate -> broadcast.revalidate(learner, revalidate);
             case PeerMessage.Forward forward -> broadcast.forwarded(learner, forward);
             case PeerMessage.Unrecognised(int type) ->
-                self.warn("Learner %s sent a packet of the unknown type %d; it is ignored"
+                outbox.warn("Learner %s sent a packet of the unknown type %d; it is ignored"
                         .formatted(learner.server(), type));
         }
     }
 
     private void introduced(Learner learner, PeerMessage.LearnerInfo info) {
-        String objection = learner.objection(info, self);
+        String objection = learner.objection(info, settings.self(), membership.configurations());
         if (objection != null) {
-            self.warn("Turned away server %s: %s".formatted(info.server(), objection));
+            outbox.warn("Turned away server %s: %s".formatted(info.server(), objection));
             drop(learner);
             return;
         }
@@ -212,9 +225,9 @@ public final class Leading implements Role {
                 .toList()
                 .forEach(this::drop);
         learner.introduced(info);
-        boolean member = self.configurations().member(info.server()) != null;
+        boolean member = membership.configurations().member(info.server()) != null;
         if (member) {
-            self.heardOfPromise(info.acceptedEpoch());
+            context.heardOfPromise(info.acceptedEpoch());
         }
         discovery.promised(info.server(), info.observer(), info.acceptedEpoch());
         if (phase == Phase.DISCOVERY && discovery.isSettled()) {
@@ -235,7 +248,7 @@ public final class Leading implements Role {
     /// it durable before it sends LEADERINFO.
     private void promise() {
         begin(Phase.PROMISING);
-        self.history().saveEpochs(discovery.epoch(), self.history().currentEpoch(), self.effects());
+        history.saveEpochs(discovery.epoch(), history.currentEpoch());
     }
 
     private void epochSaved() {
@@ -252,23 +265,21 @@ public final class Leading implements Role {
 
     private void invite(Learner learner) {
         learner.reached(Learner.Stage.INVITED);
-        send(
-                learner,
-                learner.invitation(discovery.epoch(), self.settings().writes().extensions()));
+        send(learner, learner.invitation(discovery.epoch(), settings.writes().extensions()));
     }
 
     private void promised(Learner learner, PeerMessage.AckEpoch ack) {
         ServerId server = learner.server();
         if (learner.stage() != Learner.Stage.INVITED || server == null) {
-            self.warn("Learner %s promised an epoch that it was not asked for".formatted(server));
+            outbox.warn("Learner %s promised an epoch that it was not asked for".formatted(server));
             drop(learner);
             return;
         }
         if (discovery.acknowledged(server, learner.isObserver(), ack.lastZxid(), ack.currentEpoch())
                         == Discovery.Verdict.MORE_RECENT
-                && self.config().isVoter(server)
-                && !self.isIndispensable()) {
-            self.warn("Turned away server %s: its history is more recent than this leader's".formatted(server));
+                && membership.config().isVoter(server)
+                && !isIndispensable()) {
+            outbox.warn("Turned away server %s: its history is more recent than this leader's".formatted(server));
             drop(learner);
             return;
         }
@@ -280,10 +291,16 @@ public final class Leading implements Role {
         }
     }
 
+    /// Whether every quorum includes this server. A txn that it does not have then cannot be committed.
+    private boolean isIndispensable() {
+        return membership.configurations().isIndispensable(settings.self())
+                && !context.oracle().isAsked();
+    }
+
     private void beginEpochWithQuorum() {
         if (discovery.hasQuorum()) {
             begin(Phase.BEGINNING);
-            self.history().saveEpochs(self.history().acceptedEpoch(), discovery.epoch(), self.effects());
+            history.saveEpochs(history.acceptedEpoch(), discovery.epoch());
         }
     }
 
@@ -291,14 +308,14 @@ public final class Leading implements Role {
 
     private void synchroniseAll() {
         begin(Phase.SYNCHRONIZATION);
-        if (self.configurations().newest().version() == 0) {
+        if (membership.configurations().newest().version() == 0) {
             // The first epoch gives the configuration a version, so that later configurations can be compared
             // with it.
-            self.membership()
-                    .propose(self.config()
-                            .withVersion(Zxid.startOf(discovery.epoch()).value()));
+            membership.propose(membership
+                    .config()
+                    .withVersion(Zxid.startOf(discovery.epoch()).value()));
         }
-        self.emit(new Effect.StateChanged(ServerState.LEADING, "leading - synchronization"));
+        outbox.emit(new Effect.StateChanged(ServerState.LEADING, "leading - synchronization"));
         learners.values().stream()
                 .filter(learner -> learner.stage() == Learner.Stage.PROMISED)
                 .toList()
@@ -309,7 +326,8 @@ public final class Leading implements Role {
 
     private void synchronise(Learner learner) {
         if (!synchronizer.begin(learner)) {
-            self.warn("Turned away observer %s: too many learners are being synchronised".formatted(learner.server()));
+            outbox.warn(
+                    "Turned away observer %s: too many learners are being synchronised".formatted(learner.server()));
             drop(learner);
         }
     }
@@ -318,7 +336,7 @@ public final class Leading implements Role {
     private void join(Learner learner) {
         proposals.sendPending(learner);
         synchronizer.sendNewLeader(
-                learner, discovery.epoch(), self.configurations().newest());
+                learner, discovery.epoch(), membership.configurations().newest());
     }
 
     /// Transfer progress to a voter extends the phase's timeout, because this voter may complete the quorum.
@@ -326,7 +344,7 @@ public final class Leading implements Role {
         if (learner == null) {
             return;
         }
-        learner.moved(self.nowNanos());
+        learner.moved(clock.nowNanos());
         if (phase == Phase.SYNCHRONIZATION && learner.isTakingIn() && !learner.isObserver()) {
             phaseEndsAtNanos = initLimitFromNow();
         }
@@ -349,31 +367,31 @@ public final class Leading implements Role {
     /// Once a quorum has acknowledged NEWLEADER, the epoch is established and the leader starts serving.
     private void activateWithQuorum() {
         if (phase != Phase.SYNCHRONIZATION
-                || !self.oracle().deciders(!self.election().leadsAlone()).isQuorum(synchronised)) {
+                || !context.oracle().deciders(!context.election().leadsAlone()).isQuorum(synchronised)) {
             return;
         }
         phase = Phase.BROADCAST;
         phaseEndsAtNanos = Long.MAX_VALUE;
-        self.hasSynchronised();
-        self.hasSnapshot();
-        self.election().adoptEpoch(discovery.epoch());
+        context.markSynchronized();
+        context.clearSnapshotRequest();
+        context.election().adoptEpoch(discovery.epoch());
         // Both quorums have the history, so a configuration that the previous leader proposed is committed.
-        self.membership().activate(self.configurations().newest());
+        membership.activate(membership.configurations().newest());
         broadcast.begin(discovery.epoch());
-        if (self.settings().service().leaderServes() && !hearsQuorum()) {
+        if (settings.service().leaderServes() && !hearsQuorum()) {
             waitsForWord = true;
             pipeline.close();
         }
-        self.emit(new Effect.StateChanged(ServerState.LEADING, "leading - broadcast"));
+        outbox.emit(new Effect.StateChanged(ServerState.LEADING, "leading - broadcast"));
     }
 
     /// Whether a quorum has sent a packet within the last tick. Some followers may have acknowledged NEWLEADER
     /// long ago and follow another leader by now. A new leader therefore serves clients only after this check has
     /// passed once; from then on, `syncLimit` applies.
     private boolean hearsQuorum() {
-        long recently = self.nowNanos() - self.ticksNanos(1);
+        long recently = clock.nowNanos() - clock.ticksNanos(1);
         Set<ServerId> heard = new TreeSet<>();
-        heard.add(self.id());
+        heard.add(settings.self());
         for (Learner learner : learners.values()) {
             if (learner.server() != null
                     && learner.isAtLeast(Learner.Stage.SYNCHRONISED)
@@ -389,7 +407,7 @@ public final class Leading implements Role {
             if (learner.stage() == Learner.Stage.SYNCHRONISED && proposals.hasCommitted(learner.base())) {
                 learner.reached(Learner.Stage.ACTIVE);
                 // Proposals were queued behind the synchronization, so their timeout starts now.
-                learner.moved(self.nowNanos());
+                learner.moved(clock.nowNanos());
                 send(learner, new PeerMessage.UpToDate());
             }
         }
@@ -405,8 +423,8 @@ public final class Leading implements Role {
         isRestoring = true;
         proposals.close();
         pipeline.close();
-        Tree restored = Restoration.of(sent, self);
-        self.history().replace(restored, self.effects());
+        Tree restored = Restoration.of(sent, settings, history, membership, clock);
+        history.replace(restored);
         return restored.zxid();
     }
 
@@ -424,7 +442,7 @@ public final class Leading implements Role {
     }
 
     private long initLimitFromNow() {
-        return self.nowNanos() + self.ticksNanos(self.settings().initLimitTicks());
+        return clock.nowNanos() + clock.ticksNanos(settings.initLimitTicks());
     }
 
     private void timePassed() {
@@ -432,37 +450,37 @@ public final class Leading implements Role {
         if (proposals.successor() != null) {
             return;
         }
-        if (self.nowNanos() >= phaseEndsAtNanos) {
+        if (clock.nowNanos() >= phaseEndsAtNanos) {
             failure = Sentence.of("no quorum of followers arrived in time");
-        } else if (phase == Phase.BROADCAST && self.disk().isStalled()) {
+        } else if (phase == Phase.BROADCAST && context.disk().isStalled()) {
             failure = Sentence.of("its disk does not complete writes");
         } else if (phase == Phase.BROADCAST) {
             failure = broadcast.timePassed();
-        } else if (self.nowNanos() >= reassuresAtNanos) {
+        } else if (clock.nowNanos() >= reassuresAtNanos) {
             reassure();
         }
     }
 
     private void reassure() {
         broadcast.reassure();
-        reassuresAtNanos = self.nowNanos() + self.ticksNanos(1) / 2;
+        reassuresAtNanos = clock.nowNanos() + clock.ticksNanos(1) / 2;
     }
 
     /// A voter that elected this leader and is looking again will not connect. The leader steps down early,
     /// because the other servers may need it for a quorum.
     private void looksAgain(ServerId voter) {
-        int waitMillis = self.settings().peers().epochWaitMillis();
-        long beganAtNanos = phaseEndsAtNanos - self.ticksNanos(self.settings().initLimitTicks());
+        int waitMillis = settings.peers().epochWaitMillis();
+        long beganAtNanos = phaseEndsAtNanos - clock.ticksNanos(settings.initLimitTicks());
         if (phase == Phase.DISCOVERY
                 && waitMillis >= 0
-                && self.nowNanos() - beganAtNanos >= TimeUnit.MILLISECONDS.toNanos(waitMillis)
-                && self.election().isElectedBy(voter)) {
+                && clock.nowNanos() - beganAtNanos >= TimeUnit.MILLISECONDS.toNanos(waitMillis)
+                && context.election().isElectedBy(voter)) {
             failure = Sentence.of("server %s has elected it, and looks for a leader again", voter);
         }
     }
 
     private void drop(Learner learner) {
-        self.emit(new Effect.DropLink(learner.link()));
+        outbox.emit(new Effect.DropLink(learner.link()));
         forget(learner.link());
     }
 
@@ -477,16 +495,16 @@ public final class Leading implements Role {
     }
 
     private void send(Learner learner, PeerMessage.FromLeader message) {
-        self.emit(new Effect.Send(learner.link(), message));
+        outbox.emit(new Effect.Send(learner.link(), message));
     }
 
     @Override
     public void leave() {
         pipeline.close();
-        learners.keySet().forEach(link -> self.emit(new Effect.DropLink(link)));
+        learners.keySet().forEach(link -> outbox.emit(new Effect.DropLink(link)));
         learners.clear();
-        if (!self.settings().standalone()) {
-            self.emit(new Effect.AcceptLearners(false));
+        if (!settings.standalone()) {
+            outbox.emit(new Effect.AcceptLearners(false));
         }
     }
 
@@ -527,7 +545,7 @@ public final class Leading implements Role {
             }
             if (learner.isObserver()) {
                 observing.put(learner.link(), server);
-            } else if (self.config().isVoter(server)) {
+            } else if (membership.config().isVoter(server)) {
                 followers++;
             } else {
                 nonVoting++;

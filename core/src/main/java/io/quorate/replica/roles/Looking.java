@@ -7,17 +7,27 @@ import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
+import io.quorate.replica.Settings;
 import io.quorate.replica.clients.RequestPipeline;
 import io.quorate.replica.state.History;
+import io.quorate.replica.state.ReplicaClock;
 import io.quorate.replica.state.ServerContext;
 import io.quorate.zab.election.Election;
 import io.quorate.zab.quorum.Configurations;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// The role during leader election. The election starts when all storage commands have completed, because a
 /// server votes only with its durable history. That history includes uncommitted txns at the end of the log.
 public final class Looking implements Role {
-    private final ServerContext self;
+    /// The minimum duration of an election before read-only mode starts, as in ZooKeeper.
+    private static final int READ_ONLY_GRACE_MILLIS = 2000;
+
+    private final ServerContext context;
+    private final Settings settings;
+    private final History history;
+    private final Election election;
+    private final ReplicaClock clock;
     private final RequestPipeline pipeline;
 
     /// The leader that a committed reconfiguration has designated; null if an election is needed.
@@ -30,39 +40,44 @@ public final class Looking implements Role {
     private long notBeforeNanos = Long.MIN_VALUE;
     private @Nullable Configurations votingBy;
 
-    public Looking(ServerContext self, RequestPipeline pipeline) {
-        this(self, pipeline, null);
+    public Looking(ServerContext context, RequestPipeline pipeline) {
+        this(context, pipeline, null);
     }
 
-    private Looking(ServerContext self, RequestPipeline pipeline, @Nullable ServerId designated) {
-        this.self = self;
+    private Looking(ServerContext context, RequestPipeline pipeline, @Nullable ServerId designated) {
+        this.context = context;
+        settings = context.settings();
+        history = context.history();
+        election = context.election();
+        clock = context.clock();
         this.pipeline = pipeline;
         this.designated = designated;
     }
 
     /// Skips the election: `leader` has all committed txns and was designated by a reconfiguration.
-    static Looking after(ServerContext self, RequestPipeline pipeline, ServerId leader) {
-        return new Looking(self, pipeline, leader);
+    static Looking after(ServerContext context, RequestPipeline pipeline, ServerId leader) {
+        return new Looking(context, pipeline, leader);
     }
 
     /// Delays the election, for a server that would probably find the same leader again.
-    static Looking after(ServerContext self, RequestPipeline pipeline, long delayNanos) {
-        Looking looking = new Looking(self, pipeline);
-        looking.notBeforeNanos = self.nowNanos() + delayNanos;
+    static Looking after(ServerContext context, RequestPipeline pipeline, long delayNanos) {
+        Looking looking = new Looking(context, pipeline);
+        looking.notBeforeNanos = context.clock().nowNanos() + delayNanos;
         return looking;
     }
 
     @Override
     public Role enter() {
-        readOnlyAtNanos = self.nowNanos() + self.readOnlyGraceNanos();
-        self.emit(new Effect.StateChanged(ServerState.LOOKING, "looking"));
+        int graceMillis = Math.max(READ_ONLY_GRACE_MILLIS, settings.tickMillis());
+        readOnlyAtNanos = clock.nowNanos() + TimeUnit.MILLISECONDS.toNanos(graceMillis);
+        context.outbox().emit(new Effect.StateChanged(ServerState.LOOKING, "looking"));
         return go();
     }
 
     @Override
     public Role step(Event event) {
         if (begun && event instanceof Event.Tick) {
-            self.election().timePassed(self.nowNanos());
+            election.timePassed(clock.nowNanos());
         }
         if (event instanceof Event.NotificationReceived(ServerId from, var notification)) {
             joinLoneLeader(from, notification);
@@ -74,19 +89,17 @@ public final class Looking implements Role {
     /// this server is synchronized, commits need both servers again.
     private void joinLoneLeader(ServerId from, ElectionNotification notification) {
         if (begun
-                && self.election().isSearching()
-                && self.oracle().isAsked()
+                && election.isSearching()
+                && context.oracle().isAsked()
                 && notification.state() == ServerState.LEADING
                 && notification.vote().leader().equals(from)
-                && self.config().isVoter(from)) {
-            self.election().designated(from, notification.vote().zxid(), Sentence.of("it says itself"));
+                && context.membership().config().isVoter(from)) {
+            election.designated(from, notification.vote().zxid(), Sentence.of("it says itself"));
         }
     }
 
     private boolean mayLeadAlone() {
-        return self.mayVote()
-                && !self.needsSnapshot()
-                && self.oracle().appoints(self.election().heardAtNanos());
+        return context.mayVote() && !context.needsSnapshot() && context.oracle().appoints(election.heardAtNanos());
     }
 
     /// Whether this server must not answer election notifications, after its disk has stalled. Until its election
@@ -96,12 +109,11 @@ public final class Looking implements Role {
     }
 
     private Role go() {
-        hasStalled |= self.disk().isStalled();
+        hasStalled |= context.disk().isStalled();
         if (!begun && !begin()) {
             return this;
         }
-        Election election = self.election();
-        if (election.isSearching() && !self.configurations().equals(votingBy)) {
+        if (election.isSearching() && !context.membership().configurations().equals(votingBy)) {
             // The set of voters has changed, so restart the election.
             lookForLeader();
         }
@@ -109,12 +121,14 @@ public final class Looking implements Role {
             election.leadAlone();
         }
         if (election.isSearching()) {
-            return offersReads() ? new ReadOnly(self, pipeline, this) : this;
+            return offersReads()
+                    ? new ReadOnly(settings, context.localSessions(), context.outbox(), pipeline, this)
+                    : this;
         }
         return switch (election.state()) {
-            case LEADING -> new Leading(self, pipeline);
+            case LEADING -> new Leading(context, pipeline);
             case FOLLOWING, OBSERVING ->
-                new Following(self, pipeline, election.vote().leader());
+                new Following(context, pipeline, election.vote().leader());
             case LOOKING -> this;
         };
     }
@@ -122,10 +136,10 @@ public final class Looking implements Role {
     /// True once, after the grace period. A server without a valid history never enters read-only mode.
     private boolean offersReads() {
         if (hasOfferedReads
-                || !self.settings().service().readOnlyMode()
-                || self.nowNanos() < readOnlyAtNanos
-                || !self.mayVote()
-                || self.needsSnapshot()) {
+                || !settings.service().readOnlyMode()
+                || clock.nowNanos() < readOnlyAtNanos
+                || !context.mayVote()
+                || context.needsSnapshot()) {
             return false;
         }
         hasOfferedReads = true;
@@ -137,23 +151,22 @@ public final class Looking implements Role {
     /// After an interrupted synchronization, the last zxid may be of a later epoch than `currentEpoch`. The log
     /// then contains that epoch's whole initial history, which precedes its txns, so the epoch can be adopted.
     private boolean begin() {
-        History history = self.history();
-        if (!history.isQuiet() || self.nowNanos() < notBeforeNanos) {
+        if (!history.isQuiet() || clock.nowNanos() < notBeforeNanos) {
             return false;
         }
         history.adoptLog();
         Zxid last = history.lastLogged();
         if (last.epoch() > history.currentEpoch()) {
-            history.saveEpochs(Math.max(last.epoch(), history.acceptedEpoch()), last.epoch(), self.effects());
+            history.saveEpochs(Math.max(last.epoch(), history.acceptedEpoch()), last.epoch());
             return false;
         }
         if (mayMeetItsFormerLeader() && history.acceptedEpoch() == history.currentEpoch()) {
-            history.saveEpochs(history.currentEpoch() + 1, history.currentEpoch(), self.effects());
+            history.saveEpochs(history.currentEpoch() + 1, history.currentEpoch());
             return false;
         }
         begun = true;
         if (designated != null) {
-            self.election().designated(designated, last, Sentence.of("the new configuration says"));
+            election.designated(designated, last, Sentence.of("the new configuration says"));
         } else {
             lookForLeader();
         }
@@ -164,20 +177,18 @@ public final class Looking implements Role {
     /// accept followers there, as ZooKeeper does, but commits nothing. This server must then fence off the old
     /// epoch.
     private boolean mayMeetItsFormerLeader() {
-        ServerId former = self.election().leader();
+        ServerId former = election.leader();
         return designated != null
                 && former != null
-                && !designated.equals(self.id())
+                && !designated.equals(settings.self())
                 && !designated.equals(former)
-                && self.membership().hasTakenThePlace(designated, former);
+                && context.membership().hasTakenThePlace(designated, former);
     }
 
     private void lookForLeader() {
-        votingBy = self.configurations();
-        History history = self.history();
-        self.election()
-                .lookForLeader(
-                        self.mayVote() ? history.lastLogged() : Zxid.UNKNOWN, history.currentEpoch(), self.nowNanos());
+        votingBy = context.membership().configurations();
+        election.lookForLeader(
+                context.mayVote() ? history.lastLogged() : Zxid.UNKNOWN, history.currentEpoch(), clock.nowNanos());
     }
 
     @Override
@@ -188,10 +199,10 @@ public final class Looking implements Role {
     @Override
     public long wakeAtNanos() {
         if (!begun) {
-            return self.nowNanos() < notBeforeNanos ? notBeforeNanos : Long.MAX_VALUE;
+            return clock.nowNanos() < notBeforeNanos ? notBeforeNanos : Long.MAX_VALUE;
         }
-        boolean waits = self.settings().service().readOnlyMode() && self.nowNanos() < readOnlyAtNanos;
-        long electionNanos = self.election().wakeAtNanos();
+        boolean waits = settings.service().readOnlyMode() && clock.nowNanos() < readOnlyAtNanos;
+        long electionNanos = election.wakeAtNanos();
         return waits ? Math.min(readOnlyAtNanos, electionNanos) : electionNanos;
     }
 

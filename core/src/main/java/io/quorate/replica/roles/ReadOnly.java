@@ -8,9 +8,11 @@ import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.NewSessions;
+import io.quorate.replica.Settings;
 import io.quorate.replica.clients.RequestPipeline;
 import io.quorate.replica.clients.Upstream;
-import io.quorate.replica.state.ServerContext;
+import io.quorate.replica.state.Outbox;
+import io.quorate.session.LocalSessions;
 import java.util.List;
 
 /// The role that serves read-only clients while the election continues.
@@ -18,19 +20,23 @@ import java.util.List;
 /// The replicated state does not change: new sessions are local, and writes and syncs are rejected. All
 /// connections are closed when a leader is found, so that clients reconnect in read-write mode.
 public final class ReadOnly implements Role, Upstream {
-    private final ServerContext self;
+    private final Settings settings;
+    private final LocalSessions localSessions;
+    private final Outbox outbox;
     private final RequestPipeline pipeline;
     private final Looking search;
 
-    ReadOnly(ServerContext self, RequestPipeline pipeline, Looking search) {
-        this.self = self;
+    ReadOnly(Settings settings, LocalSessions localSessions, Outbox outbox, RequestPipeline pipeline, Looking search) {
+        this.settings = settings;
+        this.localSessions = localSessions;
+        this.outbox = outbox;
         this.pipeline = pipeline;
         this.search = search;
     }
 
     @Override
     public Role enter() {
-        self.emit(new Effect.StateChanged(ServerState.LOOKING, "looking - read-only"));
+        outbox.emit(new Effect.StateChanged(ServerState.LOOKING, "looking - read-only"));
         pipeline.open(this);
         return this;
     }
@@ -44,9 +50,9 @@ public final class ReadOnly implements Role, Upstream {
     @Override
     public void leave() {
         pipeline.close();
-        if (self.settings().service().newSessions() == NewSessions.GLOBAL) {
+        if (settings.service().newSessions() == NewSessions.GLOBAL) {
             // Local sessions are disabled, so they exist only in read-only mode.
-            self.localSessions().endAll();
+            localSessions.endAll();
         }
         search.leave();
     }

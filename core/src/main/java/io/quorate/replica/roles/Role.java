@@ -31,6 +31,6 @@ public sealed interface Role permits Looking, ReadOnly, Leading, Following {
 
     /// Whether the role is in the broadcast phase, in which all applied txns are committed.
     default boolean isBroadcasting() {
-        return phase().equals("broadcast");
+        return false;
     }
 }

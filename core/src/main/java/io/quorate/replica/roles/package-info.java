@@ -1,9 +1,14 @@
-/// What a server is at a time: {@link io.quorate.replica.roles.Looking} for a leader, {@link
-/// io.quorate.replica.roles.Leading}, {@link io.quorate.replica.roles.Following} one (also as an observer), or
-/// {@link io.quorate.replica.roles.ReadOnly}.
+/// The `Replica` and its roles. The replica passes each event to the current role, which returns the next role.
 ///
-/// Each event goes to the role, and its answer is the role to go on with. The table of all transitions is in
-/// {@link io.quorate.replica}.
+/// | from | to | when |
+/// | --- | --- | --- |
+/// | - | `Looking` | the server starts |
+/// | `Looking` | `Leading` | it is elected, designated by a reconfiguration, or permitted by the oracle to lead alone |
+/// | `Looking` | `Following` | another server leads; observers use this role too |
+/// | `Looking` | `ReadOnly` | no leader is elected within the grace period, and read-only mode is enabled |
+/// | `ReadOnly` | `Leading`, `Following` | as from `Looking`, whose election continues |
+/// | `Leading` | `Looking` | the quorum is lost, the zxid counter is exhausted, or another leader is designated |
+/// | `Following` | `Looking` | the link closes or times out, the histories differ, or another leader is designated |
 @NullMarked
 package io.quorate.replica.roles;
 

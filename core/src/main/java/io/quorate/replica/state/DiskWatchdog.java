@@ -1,5 +1,6 @@
 package io.quorate.replica.state;
 
+import io.quorate.replica.Settings;
 import java.util.concurrent.TimeUnit;
 
 /// Detects a disk that neither completes nor fails a write. A server applies only txns that are on its own disk,
@@ -10,7 +11,10 @@ import java.util.concurrent.TimeUnit;
 public final class DiskWatchdog {
     private static final long IDLE = -1;
 
-    private final ServerContext self;
+    private final Settings settings;
+    private final History history;
+    private final ReplicaClock clock;
+    private final Outbox outbox;
 
     /// The value of {@link History#completions()} when the wait started.
     private long answers = IDLE;
@@ -18,27 +22,29 @@ public final class DiskWatchdog {
     private long waitedNanos;
     private long checkedAtNanos;
 
-    DiskWatchdog(ServerContext self) {
-        this.self = self;
+    DiskWatchdog(Settings settings, History history, ReplicaClock clock, Outbox outbox) {
+        this.settings = settings;
+        this.history = history;
+        this.clock = clock;
+        this.outbox = outbox;
     }
 
     /// Call after time has advanced, and after a storage command was issued or has completed.
     public void check() {
-        History history = self.history();
         long current = history.isQuiet() || history.isRewriting() ? IDLE : history.answers();
         if (current == IDLE || current != answers) {
             answers = current;
             waitedNanos = 0;
         } else if (!isStalled()) {
             // A gap of more than one tick means that the process was paused; the completion may be the next event.
-            waitedNanos += Math.min(self.nowNanos() - checkedAtNanos, self.ticksNanos(1));
+            waitedNanos += Math.min(clock.nowNanos() - checkedAtNanos, clock.ticksNanos(1));
             if (isStalled()) {
-                self.warn(("The disk has not completed a write for %d ms (syncLimit). This server serves no clients"
+                outbox.warn(("The disk has not completed a write for %d ms (syncLimit). This server serves no clients"
                                 + " until it does; check the devices of dataLogDir and dataDir")
                         .formatted(TimeUnit.NANOSECONDS.toMillis(limitNanos())));
             }
         }
-        checkedAtNanos = self.nowNanos();
+        checkedAtNanos = clock.nowNanos();
     }
 
     public boolean isStalled() {
@@ -49,10 +55,10 @@ public final class DiskWatchdog {
     public long wakeAtNanos() {
         return answers == IDLE || isStalled()
                 ? Long.MAX_VALUE
-                : checkedAtNanos + Math.min(limitNanos() - waitedNanos, self.ticksNanos(1) / 2);
+                : checkedAtNanos + Math.min(limitNanos() - waitedNanos, clock.ticksNanos(1) / 2);
     }
 
     private long limitNanos() {
-        return self.ticksNanos(self.settings().syncLimitTicks());
+        return clock.ticksNanos(settings.syncLimitTicks());
     }
 }

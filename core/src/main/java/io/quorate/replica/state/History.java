@@ -4,7 +4,6 @@ import io.quorate.model.Invariant;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.replica.Effect;
-import io.quorate.replica.Effects;
 import io.quorate.replica.Recovered;
 import io.quorate.tree.Applied;
 import io.quorate.tree.RecentChanges;
@@ -25,6 +24,7 @@ public final class History {
     /// A txn that is logged but not applied. On the leader, `applied` is the result computed for the proposal.
     private record Entry(LoggedTxn txn, @Nullable Applied applied) {}
 
+    private final Outbox outbox;
     private final RecentTxns recent;
     private final RecentChanges recentChanges;
     private final ArrayDeque<Entry> pending = new ArrayDeque<>();
@@ -47,7 +47,8 @@ public final class History {
     /// The restored tree while it is being written; otherwise null.
     private @Nullable Tree replacement;
 
-    History(Recovered recovered, RecentTxns recent, long watchHistoryBytes) {
+    History(Recovered recovered, RecentTxns recent, long watchHistoryBytes, Outbox outbox) {
+        this.outbox = outbox;
         tree = recovered.tree();
         this.recent = recent;
         recentChanges = new RecentChanges(watchHistoryBytes, tree.zxid());
@@ -133,17 +134,17 @@ public final class History {
 
     // ---- storage commands
 
-    public void append(LoggedTxn txn, @Nullable Applied applied, Effects effects) {
+    public void append(LoggedTxn txn, @Nullable Applied applied) {
         if (!txn.zxid().follows(lastLogged)) {
             throw Invariant.broken("%s must follow %s in the log", txn, lastLogged);
         }
         pending.addLast(new Entry(txn, applied));
         lastLogged = txn.zxid();
         loggedBytes += txn.encoded().length;
-        effects.add(new Effect.Append(txn));
+        outbox.emit(new Effect.Append(txn));
     }
 
-    public void saveEpochs(long accepted, long current, Effects effects) {
+    public void saveEpochs(long accepted, long current) {
         Invariant.check(
                 accepted >= acceptedEpoch && current >= currentEpoch && current <= accepted,
                 "epochs must not go back: accepted %s to %s, current %s to %s",
@@ -152,22 +153,22 @@ public final class History {
                 currentEpoch,
                 current);
         unanswered++;
-        effects.add(new Effect.SaveEpochs(accepted, current));
+        outbox.emit(new Effect.SaveEpochs(accepted, current));
     }
 
     /// Truncates the log after `end`. Nothing may be appended until the command has completed.
-    public void truncate(Zxid end, Effects effects) {
+    public void truncate(Zxid end) {
         Invariant.check(pending.isEmpty() && end.isAtMost(lastLogged), "cannot cut %s behind %s", lastLogged, end);
         unanswered++;
         rewritings++;
-        effects.add(new Effect.TruncateLog(end));
+        outbox.emit(new Effect.TruncateLog(end));
     }
 
-    public void install(Tree received, Effects effects) {
+    public void install(Tree received) {
         unanswered++;
         rewritings++;
         become(received);
-        effects.add(new Effect.InstallSnapshot(received));
+        outbox.emit(new Effect.InstallSnapshot(received));
     }
 
     private void become(Tree other) {
@@ -179,12 +180,12 @@ public final class History {
     }
 
     /// Replaces the whole state with `restored` once that is durable. Nothing may be appended until then.
-    public void replace(Tree restored, Effects effects) {
+    public void replace(Tree restored) {
         Invariant.check(restored.zxid().isAfter(lastLogged), "%s must come after %s", restored, lastLogged);
         unanswered++;
         rewritings++;
         replacement = restored;
-        effects.add(new Effect.ReplaceState(restored));
+        outbox.emit(new Effect.ReplaceState(restored));
     }
 
     // ---- storage completions

@@ -6,7 +6,9 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.replica.Effect;
+import io.quorate.replica.Settings;
 import io.quorate.tree.Tree;
+import io.quorate.zab.election.Election;
 import io.quorate.zab.quorum.ConfigLines;
 import io.quorate.zab.quorum.Configurations;
 import io.quorate.zab.quorum.EnsembleConfig;
@@ -18,7 +20,11 @@ import org.jspecify.annotations.Nullable;
 /// This server's view of the ensemble's membership: the active configuration, the last proposed one, and the
 /// transitions between them.
 public final class Membership {
-    private final ServerContext self;
+    private final Settings settings;
+    private final History history;
+    private final Election election;
+    private final ReplicaClock clock;
+    private final Outbox outbox;
     private Configurations configurations;
 
     /// The previously active configuration.
@@ -29,21 +35,36 @@ public final class Membership {
     /// The configuration in the tree that was recovered at startup.
     private final String foundConfig;
 
-    Membership(ServerContext self, Configurations configurations, String foundConfig) {
-        this.self = self;
+    Membership(
+            Settings settings,
+            History history,
+            Election election,
+            ReplicaClock clock,
+            Outbox outbox,
+            Configurations configurations) {
+        this.settings = settings;
+        this.history = history;
+        this.election = election;
+        this.clock = clock;
+        this.outbox = outbox;
         this.configurations = configurations;
-        this.foundConfig = foundConfig;
+        foundConfig = history.tree().configText();
         replaced = configurations.current();
         configText = configurations.current().text();
     }
 
     /// The active configuration and the last proposed one.
-    Configurations configurations() {
+    public Configurations configurations() {
         return configurations;
     }
 
-    private EnsembleConfig config() {
+    /// The active configuration.
+    public EnsembleConfig config() {
         return configurations.current();
+    }
+
+    public boolean isObserver() {
+        return config().isObserver(settings.self());
     }
 
     /// The active configuration as clients and peers see it. Cached, because every status contains it.
@@ -53,8 +74,8 @@ public final class Membership {
 
     /// Writes the active configuration to `/zookeeper/config`, except on a standalone server.
     public void showConfig() {
-        if (!self.settings().standalone()) {
-            self.history().showConfig(configText, config().version(), self.wallMillis());
+        if (!settings.standalone()) {
+            history.showConfig(configText, config().version(), clock.wallMillis());
         }
     }
 
@@ -92,13 +113,13 @@ public final class Membership {
     ///
     /// @return whether the active configuration has changed
     public boolean activate(EnsembleConfig committed) {
-        if (!self.settings().membership().reconfigurable() || committed.version() <= config().version()) {
+        if (!settings.membership().reconfigurable() || committed.version() <= config().version()) {
             return false;
         }
         replaced = config();
         become(configurations.activate(committed));
         configText = committed.text();
-        self.emit(new Effect.Reconfigured(committed));
+        outbox.emit(new Effect.Reconfigured(committed));
         return true;
     }
 
@@ -109,8 +130,8 @@ public final class Membership {
         Zxid proposed = new Zxid(configurations.newest().version());
         if (configurations.isChanging()
                 && !proposed.isEpochStart()
-                && proposed.isAfter(self.history().lastLogged())
-                && proposed.epoch() >= self.history().currentEpoch()) {
+                && proposed.isAfter(history.lastLogged())
+                && proposed.epoch() >= history.currentEpoch()) {
             become(Configurations.of(config()));
         }
     }
@@ -131,19 +152,17 @@ public final class Membership {
         try {
             return ConfigLines.parse(text);
         } catch (MalformedConfigException e) {
-            self.warn("A configuration that another server sent cannot be read and is ignored: " + e.getMessage());
+            outbox.warn("A configuration that another server sent cannot be read and is ignored: " + e.getMessage());
             return null;
         }
     }
 
     private void become(Configurations next) {
         // A standalone server keeps no dynamic configuration.
-        if (self.settings().membership().reconfigurable()
-                && !self.settings().standalone()
-                && !next.equals(configurations)) {
+        if (settings.membership().reconfigurable() && !settings.standalone() && !next.equals(configurations)) {
             configurations = next;
-            self.election().configured(next);
-            self.emit(new Effect.SaveConfigurations(next));
+            election.configured(next);
+            outbox.emit(new Effect.SaveConfigurations(next));
         }
     }
 

@@ -17,35 +17,41 @@ public final class Oracle {
     /// A running server answers a vote within this time.
     private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private final ServerContext self;
+    private final ServerId self;
+    private final Membership membership;
+    private final ReplicaClock clock;
+    private final Outbox outbox;
     private boolean exists;
     private boolean alone;
     private long permittedUntilNanos = Long.MIN_VALUE;
 
-    Oracle(ServerContext self) {
+    Oracle(ServerId self, Membership membership, ReplicaClock clock, Outbox outbox) {
         this.self = self;
+        this.membership = membership;
+        this.clock = clock;
+        this.outbox = outbox;
     }
 
     public void said(boolean mayGoOnAlone, long askedAtNanos) {
         exists = true;
-        permittedUntilNanos = mayGoOnAlone ? askedAtNanos + self.ticksNanos(TRUSTED_TICKS) : Long.MIN_VALUE;
+        permittedUntilNanos = mayGoOnAlone ? askedAtNanos + clock.ticksNanos(TRUSTED_TICKS) : Long.MIN_VALUE;
     }
 
     /// Whether the oracle applies: it is configured, and the ensemble has exactly two voters and no groups.
     public boolean isAsked() {
-        EnsembleConfig config = self.config();
+        EnsembleConfig config = membership.config();
         return exists && config.groups() == null && config.voters() == 2;
     }
 
     private boolean permits() {
-        return self.nowNanos() < permittedUntilNanos
+        return clock.nowNanos() < permittedUntilNanos
                 && isAsked()
-                && self.config().isVoter(self.id());
+                && membership.config().isVoter(self);
     }
 
     /// Whether a looking server may lead without an election.
     public boolean appoints(long otherHeardAtNanos) {
-        return self.nowNanos() >= otherHeardAtNanos + SILENCE_NANOS && permits();
+        return clock.nowNanos() >= otherHeardAtNanos + SILENCE_NANOS && permits();
     }
 
     /// The configurations whose quorums are required: only this server if it may continue alone.
@@ -55,17 +61,17 @@ public final class Oracle {
         boolean decidesAlone = !otherIsHere && permits();
         if (decidesAlone != alone) {
             alone = decidesAlone;
-            self.warn(alone ? "decides alone from now on, as the oracle permits" : "no longer decides alone");
+            outbox.warn(alone ? "decides alone from now on, as the oracle permits" : "no longer decides alone");
         }
-        return alone ? Configurations.of(EnsembleConfig.standalone(self.id())) : self.configurations();
+        return alone ? Configurations.of(EnsembleConfig.standalone(self)) : membership.configurations();
     }
 
     /// The epoch that precedes the new epoch of a server that leads alone. If both servers ever lead alone, their
     /// epochs must differ to keep their histories distinguishable. One therefore uses even epochs and the other
     /// odd ones.
     public long epochBefore(long highestPromise) {
-        ServerId first = self.config().voterIds().getFirst();
-        boolean mayBeNext = (highestPromise + 1) % 2 == (first.equals(self.id()) ? 0 : 1);
+        ServerId first = membership.config().voterIds().getFirst();
+        boolean mayBeNext = (highestPromise + 1) % 2 == (first.equals(self) ? 0 : 1);
         return mayBeNext ? highestPromise : highestPromise + 1;
     }
 }

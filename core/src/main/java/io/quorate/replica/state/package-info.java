@@ -1,8 +1,5 @@
-/// What a server has in every role: its history on disk and in memory, who belongs to the ensemble, the time,
-/// and the effects that the event under way is to have.
-///
-/// {@link io.quorate.replica.state.ServerContext} is handed to everything that decides. Nothing here knows of
-/// clients or of roles.
+/// The parts that a server has in every role: its history, the membership, the clock and the outbox for effects.
+/// {@link ServerContext} creates them. Nothing here depends on clients or roles.
 @NullMarked
 package io.quorate.replica.state;
 

@@ -1,7 +1,6 @@
-/// Who holds which txn durably, and therefore which txns are committed.
+/// Counts acknowledgements to determine which txns are committed.
 ///
-/// Relies on {@link io.quorate.zab.quorum}. What a newcomer gets wrong: the leader's own log counts
-/// like any follower's, once it is flushed and not before.
+/// The leader's own log counts like a follower's: only after it is flushed.
 @NullMarked
 package io.quorate.zab.broadcast;
 

@@ -1,7 +1,6 @@
-/// The leader's first questions: which epoch has nobody promised yet, and whose history is the longest.
+/// Chooses a new epoch, and checks that no learner has a more recent history than the leader.
 ///
-/// Relies on {@link io.quorate.zab.quorum}. What a newcomer gets wrong: a promise counts towards the epoch even when it
-/// comes from a server without a vote, but only voters make the quorum.
+/// The accepted epoch of a non-voter also raises the new epoch, but only voters count towards the quorum.
 @NullMarked
 package io.quorate.zab.discovery;
 

@@ -44,6 +44,7 @@ public final class Election {
     private final ServerId self;
     private final ElectionOutput output;
     private final Repeats repeats;
+    private final int maxTxnBytes;
     private Configurations configurations;
     private VoteOrder order;
 
@@ -76,13 +77,15 @@ public final class Election {
     private long lowerRoundAtNanos = Long.MIN_VALUE;
     private Candidacy candidacy = new Candidacy();
     private @Nullable Sentence lastCount;
-    private PeerTxnLimits peerTxnLimits;
 
-    public Election(ServerId self, Configurations configurations, Repeats repeats, ElectionOutput output) {
+    /// @param maxTxnBytes the largest txn that this server can read; its notifications report this limit
+    public Election(
+            ServerId self, Configurations configurations, Repeats repeats, int maxTxnBytes, ElectionOutput output) {
         this.self = self;
         this.configurations = configurations;
         this.output = output;
         this.repeats = repeats;
+        this.maxTxnBytes = maxTxnBytes;
         order = new VoteOrder(configurations);
         thisRound = new ReceivedVotes(configurations);
         eligibility = new Eligibility(self, configurations, thisRound);
@@ -90,17 +93,6 @@ public final class Election {
         initial = new Vote(self, Zxid.ZERO, 0, 0);
         proposal = initial;
         currentVote = initial;
-        peerTxnLimits = new PeerTxnLimits(self, TxnLimits.SILENT, Map.of());
-    }
-
-    /// From now on this server says how long a txn it can read.
-    public void reads(PeerTxnLimits own) {
-        peerTxnLimits = own;
-    }
-
-    /// What each server has said of that.
-    public PeerTxnLimits peerTxnLimits() {
-        return peerTxnLimits;
     }
 
     /// Sets the configurations that define the voters. This does not restart a running election.
@@ -477,7 +469,7 @@ public final class Election {
 
     private ElectionNotification speak(ServerState as, Vote vote) {
         return new ElectionNotification(
-                as, vote, FORMAT_WITH_CONFIG, configurations.current().text(), peerTxnLimits.ownBytes());
+                as, vote, FORMAT_WITH_CONFIG, configurations.current().text(), maxTxnBytes);
     }
 
     private static Vote withRound(Vote vote, long round) {

@@ -6,9 +6,6 @@ package io.quorate.zab.election;
 /// @param maxReadBytes the largest txn that this server can read; it reports this limit to the others
 /// @param assumedPeerBytes the limit assumed for a server that reports none: that of ZooKeeper with the same settings
 public record TxnLimits(int proposedBytes, int readBytes, int silentBytes) {
-    /// Of a server that tells nothing, as long as nobody has said what it reads.
-    static final TxnLimits SILENT = new TxnLimits(Integer.MAX_VALUE, 0, Integer.MAX_VALUE);
-
     public static TxnLimits everywhere(int bytes) {
         return new TxnLimits(bytes, bytes, bytes);
     }

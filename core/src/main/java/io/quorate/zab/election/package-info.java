@@ -1,8 +1,7 @@
-/// Fast leader election: servers tell one another whom they prefer until a majority prefers the same.
+/// Fast leader election: servers exchange votes until a quorum agrees on a leader.
 ///
-/// Relies on {@link io.quorate.zab.quorum}. What a newcomer gets wrong: a server goes on answering
-/// notifications in every state, so the election object lives as long as the process, and its round
-/// counter with it.
+/// A server answers notifications in every state, so the election and its round counter live as long as the
+/// process.
 @NullMarked
 package io.quorate.zab.election;
 

@@ -1,7 +1,6 @@
-/// Who is in the ensemble and which sets of servers are a quorum.
+/// The members of an ensemble, and which sets of them form a quorum.
 ///
-/// Relies on {@link io.quorate.model}. What a newcomer gets wrong: observers are members but never count, so filter by
-/// {@link io.quorate.zab.quorum.EnsembleConfig#isQuorum}, not by size.
+/// Observers are members but never count, so use {@link EnsembleConfig#isQuorum} instead of counting servers.
 @NullMarked
 package io.quorate.zab.quorum;
 

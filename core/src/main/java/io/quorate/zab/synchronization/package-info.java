@@ -1,7 +1,7 @@
-/// How a learner's history becomes the leader's: a difference, a cut, or the whole state.
+/// Chooses how a learner gets the leader's history: DIFF, TRUNC or SNAP.
 ///
-/// Relies on {@link io.quorate.protocol.txn}. What a newcomer gets wrong: a difference is only served from an unbroken
-/// sequence of txns that this server knows to be its own history; what cannot be proven goes as a snapshot.
+/// A DIFF is sent only from a sequence of txns without gaps that is known to be the leader's own history. In all
+/// other cases the learner gets a snapshot.
 @NullMarked
 package io.quorate.zab.synchronization;
 

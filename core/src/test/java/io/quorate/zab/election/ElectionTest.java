@@ -397,7 +397,7 @@ class ElectionTest {
 
     private Election start(long id, Configurations configurations, Zxid last, long epoch) {
         ServerId self = new ServerId(id);
-        Election election = new Election(self, configurations, repeats, new ElectionOutput() {
+        Election election = new Election(self, configurations, repeats, 0, new ElectionOutput() {
             @Override
             public void tell(ServerId to, ElectionNotification notification) {
                 wire.add(new Said(self, to, notification));

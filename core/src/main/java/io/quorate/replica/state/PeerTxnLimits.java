@@ -1,6 +1,7 @@
-package io.quorate.zab.election;
+package io.quorate.replica.state;
 
 import io.quorate.model.ServerId;
+import io.quorate.zab.election.TxnLimits;
 import io.quorate.zab.quorum.Configurations;
 import java.util.Collections;
 import java.util.List;

@@ -1,6 +1,8 @@
-package io.quorate.replica;
+package io.quorate.replica.state;
 
 import io.quorate.model.Zxid;
+import io.quorate.replica.Recovered;
+import io.quorate.replica.SnapshotLimits;
 import java.util.SplittableRandom;
 
 /// Decides when to take the next snapshot: after a random number of txns or bytes, between half of the limit and
@@ -10,9 +12,13 @@ import java.util.SplittableRandom;
 ///
 /// Each snapshot is followed by a pause proportional to its duration. Without it, a large tree under heavy write
 /// load would be snapshotted continuously.
-final class SnapshotSchedule {
+public final class SnapshotSchedule {
     /// The pause after a snapshot, as a multiple of the snapshot's duration.
     private static final int REST = 3;
+
+    /// Raises the default limit for large trees. Replaying one txn takes about as long as loading seven znodes, so
+    /// the replay stays below a quarter of the time to load the snapshot.
+    private static final int ZNODES_PER_TXN = 30;
 
     private final SnapshotLimits limits;
     private final SplittableRandom random;
@@ -24,7 +30,7 @@ final class SnapshotSchedule {
     private long restsUntilNanos = Long.MIN_VALUE;
 
     /// @param znodes the number of znodes at startup
-    SnapshotSchedule(SnapshotLimits limits, int znodes, Recovered.Replayed replayed, SplittableRandom random) {
+    public SnapshotSchedule(SnapshotLimits limits, int znodes, Recovered.Replayed replayed, SplittableRandom random) {
         this.limits = limits;
         this.random = random;
         redraw(znodes, -replayed.bytes());
@@ -35,7 +41,7 @@ final class SnapshotSchedule {
     /// If the result is true, the caller must take a snapshot.
     ///
     /// @param loggedBytes the total size of all txns logged since startup
-    boolean isDue(Zxid zxid, int znodes, long loggedBytes, long nowNanos) {
+    public boolean isDue(Zxid zxid, int znodes, long loggedBytes, long nowNanos) {
         if (!zxid.equals(seen)) {
             txnsLeft -= seen.epoch() == zxid.epoch() ? zxid.value() - seen.value() : 1;
             seen = zxid;
@@ -50,13 +56,15 @@ final class SnapshotSchedule {
         return true;
     }
 
-    void taken(long nowNanos) {
+    public void taken(long nowNanos) {
         taking = false;
         restsUntilNanos = nowNanos + REST * (nowNanos - begunAtNanos);
     }
 
     private void redraw(int znodes, long loggedBytes) {
-        int half = Math.max(1, limits.txnsFor(znodes) / 2);
+        boolean isDefault = limits.txns() == SnapshotLimits.USUAL_TXNS;
+        int maxTxns = isDefault ? Math.max(limits.txns(), znodes / ZNODES_PER_TXN) : limits.txns();
+        int half = Math.max(1, maxTxns / 2);
         txnsLeft = (long) half + random.nextInt(half);
         bytesLimit = Long.MAX_VALUE;
         if (limits.bytes() > 0) {

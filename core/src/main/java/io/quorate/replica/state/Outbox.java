@@ -1,0 +1,37 @@
+package io.quorate.replica.state;
+
+import io.quorate.model.ControlCharacters;
+import io.quorate.model.Sentence;
+import io.quorate.model.ServerId;
+import io.quorate.protocol.peer.ElectionNotification;
+import io.quorate.replica.Effect;
+import io.quorate.replica.Effects;
+import io.quorate.zab.election.ElectionOutput;
+
+/// Adds effects to the output of the current step.
+public final class Outbox implements ElectionOutput {
+    private Effects effects = new Effects();
+
+    public void collectInto(Effects target) {
+        effects = target;
+    }
+
+    public void emit(Effect effect) {
+        effects.add(effect);
+    }
+
+    /// Control characters are escaped, because the message may quote a client's input.
+    public void warn(String message) {
+        emit(new Effect.Warning(ControlCharacters.escape(message)));
+    }
+
+    @Override
+    public void tell(ServerId server, ElectionNotification notification) {
+        emit(new Effect.Notify(server, notification));
+    }
+
+    @Override
+    public void explain(Sentence sentence) {
+        emit(new Effect.ElectionNews(sentence));
+    }
+}

@@ -31,7 +31,7 @@ public sealed interface Event {
     sealed interface ForLearner extends Event {}
 
     /// Sets the replica's time; the core has no clock of its own. `nowNanos` is monotonic time, and `wallMillis`
-    /// is Unix time. Sent before each batch of other events, and at {@link Replica#wakeAtNanos}.
+    /// is Unix time. Sent before each batch of other events, and at `Replica.wakeAtNanos()`.
     record Tick(long nowNanos, long wallMillis) implements Event {}
 
     // ---- clients
@@ -40,7 +40,7 @@ public sealed interface Event {
     ///
     /// @param address the client's IP address, without the port
     /// @param subject the subject of the client's verified certificate, or null if it has none
-    /// @param internal whether the server opened the connection itself, for a user of the web console
+    /// @param own whether the server opened the connection itself, for a user of the web console
     record ClientHandshake(
             ConnectionId connection,
             ConnectRequest request,

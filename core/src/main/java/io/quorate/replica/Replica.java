@@ -86,8 +86,8 @@ public final class Replica {
         List<String> read = new ArrayList<>(events.size());
         List<String> written = new ArrayList<>();
         for (Event event : events) {
-            if (event instanceof Event.ClientRequest(var ignored, int unused, Request request)) {
-                switch (request) {
+            if (event instanceof Event.ClientRequest next) {
+                switch (next.request()) {
                     case Request.Watchable(var op, String path, boolean watch) when path != null -> read.add(path);
                     case Request.PathOnly(var op, String path) when path != null -> read.add(path);
                     case Request.SetData(String path, var data, int version) when path != null -> written.add(path);
@@ -175,7 +175,7 @@ public final class Replica {
                 && !membership.configurations().isChanging()) {
             restored = leading.restore(tree);
         } else {
-            String objection = "only a leader at work can put another state in force, and not while members change";
+            String objection = "only an active leader can restore a snapshot, and not during a reconfiguration";
             outbox.emit(new Effect.Restored(tree.zxid(), objection));
         }
     }
@@ -183,7 +183,8 @@ public final class Replica {
     /// A restore has succeeded if this server leads the next epoch.
     private void tellWhatIsRestored() {
         if (restored != null) {
-            String objection = role instanceof Leading ? "" : "the other servers went on with what they had";
+            String objection =
+                    role instanceof Leading ? "" : "the other servers elected a leader with their previous state";
             outbox.emit(new Effect.Restored(restored, objection));
             restored = null;
         }

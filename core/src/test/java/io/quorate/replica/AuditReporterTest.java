@@ -26,8 +26,8 @@ final class AuditReporterTest {
     }
 
     private List<String> told() {
-        return ensemble.trace.stream()
-                .filter(line -> line.contains("Answered["))
+        return ensemble.reports(Effect.Answered.class).stream()
+                .map(each -> "server " + each.server() + ": " + each.report())
                 .toList();
     }
 
@@ -36,7 +36,7 @@ final class AuditReporterTest {
         TestClient client = begin(1);
         client.create("/a", 0);
         ensemble.run(500);
-        assertThat(told()).singleElement().asString().contains(" 1 Answered[", "path=/a", "error=OK");
+        assertThat(told()).singleElement().asString().contains("server 1:", "path=/a", "error=OK");
     }
 
     @Test

@@ -67,9 +67,8 @@ class ContainerCleanerTest {
     }
 
     private List<Long> attempts() {
-        return alone.trace.stream()
-                .filter(line -> line.contains("Cleaning"))
-                .map(line -> Long.valueOf(line.substring(0, line.indexOf(' '))))
+        return alone.reports(Effect.Cleaning.class).stream()
+                .map(TestEnsemble.Reported::atMillis)
                 .toList();
     }
 

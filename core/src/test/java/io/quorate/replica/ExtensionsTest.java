@@ -155,7 +155,9 @@ class ExtensionsTest {
         assertThat(ask(client, new Request.Watchable(OpCode.EXISTS, "/keeper/feature_flags", false))
                         .error())
                 .isEqualTo(ErrorCode.OK);
-        assertThat(ask(client, more).error()).as("not read yet").isEqualTo(ErrorCode.MARSHALLING_ERROR);
+        assertThat(ask(client, more).error())
+                .as("the flags have not been read yet")
+                .isEqualTo(ErrorCode.MARSHALLING_ERROR);
 
         assertThat(flags(client)).isNotNull();
         assertThat(ask(client, reads).body())
@@ -166,7 +168,7 @@ class ExtensionsTest {
                 .containsExactly(ErrorCode.OK, ErrorCode.NO_NODE, ErrorCode.OK);
         assertThat(ask(client, create("/t")).error()).isEqualTo(ErrorCode.OK);
         assertThat(client.heard)
-                .as("the watch of a part")
+                .as("the watch set by a part of the multi-read")
                 .filteredOn(ServerMessage.Notification.class::isInstance)
                 .hasSize(1);
     }

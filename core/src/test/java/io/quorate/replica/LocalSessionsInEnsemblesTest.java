@@ -40,23 +40,8 @@ class LocalSessionsInEnsemblesTest {
                 .isTrue();
     }
 
-    private TestClient client(String name) {
-        TestClient client = new TestClient(name);
-        ensemble.onSay = ensemble.onSay.andThen(say -> {
-            if (client.is(say.connection())) {
-                client.hear(say.message());
-            }
-        });
-        ensemble.onHangUp = ensemble.onHangUp.andThen(hangUp -> {
-            if (client.is(hangUp.connection())) {
-                client.lost();
-            }
-        });
-        return client;
-    }
-
     private TestClient connected(String name, long to) {
-        TestClient client = client(name);
+        TestClient client = ensemble.client(name);
         client.connect(ensemble.server(to));
         assertThat(ensemble.runUntil(client::isConnected, 5)).isTrue();
         return client;
@@ -130,7 +115,7 @@ class LocalSessionsInEnsemblesTest {
                 .as("one txn for the session")
                 .isEqualTo(4);
 
-        TestClient moved = client("moved");
+        TestClient moved = ensemble.client("moved");
         moved.session = client.session;
         moved.connect(ensemble.server(OTHER));
         ensemble.run(300);
@@ -165,7 +150,7 @@ class LocalSessionsInEnsemblesTest {
         assertThat(answer(client, write)).isEqualTo(ErrorCode.OK);
         assertThat(answer(client, close)).isEqualTo(ErrorCode.OK);
         assertThat(((ServerMessage.Reply) client.heard.getLast()).xid())
-                .as("and nothing to %d", late)
+                .as("no reply to xid %d", late)
                 .isEqualTo(close);
         assertThat(client.isConnected()).isFalse();
         assertThat(status(server).counts().localSessions()).isZero();
@@ -192,7 +177,7 @@ class LocalSessionsInEnsemblesTest {
         ensemble.run(700);
         client.ping();
         ensemble.run(700);
-        assertThat(client.isConnected()).as("it has given a sign of life").isTrue();
+        assertThat(client.isConnected()).as("the ping kept the session alive").isTrue();
         ensemble.run(2000);
         assertThat(client.isConnected()).isFalse();
         assertThat(status(server).counts().localSessions()).isZero();
@@ -207,7 +192,7 @@ class LocalSessionsInEnsemblesTest {
         TestClient client = connected("c", FOLLOWER);
         SessionId session = client.session;
         for (long elsewhere : new long[] {OTHER, LEADER}) {
-            TestClient moved = client("moved to " + elsewhere);
+            TestClient moved = ensemble.client("moved to " + elsewhere);
             moved.session = session;
             moved.connect(ensemble.server(elsewhere));
             ensemble.run(300);
@@ -265,7 +250,7 @@ class LocalSessionsInEnsemblesTest {
         assertThat(sessions.objection(global, write, there)).isEqualTo(ErrorCode.OK);
         assertThat(sessions.objection(local, write, there)).isEqualTo(ErrorCode.OK);
         assertThat(sessions.objection(local, write, new GlobalSessions.Origin(ensemble.server(OTHER).id, 6)))
-                .as("it cannot be there")
+                .as("a local session of another server")
                 .isEqualTo(ErrorCode.SESSION_EXPIRED);
         sessions.setClosing(global);
         assertThat(sessions.objection(global, write, there)).isEqualTo(ErrorCode.SESSION_EXPIRED);

@@ -91,14 +91,14 @@ class MissedTxnsTest {
                 .isTrue();
         comesBack();
         assertThat(rounds).isEmpty();
-        assertThat(how()).isEqualTo("snap since the log begins later");
+        assertThat(how()).isEqualTo("snap because the log begins later");
     }
 
     @Test
     void getsASnapshotIfThatIsShorter() {
         oneIsAwayWhileMuchIsWritten(0.01);
         comesBack();
-        assertThat(how()).isEqualTo("snap since it is longer");
+        assertThat(how()).isEqualTo("snap because it is longer");
     }
 
     @Test
@@ -113,7 +113,7 @@ class MissedTxnsTest {
         oneIsAwayWhileMuchIsWritten();
         ensemble.stuckSurveys = true;
         comesBack();
-        assertThat(how()).isEqualTo("snap since the log files took too long to read");
+        assertThat(how()).isEqualTo("snap because the log files took too long to read");
     }
 
     @Test
@@ -186,10 +186,10 @@ class MissedTxnsTest {
 
     /// The leader's description of the follower's last synchronization.
     private String how() {
-        String line = ensemble.trace.stream()
-                .filter(each -> each.contains("Synchronised[learner=" + away + ","))
-                .filter(each -> !each.contains(" " + away + " Synchronised["))
+        return ensemble.reports(Effect.Synchronised.class).stream()
+                .filter(each ->
+                        each.report().learner().value() == away && each.server().value() != away)
+                .map(each -> each.report().how())
                 .reduce("", (one, next) -> next);
-        return line.replaceAll(".*how=", "").replaceAll(", zxid=.*", "");
     }
 }

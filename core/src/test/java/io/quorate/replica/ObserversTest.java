@@ -214,12 +214,7 @@ class ObserversTest {
     }
 
     private TestClient connected(String name, long to) {
-        TestClient client = new TestClient(name);
-        ensemble.onSay = ensemble.onSay.andThen(say -> {
-            if (client.is(say.connection())) {
-                client.hear(say.message());
-            }
-        });
+        TestClient client = ensemble.client(name);
         client.connect(ensemble.server(to));
         assertThat(ensemble.runUntil(client::isConnected, 5)).isTrue();
         return client;

@@ -66,7 +66,7 @@ class OracleTest {
         write(1);
         ensemble.start(2);
         assertThat(ensemble.runUntil(ensemble::allServe, 20)).as(trace()).isTrue();
-        assertThat(leader()).as("who comes back follows").isEqualTo(1);
+        assertThat(leader()).as("the restarted server follows").isEqualTo(1);
     }
 
     @Test
@@ -119,7 +119,7 @@ class OracleTest {
                                 .allMatch(server -> server.running().status().state() == ServerState.LEADING
                                         && server.running().status().serving()),
                         20))
-                .as("an oracle that errs")
+                .as("the oracle wrongly permits both servers")
                 .isTrue();
         for (long id = 1; id <= 2; id++) {
             ensemble.crash(id);

@@ -23,7 +23,9 @@ class PeerLimitsTest {
         ensemble.crash(1);
         ensemble.start(1);
         assertThat(ensemble.runUntil(ensemble::allServe, 20)).isTrue();
-        assertThat(synchronisations()).hasSizeGreaterThanOrEqualTo(3).allMatch(line -> line.contains("snap"));
+        assertThat(synchronisations())
+                .hasSizeGreaterThanOrEqualTo(3)
+                .allMatch(sync -> sync.how().contains("snap"));
     }
 
     @Test
@@ -44,7 +46,7 @@ class PeerLimitsTest {
         ensemble.stuckDisks.add(4L);
         assertThat(ensemble.runUntil(() -> synchronised(4), 20)).isTrue();
         ensemble.start(5);
-        assertThat(ensemble.runUntil(() -> has("Turned away observer 5"), 5)).isTrue();
+        assertThat(ensemble.runUntil(() -> has("Rejected observer 5"), 5)).isTrue();
         assertThat(synchronised(5)).isFalse();
         ensemble.crash(1);
         ensemble.start(1);
@@ -66,8 +68,9 @@ class PeerLimitsTest {
             ensemble.crash(1);
             ensemble.start(1);
             assertThat(ensemble.runUntil(ensemble::allServe, 20)).isTrue();
-            assertThat(has("has elected it, and looks for a leader again")).isEqualTo(waitMillis >= 0);
-            assertThat(has("no quorum of followers arrived in time")).isEqualTo(waitMillis < 0);
+            assertThat(has("voted for it, but is looking for a leader again")).isEqualTo(waitMillis >= 0);
+            assertThat(has("no quorum of followers synchronized within initLimit"))
+                    .isEqualTo(waitMillis < 0);
         }
     }
 
@@ -80,12 +83,12 @@ class PeerLimitsTest {
     }
 
     private boolean synchronised(long id) {
-        return synchronisations().stream().anyMatch(line -> line.contains("learner=" + id));
+        return synchronisations().stream().anyMatch(sync -> sync.learner().value() == id);
     }
 
-    private List<String> synchronisations() {
-        return ensemble.trace.stream()
-                .filter(line -> line.contains("Synchronised["))
+    private List<Effect.Synchronised> synchronisations() {
+        return ensemble.reports(Effect.Synchronised.class).stream()
+                .map(TestEnsemble.Reported::report)
                 .toList();
     }
 

@@ -89,7 +89,8 @@ class PeerTxnLimitsTest {
         assertThat(leader()).isEqualTo(3);
         assertThat(write(3)).isEqualTo(ErrorCode.MARSHALLING_ERROR);
         assertThat(write(2)).isEqualTo(ErrorCode.MARSHALLING_ERROR);
-        assertThat(ensemble.trace).anyMatch(line -> line.contains("TxnTooLarge") && line.contains("reader=1"));
+        assertThat(ensemble.reports(Effect.TxnTooLarge.class))
+                .anyMatch(each -> each.report().reader().value() == 1);
     }
 
     @Test

@@ -83,11 +83,9 @@ class RandomSchedulesTest {
         }
         clients.forEach(client -> seen.merge("acknowledged", client.acknowledged.size(), Integer::sum));
         seen.merge("leaders", ensemble.leaders.size(), Integer::sum);
-        ensemble.trace.forEach(line -> {
-            if (line.contains("Synchronised")) {
-                String kind = line.contains("how=snap") ? "SNAP" : line.contains("how=trunc") ? "TRUNC" : "DIFF";
-                seen.merge(kind, 1, Integer::sum);
-            }
+        ensemble.reports(Effect.Synchronised.class).forEach(each -> {
+            String how = each.report().how();
+            seen.merge(how.startsWith("snap") ? "SNAP" : how.startsWith("trunc") ? "TRUNC" : "DIFF", 1, Integer::sum);
         });
         ensemble.servers
                 .values()

@@ -54,18 +54,8 @@ class ReadOnlyTest {
     }
 
     private TestClient client(String name, boolean readOnly) {
-        TestClient client = new TestClient(name);
+        TestClient client = ensemble.client(name);
         client.readOnly = readOnly;
-        ensemble.onSay = ensemble.onSay.andThen(say -> {
-            if (client.is(say.connection())) {
-                client.hear(say.message());
-            }
-        });
-        ensemble.onHangUp = ensemble.onHangUp.andThen(hangUp -> {
-            if (client.is(hangUp.connection())) {
-                client.lost();
-            }
-        });
         return client;
     }
 
@@ -206,7 +196,9 @@ class ReadOnlyTest {
         client.connect(ensemble.server(LEFT));
         ensemble.run(10);
         assertThat(client.expired).isZero();
-        assertThat(client.isConnected()).as("only a local one goes on here").isEqualTo(kind == NewSessions.LOCAL);
+        assertThat(client.isConnected())
+                .as("only a local session can be resumed")
+                .isEqualTo(kind == NewSessions.LOCAL);
     }
 
     @Test
@@ -252,7 +244,9 @@ class ReadOnlyTest {
             assertThat(reader.expired).isOne();
         } else {
             assertThat(reader.expired).isZero();
-            assertThat(reader.session).as("it is an ordinary local one now").isEqualTo(session);
+            assertThat(reader.session)
+                    .as("it continues as an ordinary local session")
+                    .isEqualTo(session);
         }
     }
 

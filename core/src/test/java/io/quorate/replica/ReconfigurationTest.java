@@ -115,7 +115,7 @@ class ReconfigurationTest {
                 .isTrue();
         sameEverywhere(1, 2, 3);
         assertThat(ensemble.server(1).running().status().epoch())
-                .as("epoch 2 was promised to nobody")
+                .as("epoch 2 was skipped to fence off the former leader")
                 .isEqualTo(3);
     }
 
@@ -146,7 +146,7 @@ class ReconfigurationTest {
         ensemble.startAll();
         settle(1, 2, 3);
         assertThat(error(1, joining(4, Role.PARTICIPANT) + "," + joining(5, Role.PARTICIPANT), "1,2", null, -1))
-                .as("nobody is there")
+                .as("the new voters are not connected")
                 .isEqualTo(ErrorCode.NEW_CONFIG_NO_QUORUM);
         assertThat(error(1, null, "3", null, 5)).isEqualTo(ErrorCode.BAD_VERSION);
         assertThat(error(1, "server.4=nonsense", null, null, -1)).isEqualTo(ErrorCode.BAD_ARGUMENTS);

@@ -24,23 +24,8 @@ import org.junit.jupiter.api.Test;
 class ReplicaTest {
     private TestEnsemble ensemble = new TestEnsemble(3, new Random(7));
 
-    private TestClient client(String name) {
-        TestClient client = new TestClient(name);
-        ensemble.onSay = ensemble.onSay.andThen(say -> {
-            if (client.is(say.connection())) {
-                client.hear(say.message());
-            }
-        });
-        ensemble.onHangUp = ensemble.onHangUp.andThen(hangUp -> {
-            if (client.is(hangUp.connection())) {
-                client.lost();
-            }
-        });
-        return client;
-    }
-
     private TestClient connected(String name, long to) {
-        TestClient client = client(name);
+        TestClient client = ensemble.client(name);
         client.connect(ensemble.server(to));
         assertThat(ensemble.runUntil(client::isConnected, 5)).isTrue();
         return client;
@@ -336,7 +321,7 @@ class ReplicaTest {
         ensemble.startAll();
         settle();
         TestClient client = connected("c", 1);
-        TestClient moved = client("c2");
+        TestClient moved = ensemble.client("c2");
         moved.session = client.session;
         moved.connect(ensemble.server(2));
         ensemble.run(300);
@@ -344,7 +329,7 @@ class ReplicaTest {
         client.create("/late", 0);
         ensemble.run(300);
         assertThat(client.acknowledged).isEmpty();
-        assertThat(client.isConnected()).as("hung up without a reply").isFalse();
+        assertThat(client.isConnected()).as("disconnected without a reply").isFalse();
         moved.create("/new", 0);
         await(moved);
         assertThat(moved.acknowledged).containsExactly("/new");

@@ -21,17 +21,7 @@ class RestorationTest {
     private TestEnsemble ensemble = new TestEnsemble(1, new Random(3));
 
     private TestClient connected(String name, long to) {
-        TestClient client = new TestClient(name);
-        ensemble.onSay = ensemble.onSay.andThen(say -> {
-            if (client.is(say.connection())) {
-                client.hear(say.message());
-            }
-        });
-        ensemble.onHangUp = ensemble.onHangUp.andThen(hangUp -> {
-            if (client.is(hangUp.connection())) {
-                client.lost();
-            }
-        });
+        TestClient client = ensemble.client(name);
         connect(client, to);
         assertThat(client.isConnected()).isTrue();
         return client;
@@ -82,7 +72,9 @@ class RestorationTest {
         Zxid last = tree(1).zxid();
 
         restore(1, before);
-        assertThat(writer.isConnected()).as("nobody is served meanwhile").isFalse();
+        assertThat(writer.isConnected())
+                .as("no client is served during the restore")
+                .isFalse();
         settle();
         assertThat(children(tree(1))).containsExactly("/kept");
         assertThat(tree(1).digest()).isEqualTo(before.digest());
@@ -115,8 +107,10 @@ class RestorationTest {
         }
         assertThat(keeper.expired).isZero();
         assertThat(newcomer.expired).as("owned nothing before, and nothing now").isZero();
-        assertThat(releaser.expired).as("would hold what it has given up").isOne();
-        assertThat(locker.expired).as("would believe in a lock that is gone").isOne();
+        assertThat(releaser.expired).as("would own a znode that it has deleted").isOne();
+        assertThat(locker.expired)
+                .as("would assume a lock that no longer exists")
+                .isOne();
         assertThat(children(tree(1))).containsExactly("/lock");
     }
 

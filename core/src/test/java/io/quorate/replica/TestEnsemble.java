@@ -71,6 +71,8 @@ final class TestEnsemble {
     /// One end of a link between a learner and a leader.
     private record End(Server server, int life, LinkId link) {}
 
+    record Reported<T extends Effect.Report>(long atMillis, ServerId server, T report) {}
+
     final Map<Long, Server> servers = new TreeMap<>();
     final EnsembleConfig config;
     final List<String> trace = new ArrayList<>();
@@ -112,6 +114,7 @@ final class TestEnsemble {
     /// The servers whose disks are stalled.
     final Set<Long> stuckDisks = new TreeSet<>();
 
+    private final List<Reported<Effect.Report>> reports = new ArrayList<>();
     private final RandomGenerator random;
     private final Map<String, ArrayDeque<Runnable>> channels = new TreeMap<>();
     private final Map<End, End> links = new HashMap<>();
@@ -152,6 +155,29 @@ final class TestEnsemble {
 
     Server server(long id) {
         return Objects.requireNonNull(servers.get(id));
+    }
+
+    /// Creates a client that receives this ensemble's replies and notices when its connection is closed.
+    TestClient client(String name) {
+        TestClient client = new TestClient(name);
+        onSay = onSay.andThen(say -> {
+            if (client.is(say.connection())) {
+                client.hear(say.message());
+            }
+        });
+        onHangUp = onHangUp.andThen(hangUp -> {
+            if (client.is(hangUp.connection())) {
+                client.lost();
+            }
+        });
+        return client;
+    }
+
+    <T extends Effect.Report> List<Reported<T>> reports(Class<T> type) {
+        return reports.stream()
+                .filter(each -> type.isInstance(each.report()))
+                .map(each -> new Reported<>(each.atMillis(), each.server(), type.cast(each.report())))
+                .toList();
     }
 
     long nowNanos() {
@@ -418,6 +444,7 @@ final class TestEnsemble {
     }
 
     private void report(Server server, Effect.Report report) {
+        reports.add(new Reported<>(nowMillis(), server.id, report));
         trace.add(nowMillis() + " " + server.id + " " + report);
         if (report instanceof Effect.StateChanged(ServerState _, String detail)
                 && detail.equals("leading - broadcast")) {

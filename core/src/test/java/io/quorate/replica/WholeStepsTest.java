@@ -34,7 +34,7 @@ class WholeStepsTest {
         ensemble.service = linearizable(NewSessions.GLOBAL);
         ensemble.startAll();
         assertThat(ensemble.runUntil(ensemble::allServe, 5)).isTrue();
-        TestClient client = client(ensemble, "c");
+        TestClient client = ensemble.client("c");
         client.connect(ensemble.server(1));
         assertThat(ensemble.runUntil(client::isConnected, 5)).isTrue();
         for (Request request : List.of(SYNC, READ)) {
@@ -85,7 +85,7 @@ class WholeStepsTest {
     private static void live(TestEnsemble ensemble, Random random) {
         List<TestClient> clients = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
-            clients.add(client(ensemble, "c" + i));
+            clients.add(ensemble.client("c" + i));
         }
         ensemble.startAll();
         for (int i = 0; i < 4000; i++) {
@@ -118,20 +118,5 @@ class WholeStepsTest {
                         random.nextInt(2),
                         0);
         };
-    }
-
-    private static TestClient client(TestEnsemble ensemble, String name) {
-        TestClient client = new TestClient(name);
-        ensemble.onSay = ensemble.onSay.andThen(say -> {
-            if (client.is(say.connection())) {
-                client.hear(say.message());
-            }
-        });
-        ensemble.onHangUp = ensemble.onHangUp.andThen(hangUp -> {
-            if (client.is(hangUp.connection())) {
-                client.lost();
-            }
-        });
-        return client;
     }
 }

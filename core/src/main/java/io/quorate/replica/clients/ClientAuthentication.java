@@ -82,13 +82,13 @@ final class ClientAuthentication {
 
     // ---- SASL
 
-    /// Requests the evaluation of a token; the result arrives in {@link #onSaslEvaluated}. Clients wait for the
+    /// Requests the evaluation of a token; the result arrives in `onSaslEvaluated`. Clients wait for the
     /// reply before they send anything else.
     void negotiate(Client client, int xid, Request.Sasl request) {
         if (!settings.auth().takesSasl()) {
-            failed(client, xid, "SASL, which is not set up here");
+            failed(client, xid, "SASL is not configured on this server");
         } else if (client.isJudged()) {
-            failed(client, xid, "a token of SASL before the last one has been answered");
+            failed(client, xid, "a SASL token arrived before the previous one was answered");
         } else {
             client.judged(true);
             byte[] token = request.token();

@@ -104,8 +104,8 @@ final class ConnectedClients {
         byConnection.values().stream()
                 .sorted(Comparator.comparingLong(client -> client.connection().value()))
                 .forEach(client -> {
-                    outbox.emit(
-                            new Effect.HangUp(client.connection(), HangUpReason.NOT_SERVING, "it has stopped serving"));
+                    outbox.emit(new Effect.HangUp(
+                            client.connection(), HangUpReason.NOT_SERVING, "the server has stopped serving"));
                     endNegotiation(client);
                 });
         byConnection.clear();

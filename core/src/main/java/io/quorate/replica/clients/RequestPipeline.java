@@ -121,7 +121,8 @@ public final class RequestPipeline {
 
     public void handshake(Event.ClientHandshake handshake) {
         if (upstream == null) {
-            outbox.emit(new Effect.HangUp(handshake.connection(), HangUpReason.NOT_SERVING, "it does not serve yet"));
+            outbox.emit(new Effect.HangUp(
+                    handshake.connection(), HangUpReason.NOT_SERVING, "the server is not serving yet"));
         } else {
             handshakes.handshake(handshake, upstream);
         }
@@ -180,7 +181,7 @@ public final class RequestPipeline {
         }
         if (local.contains(session)) {
             local.end(session);
-            hangUp(client, HangUpReason.SESSION_OVER, "an operator has ended session %s".formatted(session));
+            hangUp(client, HangUpReason.SESSION_OVER, "an operator closed session %s".formatted(session));
         } else {
             upstream.write(session, 0, new Request.Bare(OpCode.CLOSE_SESSION), client.identities());
         }
@@ -208,7 +209,7 @@ public final class RequestPipeline {
             case Request.Auth auth -> authentication.authenticate(client, xid, auth);
             case Request.Malformed(OpCode op, String why)
             when op == OpCode.AUTH || op == OpCode.SASL ->
-                hangUp(client, HangUpReason.AUTH_FAILED, "%s that cannot be read: %s".formatted(op, why));
+                hangUp(client, HangUpReason.AUTH_FAILED, "malformed %s request: %s".formatted(op, why));
             case Request.Sasl sasl -> authentication.negotiate(client, xid, sasl);
             case Request ignored when !authentication.admits(client, xid) -> {
                 // The client was sent an error and disconnected.
@@ -361,11 +362,11 @@ public final class RequestPipeline {
     /// Completes the `count` oldest syncs.
     public void synced(int count) {
         for (int i = 0; i < count; i++) {
-            synced();
+            completeOldestSync();
         }
     }
 
-    private void synced() {
+    private void completeOldestSync() {
         Client client = syncing.poll();
         if (client != null && clients.isHere(client)) {
             client.synced();
@@ -399,7 +400,7 @@ public final class RequestPipeline {
                         "session %s".formatted(client.session()));
             }
             case Txn.Failed ignored
-            when handshakes.isBeginning(client) -> handshakes.refuse(client, "it could not be made");
+            when handshakes.isBeginning(client) -> handshakes.refuse(client, "the session could not be created");
             case Txn.OfZnode ignored -> reply(client, txn.header().cxid(), applied.result());
             case Txn.Multi ignored -> reply(client, txn.header().cxid(), applied.result());
             case Txn.Failed ignored -> reply(client, txn.header().cxid(), applied.result());

@@ -55,7 +55,7 @@ final class SessionHandshakes {
     void handshake(Event.ClientHandshake handshake, Upstream upstream) {
         ConnectRequest request = handshake.request();
         if (!upstream.takesWrites() && !request.readOnly()) {
-            turnAway(handshake, HangUpReason.READ_ONLY, "it is not content to read");
+            turnAway(handshake, HangUpReason.READ_ONLY, "the client does not allow read-only mode");
             return;
         }
         Zxid seen = request.lastZxidSeen();
@@ -110,7 +110,10 @@ final class SessionHandshakes {
     private void resume(Event.ClientHandshake handshake, int timeoutMillis, Upstream leader) {
         SessionId session = handshake.request().session();
         if (!leader.takesWrites() && mayLiveElsewhere(session)) {
-            turnAway(handshake, HangUpReason.READ_ONLY, "session %s may live without it".formatted(session));
+            turnAway(
+                    handshake,
+                    HangUpReason.READ_ONLY,
+                    "session %s cannot be validated without a leader".formatted(session));
             return;
         }
         Client client = client(handshake, session, timeoutMillis, leader);

@@ -98,7 +98,7 @@ public final class Broadcast implements Upstream {
 
             @Override
             public void harmsZooKeeper(String sentence) {
-                outbox.emit(new Effect.Warning("Refused a write: it asks for %s, and server %s may be one"
+                outbox.emit(new Effect.Warning("Refused a write: it asks for %s, and server %s may run ZooKeeper"
                         .formatted(sentence, peerTxnLimits.silent(membership.configurations()))));
             }
         };
@@ -220,7 +220,7 @@ public final class Broadcast implements Upstream {
         }
         if (next.counter() > settings.peers().epoch().last()) {
             // No txn, not even one of the leader itself, may overflow the counter into the next epoch.
-            failure = Sentence.of("the txns of epoch %d are used up", next.epoch());
+            failure = Sentence.of("the zxid counter of epoch %d is exhausted", next.epoch());
             return;
         }
         TxnHeader header = new TxnHeader(session, cxid, next, clock.wallMillis());
@@ -233,7 +233,7 @@ public final class Broadcast implements Upstream {
 
     // ---- commits and sync confirmations
 
-    /// Whether {@link #commit} and {@link #confirmSyncs} have nothing to do until the next peer, disk or timer event.
+    /// Whether `commit` and `confirmSyncs` have nothing to do until the next peer, disk or timer event.
     public boolean isAtRest() {
         return failure == null && !pendingSyncs.isAwaited();
     }
@@ -360,7 +360,9 @@ public final class Broadcast implements Upstream {
     private @Nullable Sentence quietHandOver() {
         long limit = settings.peers().epoch().handOver();
         return next.counter() > limit && proposals.outstanding() == 0
-                ? Sentence.of("epoch %d has had %d txns, and nothing is under way", next.epoch(), next.counter() - 1)
+                ? Sentence.of(
+                        "epoch %d has reached %d txns, and no proposal is outstanding",
+                        next.epoch(), next.counter() - 1)
                 : null;
     }
 

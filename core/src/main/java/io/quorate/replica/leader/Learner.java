@@ -83,13 +83,13 @@ public final class Learner {
     @Nullable
     public String objection(PeerMessage.LearnerInfo info, ServerId master, Configurations configurations) {
         if (isAtLeast(Stage.INTRODUCED)) {
-            return "it introduced itself twice";
+            return "it sent FOLLOWERINFO or OBSERVERINFO twice";
         }
         if (info.server().equals(master)) {
             return "it has the id of this server; check its myid file";
         }
         if (info.protocolVersion() < PROTOCOL_VERSION) {
-            return "it speaks a protocol older than that of ZooKeeper 3.4";
+            return "it uses a protocol older than that of ZooKeeper 3.4";
         }
         if (info.configVersion() > configurations.newest().version()) {
             return "it has seen a newer configuration";

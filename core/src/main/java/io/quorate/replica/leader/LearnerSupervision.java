@@ -27,7 +27,7 @@ final class LearnerSupervision {
     private final Supplier<Configurations> deciders;
     private final Consumer<Learner> drop;
 
-    /// @param quorumConfigs supplies the configurations whose quorums are currently required
+    /// @param deciders supplies the configurations whose quorums are currently required
     LearnerSupervision(
             Settings settings,
             History history,
@@ -68,11 +68,12 @@ final class LearnerSupervision {
         for (Learner learner : List.copyOf(learners)) {
             boolean active = learner.isAtLeast(Learner.Stage.ACTIVE);
             if (learner.isSilentSince(active ? syncLimit : initLimit)) {
-                outbox.warn(
-                        "Closed the link to server %s: it has been silent for too long".formatted(learner.server()));
+                outbox.warn("Closed the link to server %s: it has sent nothing within the timeout"
+                        .formatted(learner.server()));
                 drop.accept(learner);
             } else if (active && learner.lagsSince(syncLimit)) {
-                outbox.warn("Closed the link to server %s: it lags behind".formatted(learner.server()));
+                outbox.warn("Closed the link to server %s: it has not acknowledged a proposal within syncLimit"
+                        .formatted(learner.server()));
                 drop.accept(learner);
             }
         }

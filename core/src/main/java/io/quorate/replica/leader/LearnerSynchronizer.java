@@ -39,8 +39,8 @@ public final class LearnerSynchronizer {
     private final Consumer<Learner> again;
     private final Consumer<Learner> drop;
 
-    /// @param onCaughtUp called when a learner has been sent all applied txns; must send the pending txns immediately
-    /// @param retry called when a learner needs a different plan, which the next call of {@link #start} chooses
+    /// @param brought called when a learner has been sent all applied txns; must send the pending txns immediately
+    /// @param again called when a learner needs a different plan, which the next call of `start` chooses
     public LearnerSynchronizer(
             ServerContext context,
             Collection<Learner> learners,
@@ -94,7 +94,7 @@ public final class LearnerSynchronizer {
             }
             case SyncPlan.Replay(Zxid from, boolean cuts) -> {
                 send(learner, cuts ? new PeerMessage.Trunc(from) : new PeerMessage.Diff(last));
-                learner.how((cuts ? "trunc to %s and what follows it" : "diff of what follows %s").formatted(from)
+                learner.how((cuts ? "trunc to %s and the later txns" : "diff of the txns after %s").formatted(from)
                         + " in the log files");
                 sendLog(learner, from, last);
             }
@@ -104,7 +104,7 @@ public final class LearnerSynchronizer {
                     resume(learner, begun);
                 } else {
                     sendSnapshot(learner, wholeState(), SnapshotPart.NONE);
-                    learner.how(learner.how().isEmpty() ? "snap" : "snap since " + learner.how());
+                    learner.how(learner.how().isEmpty() ? "snap" : "snap because " + learner.how());
                     bring(learner, last);
                 }
             }
@@ -176,7 +176,7 @@ public final class LearnerSynchronizer {
             when catchesUp -> {
                 // The learner will reconnect, with some or none of the txns that it was sent.
                 turns.unproven(learner, learner.base());
-                outbox.warn("Closed the link to server %s, which was being sent what it missed: %s"
+                outbox.warn("Closed the link to server %s while sending it the missed txns: %s"
                         .formatted(learner.server(), why));
                 drop.accept(learner);
             }
@@ -190,7 +190,7 @@ public final class LearnerSynchronizer {
     private void surveyed(Learner learner, Event.LogSurveyed place) {
         SyncPlan plan = SyncPlan.placed(learner.lastZxid(), place.before(), place.next(), !learner.isZooKeepers());
         if (plan instanceof SyncPlan.Snap) {
-            lookElsewhere(learner, "it has txns after %s that nobody else has".formatted(place.before()));
+            lookElsewhere(learner, "the learner has uncommitted txns after %s".formatted(place.before()));
         } else {
             carryOut(learner, plan);
         }

@@ -114,13 +114,13 @@ public final class ObserverMaster {
             case PeerMessage.Ack(Zxid zxid) -> acknowledged(observer, zxid);
             case PeerMessage.OfSessions ignored
             when !observer.isAtLeast(Learner.Stage.ACTIVE) ->
-                outbox.warn("Observer %s spoke of sessions before it was in step; it is ignored"
+                outbox.warn("Observer %s sent a session packet before it was synchronized; the packet is ignored"
                         .formatted(observer.server()));
             case PeerMessage.LearnerPing(Zxid ignored, var touched) -> touched.forEach(leader::touch);
             case PeerMessage.Revalidate asked -> leader.revalidate(link, asked);
             case PeerMessage.Forward asked -> leader.forward(link, asked);
             case PeerMessage.Unrecognised(int type) ->
-                outbox.warn("Observer %s sent a packet of the unknown type %d; it is ignored"
+                outbox.warn("Observer %s sent a packet of unknown type %d; the packet is ignored"
                         .formatted(observer.server(), type));
         }
     }
@@ -128,9 +128,9 @@ public final class ObserverMaster {
     private void introduced(Learner observer, PeerMessage.LearnerInfo info) {
         String objection = info.observer()
                 ? observer.objection(info, settings.self(), membership.configurations())
-                : "it wants to follow, and only the leader is followed";
+                : "it is a follower, and an observer master serves only observers";
         if (objection != null) {
-            outbox.warn("Turned away server %s: %s".formatted(info.server(), objection));
+            outbox.warn("Rejected server %s: %s".formatted(info.server(), objection));
             drop(observer);
             return;
         }
@@ -147,7 +147,7 @@ public final class ObserverMaster {
         if (observer.stage() == Learner.Stage.INVITED) {
             observer.promised(ack);
         } else {
-            outbox.warn("Observer %s promised an epoch that it was not asked for".formatted(observer.server()));
+            outbox.warn("Observer %s sent an unexpected ACKEPOCH; closed the link".formatted(observer.server()));
             drop(observer);
         }
     }
@@ -267,12 +267,12 @@ public final class ObserverMaster {
     }
 
     private void dropSilent() {
-        long inStep = clock.nowNanos() - clock.ticksNanos(settings.syncLimitTicks());
-        long joining = inStep - clock.ticksNanos(settings.initLimitTicks());
+        long syncCutoff = clock.nowNanos() - clock.ticksNanos(settings.syncLimitTicks());
+        long initCutoff = syncCutoff - clock.ticksNanos(settings.initLimitTicks());
         for (Learner observer : List.copyOf(observers.values())) {
-            if (observer.isSilentSince(observer.isAtLeast(Learner.Stage.ACTIVE) ? inStep : joining)) {
-                outbox.warn(
-                        "Closed the link to observer %s: it has been silent for too long".formatted(observer.server()));
+            if (observer.isSilentSince(observer.isAtLeast(Learner.Stage.ACTIVE) ? syncCutoff : initCutoff)) {
+                outbox.warn("Closed the link to observer %s: it has sent nothing within the timeout"
+                        .formatted(observer.server()));
                 drop(observer);
             }
         }
@@ -288,14 +288,14 @@ public final class ObserverMaster {
     }
 
     public Status.Learners learners() {
-        Map<LinkId, ServerId> inStep = new HashMap<>();
+        Map<LinkId, ServerId> active = new HashMap<>();
         for (Learner observer : observers.values()) {
             ServerId server = observer.server();
             if (server != null && observer.isAtLeast(Learner.Stage.ACTIVE)) {
-                inStep.put(observer.link(), server);
+                active.put(observer.link(), server);
             }
         }
-        return new Status.Learners(observers.size(), 0, 0, inStep);
+        return new Status.Learners(observers.size(), 0, 0, active);
     }
 
     private void send(Learner observer, PeerMessage.FromLeader message) {

@@ -101,7 +101,7 @@ final class Reconfiguration {
         if (wanted.voters() < fewest) {
             throw new Refused(
                     ErrorCode.BAD_ARGUMENTS,
-                    "it would leave " + wanted.voters() + " of at least " + fewest + " participants");
+                    "it would leave " + wanted.voters() + " participants; the minimum is " + fewest);
         }
         checkAddresses(wanted);
         return wanted;
@@ -128,8 +128,8 @@ final class Reconfiguration {
         if (secure != null && old != null && secure(configurations.current()) == null) {
             throw new Refused(
                     ErrorCode.BAD_ARGUMENTS,
-                    ("it gives server %s a port for TLS clients, which a ZooKeeper before 3.10 cannot read, and server %s"
-                                    + " may be one. Set secureClientPort in the zoo.cfg of server %s instead")
+                    ("it gives server %s a secure client port, which ZooKeeper before 3.10 cannot parse, and server %s"
+                                    + " may run such a version. Set secureClientPort in the zoo.cfg of server %s instead")
                             .formatted(secure.server(), old, secure.server()));
         }
     }

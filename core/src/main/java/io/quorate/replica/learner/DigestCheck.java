@@ -36,8 +36,9 @@ public final class DigestCheck {
             history.forgetDigests();
         } else if (!trusted && !warned) {
             warned = true;
-            outbox.warn("The tree's digest after txn %s is not the leader's yet: the snapshot it sent was being changed"
-                    .formatted(txn.zxid()));
+            outbox.warn(
+                    "The tree's digest after txn %s does not match the leader's yet, because the leader sent a fuzzy snapshot"
+                            .formatted(txn.zxid()));
         }
         return same || !trusted;
     }

@@ -25,7 +25,7 @@ public final class ReceivedProposals {
     private Zxid committed = Zxid.ZERO;
     private int received;
 
-    /// @param onMismatch called with the reason if a packet does not fit this server's history
+    /// @param misfit called with the reason if a packet does not fit this server's history
     public ReceivedProposals(History history, Membership membership, Consumer<Sentence> misfit) {
         this.history = history;
         this.membership = membership;
@@ -46,7 +46,7 @@ public final class ReceivedProposals {
         return received;
     }
 
-    /// @param upToDate whether UPTODATE has been received; before that, the leader may send duplicates
+    /// @param inStep whether UPTODATE has been received; before that, the leader may send duplicates
     public void propose(LoggedTxn txn, boolean inStep) {
         Zxid last = history.lastLogged();
         if (txn.zxid().isAtMost(last) && !inStep) {
@@ -66,7 +66,7 @@ public final class ReceivedProposals {
         received++;
     }
 
-    /// @param upToDate whether UPTODATE has been received; before that, the leader may skip commits
+    /// @param inStep whether UPTODATE has been received; before that, the leader may skip commits
     public void commit(Zxid zxid, boolean inStep) {
         if (zxid.isAtMost(committed)) {
             return;

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 /// then log and acknowledge its proposals. An observer receives only committed txns and acknowledges only
 /// NEWLEADER.
 ///
-/// {@link #onPacket} lists the packets in protocol order. There are three durability rules. The accepted epoch is
+/// `onPacket` lists the packets in protocol order. There are three durability rules. The accepted epoch is
 /// durable before ACKEPOCH is sent. The history and then the current epoch are durable before NEWLEADER is
 /// acknowledged. A proposal is durable before it is acknowledged or applied.
 public final class Following implements Role {
@@ -166,16 +166,16 @@ public final class Following implements Role {
                                 : Sentence.of("the link to leader %s broke", leader));
             case Event.Tick ignored
             when clock.nowNanos() >= deferredSnapshot.asksAtNanos() ->
-                fail(Sentence.of("the epoch has begun, and a snapshot is due"));
+                fail(Sentence.of("the epoch is established; reconnects to request a snapshot"));
             case Event.Tick ignored
-            when clock.nowNanos() >= deadlineNanos -> fail(Sentence.of("leader %s has been silent", leader));
+            when clock.nowNanos() >= deadlineNanos -> fail(Sentence.of("leader %s has timed out", leader));
             case Event.Tick ignored
             when phase == Phase.BROADCAST && context.disk().isStalled() ->
                 fail(Sentence.of("its disk does not complete writes"));
             case Event.EpochsSaved ignored -> epochSaved();
             case Event.LogTruncated ignored -> truncated();
             case Event.TruncationRefused(Zxid zxid) ->
-                resynchronise(Sentence.of("the log holds no txn %s to cut behind", zxid));
+                resynchronise(Sentence.of("cannot truncate the log to zxid %s, which it does not contain", zxid));
             case Event.Tick ignored -> observers.timePassed();
             case Event.LearnerArrived(LinkId of) -> observers.arrived(of);
             case Event.FromLearner(LinkId of, var message) -> observers.received(of, message);
@@ -273,7 +273,8 @@ public final class Following implements Role {
                 activate(txn.zxid(), designated);
             }
             case PeerMessage.Unrecognised(int type) ->
-                outbox.warn("Leader %s sent a packet of the unknown type %d; it is ignored".formatted(leader, type));
+                outbox.warn(
+                        "Leader %s sent a packet of unknown type %d; the packet is ignored".formatted(leader, type));
         }
     }
 
@@ -298,7 +299,8 @@ public final class Following implements Role {
         forwarding.extensions(info.extensions());
         if (epoch < history.acceptedEpoch()) {
             fail(Sentence.of(
-                    "leader %s proposes epoch %d, but %d is promised", leader, epoch, history.acceptedEpoch()));
+                    "leader %s proposes epoch %d, but the accepted epoch is already %d",
+                    leader, epoch, history.acceptedEpoch()));
         } else if (epoch == history.acceptedEpoch()) {
             acknowledgeEpoch(OptionalLong.empty());
         } else {
@@ -356,7 +358,7 @@ public final class Following implements Role {
         }
         // Allow for a DIFF from the leader's txn cache, and the same amount of new txns.
         if (heldBytes > 2 * settings.txnCacheBytes()) {
-            fail(Sentence.of("it sends more than fits into memory while the log is being cut"));
+            fail(Sentence.of("the leader sent more txns than fit in memory while the log was being truncated"));
         }
     }
 
@@ -370,7 +372,7 @@ public final class Following implements Role {
 
     private void proposed(LoggedTxn txn) {
         if (phase.compareTo(Phase.SYNCHRONIZATION) < 0) {
-            fail(Sentence.of("leader %s sent a proposal before it said how to synchronise", leader));
+            fail(Sentence.of("leader %s sent a proposal before DIFF, TRUNC or SNAP", leader));
         } else {
             proposals.propose(txn, phase == Phase.BROADCAST);
         }
@@ -379,7 +381,7 @@ public final class Following implements Role {
     /// INFORM is a proposal and its commit in one packet, for observers.
     private void informed(LoggedTxn txn) {
         if (!role.observes()) {
-            outbox.warn("Leader " + leader + " sent this follower a packet for observers; it is ignored");
+            outbox.warn("Leader " + leader + " sent INFORM, which is only for observers; the packet is ignored");
             return;
         }
         proposed(txn);
@@ -508,7 +510,7 @@ public final class Following implements Role {
 
     private boolean expect(Phase expected, String what) {
         if (phase != expected) {
-            fail(Sentence.of("leader %s sent %s in the phase %s", leader, what, phase));
+            fail(Sentence.of("leader %s sent an unexpected %s in phase %s", leader, what, phase));
             return false;
         }
         return true;
@@ -541,7 +543,7 @@ public final class Following implements Role {
         int bytes = context.peerTxnLimits().bytesOf(leader);
         if (message instanceof PeerMessage.Forward asked && !RequestSize.isWithin(bytes, asked.request())) {
             outbox.emit(new Effect.TxnTooLarge(asked.session(), bytes, leader));
-            Request unreadable = new Request.Malformed(OpCode.MULTI, "more than the leader can read");
+            Request unreadable = new Request.Malformed(OpCode.MULTI, "exceeds the leader's size limit");
             send(new PeerMessage.Forward(asked.session(), asked.cxid(), unreadable, asked.identities()));
         } else {
             send(message);

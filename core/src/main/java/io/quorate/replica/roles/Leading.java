@@ -142,7 +142,7 @@ public final class Leading implements Role {
             }
             case Event.SnapshotInstalled ignored -> {
                 if (isRestoring) {
-                    failure = Sentence.of("it has got another history, which needs an epoch of its own");
+                    failure = Sentence.of("a snapshot was restored, which needs a new epoch");
                 }
             }
             case Event.ForEveryRole ignored -> {
@@ -167,7 +167,7 @@ public final class Leading implements Role {
             failure = broadcast.confirm();
             if (failure == null && !proposals.isOver() && !membership.config().mayLead(settings.self())) {
                 // An earlier leader proposed this configuration. A quorum has it now, so this server can step down.
-                failure = Sentence.of("the configuration that is in force does not let it lead");
+                failure = Sentence.of("the active configuration does not allow it to lead");
             }
         }
         if (failure != null) {
@@ -189,7 +189,7 @@ public final class Leading implements Role {
     }
 
     private Role handOver(ServerId successor) {
-        outbox.explain(Sentence.of("hands over to %s, as the new configuration says", successor));
+        outbox.explain(Sentence.of("hands over the leadership to %s after a reconfiguration", successor));
         return Looking.after(context, pipeline, successor);
     }
 
@@ -202,13 +202,13 @@ public final class Leading implements Role {
             case PeerMessage.Ack(Zxid zxid) -> acknowledged(learner, zxid);
             case PeerMessage.OfSessions ignored
             when phase != Phase.BROADCAST ->
-                outbox.warn("Learner %s spoke of sessions before it was in step; it is ignored"
+                outbox.warn("Learner %s sent a session packet before it was synchronized; the packet is ignored"
                         .formatted(learner.server()));
             case PeerMessage.LearnerPing(Zxid ignored, var touched) -> broadcast.answered(learner, touched);
             case PeerMessage.Revalidate revalidate -> broadcast.revalidate(learner, revalidate);
             case PeerMessage.Forward forward -> broadcast.forwarded(learner, forward);
             case PeerMessage.Unrecognised(int type) ->
-                outbox.warn("Learner %s sent a packet of the unknown type %d; it is ignored"
+                outbox.warn("Learner %s sent a packet of unknown type %d; the packet is ignored"
                         .formatted(learner.server(), type));
         }
     }
@@ -216,7 +216,7 @@ public final class Leading implements Role {
     private void introduced(Learner learner, PeerMessage.LearnerInfo info) {
         String objection = learner.objection(info, settings.self(), membership.configurations());
         if (objection != null) {
-            outbox.warn("Turned away server %s: %s".formatted(info.server(), objection));
+            outbox.warn("Rejected server %s: %s".formatted(info.server(), objection));
             drop(learner);
             return;
         }
@@ -236,7 +236,7 @@ public final class Leading implements Role {
             if (member && info.acceptedEpoch() > discovery.epoch()) {
                 // The learner cannot accept a lower epoch, so it could never follow this leader.
                 failure = Sentence.of(
-                        "server %s has promised epoch %d, which is later than this leader's %d",
+                        "server %s has accepted epoch %d, which is higher than this leader's epoch %d",
                         info.server(), info.acceptedEpoch(), discovery.epoch());
             } else {
                 invite(learner);
@@ -271,7 +271,7 @@ public final class Leading implements Role {
     private void promised(Learner learner, PeerMessage.AckEpoch ack) {
         ServerId server = learner.server();
         if (learner.stage() != Learner.Stage.INVITED || server == null) {
-            outbox.warn("Learner %s promised an epoch that it was not asked for".formatted(server));
+            outbox.warn("Learner %s sent an unexpected ACKEPOCH; closed the link".formatted(server));
             drop(learner);
             return;
         }
@@ -279,7 +279,7 @@ public final class Leading implements Role {
                         == Discovery.Verdict.MORE_RECENT
                 && membership.config().isVoter(server)
                 && !isIndispensable()) {
-            outbox.warn("Turned away server %s: its history is more recent than this leader's".formatted(server));
+            outbox.warn("Rejected server %s: its history is more recent than this leader's".formatted(server));
             drop(learner);
             return;
         }
@@ -326,8 +326,7 @@ public final class Leading implements Role {
 
     private void synchronise(Learner learner) {
         if (!synchronizer.begin(learner)) {
-            outbox.warn(
-                    "Turned away observer %s: too many learners are being synchronised".formatted(learner.server()));
+            outbox.warn("Rejected observer %s: too many learners are being synchronized".formatted(learner.server()));
             drop(learner);
         }
     }
@@ -451,7 +450,7 @@ public final class Leading implements Role {
             return;
         }
         if (clock.nowNanos() >= phaseEndsAtNanos) {
-            failure = Sentence.of("no quorum of followers arrived in time");
+            failure = Sentence.of("no quorum of followers synchronized within initLimit");
         } else if (phase == Phase.BROADCAST && context.disk().isStalled()) {
             failure = Sentence.of("its disk does not complete writes");
         } else if (phase == Phase.BROADCAST) {
@@ -475,7 +474,7 @@ public final class Leading implements Role {
                 && waitMillis >= 0
                 && clock.nowNanos() - beganAtNanos >= TimeUnit.MILLISECONDS.toNanos(waitMillis)
                 && context.election().isElectedBy(voter)) {
-            failure = Sentence.of("server %s has elected it, and looks for a leader again", voter);
+            failure = Sentence.of("server %s voted for it, but is looking for a leader again", voter);
         }
     }
 

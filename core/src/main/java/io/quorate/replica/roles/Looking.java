@@ -94,7 +94,7 @@ public final class Looking implements Role {
                 && notification.state() == ServerState.LEADING
                 && notification.vote().leader().equals(from)
                 && context.membership().config().isVoter(from)) {
-            election.designated(from, notification.vote().zxid(), Sentence.of("it says itself"));
+            election.designated(from, notification.vote().zxid(), Sentence.of("its own notification"));
         }
     }
 
@@ -166,7 +166,7 @@ public final class Looking implements Role {
         }
         begun = true;
         if (designated != null) {
-            election.designated(designated, last, Sentence.of("the new configuration says"));
+            election.designated(designated, last, Sentence.of("the new configuration"));
         } else {
             lookForLeader();
         }

@@ -86,12 +86,12 @@ public final class ReadOnly implements Role, Upstream {
 
     @Override
     public void write(SessionId session, int cxid, Request request, List<Identity> identities) {
-        throw Invariant.broken("nobody takes %s of session %s", request, session);
+        throw Invariant.broken("no leader for the write %s of session %s", request, session);
     }
 
     @Override
     public void sync(SessionId session, int cxid, Request request, List<Identity> identities) {
-        throw Invariant.broken("nobody answers the sync of session %s", session);
+        throw Invariant.broken("no leader for the sync of session %s", session);
     }
 
     @Override

@@ -16,7 +16,7 @@ public final class DiskWatchdog {
     private final ReplicaClock clock;
     private final Outbox outbox;
 
-    /// The value of {@link History#completions()} when the wait started.
+    /// The value of `History.completions()` when the wait started.
     private long answers = IDLE;
 
     private long waitedNanos;

@@ -147,7 +147,7 @@ public final class History {
     public void saveEpochs(long accepted, long current) {
         Invariant.check(
                 accepted >= acceptedEpoch && current >= currentEpoch && current <= accepted,
-                "epochs must not go back: accepted %s to %s, current %s to %s",
+                "epochs must not decrease: accepted %s to %s, current %s to %s",
                 acceptedEpoch,
                 accepted,
                 currentEpoch,
@@ -158,7 +158,11 @@ public final class History {
 
     /// Truncates the log after `end`. Nothing may be appended until the command has completed.
     public void truncate(Zxid end) {
-        Invariant.check(pending.isEmpty() && end.isAtMost(lastLogged), "cannot cut %s behind %s", lastLogged, end);
+        Invariant.check(
+                pending.isEmpty() && end.isAtMost(lastLogged),
+                "cannot truncate a log that ends at %s to %s",
+                lastLogged,
+                end);
         unanswered++;
         rewritings++;
         outbox.emit(new Effect.TruncateLog(end));
@@ -269,7 +273,7 @@ public final class History {
     void showConfig(String text, long version, long wallMillis) {
         Invariant.check(
                 pending.stream().allMatch(entry -> entry.applied() == null),
-                "the configuration node must not change below txns whose effect is computed already");
+                "the configuration node must not change while prepared txns are pending");
         tree = tree.withConfig(text, version, wallMillis);
     }
 }

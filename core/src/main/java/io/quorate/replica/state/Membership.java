@@ -152,7 +152,7 @@ public final class Membership {
         try {
             return ConfigLines.parse(text);
         } catch (MalformedConfigException e) {
-            outbox.warn("A configuration that another server sent cannot be read and is ignored: " + e.getMessage());
+            outbox.warn("Ignored a malformed configuration from another server: " + e.getMessage());
             return null;
         }
     }

@@ -56,12 +56,15 @@ public final class Oracle {
 
     /// The configurations whose quorums are required: only this server if it may continue alone.
     ///
-    /// @param otherIsConnected whether the other voter takes part; if so, its vote is always required
+    /// @param otherIsHere whether the other voter takes part; if so, its vote is always required
     public Configurations deciders(boolean otherIsHere) {
         boolean decidesAlone = !otherIsHere && permits();
         if (decidesAlone != alone) {
             alone = decidesAlone;
-            outbox.warn(alone ? "decides alone from now on, as the oracle permits" : "no longer decides alone");
+            outbox.warn(
+                    alone
+                            ? "This server now commits without the other voter, as the oracle permits"
+                            : "This server needs the other voter for a quorum again");
         }
         return alone ? Configurations.of(EnsembleConfig.standalone(self)) : membership.configurations();
     }

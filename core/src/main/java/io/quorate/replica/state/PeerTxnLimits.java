@@ -42,7 +42,7 @@ public final class PeerTxnLimits {
 
     private long lastSeen;
 
-    /// @param reported the persisted limits; 0 for a server that reports none
+    /// @param said the persisted limits; 0 for a server that reports none
     public PeerTxnLimits(ServerId self, TxnLimits limits, Map<ServerId, Integer> said) {
         this.self = self;
         this.limits = limits;
@@ -131,7 +131,7 @@ public final class PeerTxnLimits {
         }
     }
 
-    /// The server whose limit is {@link #minBytes}.
+    /// The server whose limit is {@link #leastBytes}.
     public ServerId least() {
         return least;
     }

@@ -132,7 +132,7 @@ public final class ServerContext {
 
     public void requireSnapshot(Sentence why) {
         needsSnapshot = true;
-        outbox.warn(why + "; asks the leader for a whole snapshot");
+        outbox.warn(why + "; requesting a snapshot from the leader");
     }
 
     public void clearSnapshotRequest() {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public final class Acks {
     private final Map<ServerId, Zxid> durable = new HashMap<>();
 
-    /// The configuration for which `quorumZxid` is cached, as {@link #ackedByQuorum} runs after every event. It
+    /// The configuration for which `quorumZxid` is cached, as {@link #heldByQuorum} runs after every event. It
     /// is reset when a server's ACK passes the cached zxid.
     private @Nullable EnsembleConfig countedFor;
 

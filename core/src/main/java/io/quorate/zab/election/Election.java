@@ -124,13 +124,14 @@ public final class Election {
         eligibility.newSearch();
         candidacy = new Candidacy();
         if (!configurations.current().isVoter(self)) {
-            output.explain(Sentence.of("round %d: is no candidate, and asks the others who leads", round));
+            output.explain(
+                    Sentence.of("round %d: is not a candidate, and asks the other servers for the leader", round));
         } else if (mayVote()) {
             output.explain(Sentence.of(
                     "round %d: votes for itself (history up to zxid %s of epoch %d)", round, lastZxid, currentEpoch));
         } else {
-            output.explain(
-                    Sentence.of("has no history and was not declared new: it waits for the others to elect a leader"));
+            output.explain(Sentence.of(
+                    "has no data and was not initialized as a new server: waits for the others to elect a leader"));
         }
         propose(initial);
         countVotes(nowNanos);
@@ -143,17 +144,18 @@ public final class Election {
     /// Accepts a leader without an election, such as one that a committed reconfiguration has designated.
     ///
     /// @param zxid the leader's last zxid, as far as it is known
-    /// @param source completes the log line "... according to"
+    /// @param why completes the log line "... according to"
     public void designated(ServerId leader, Zxid zxid, Sentence why) {
         settle(new Vote(leader, zxid, currentVote.round(), currentVote.peerEpoch()));
-        output.explain(Sentence.of("%s leads, as %s", leader, why));
+        output.explain(Sentence.of("%s is the leader, according to %s", leader, why));
     }
 
     /// Makes this server the leader without a quorum, because the oracle permits it.
     public void leadAlone() {
         settle(initial);
         alone = true;
-        output.explain(Sentence.of("leads without having been elected: nobody answers, and the oracle permits it"));
+        output.explain(
+                Sentence.of("leads without an election: the other server does not respond, and the oracle permits it"));
     }
 
     /// Whether this server leads by {@link #leadAlone}.
@@ -192,7 +194,7 @@ public final class Election {
         currentVote = new Vote(currentVote.leader(), currentVote.zxid(), currentVote.round(), epoch);
     }
 
-    /// When {@link #onTick} is due.
+    /// When {@link #timePassed} is due.
     public long wakeAtNanos() {
         return searching ? Math.min(candidacy.endsAtNanos(), Math.min(repeatAtNanos, finalizeAtNanos)) : Long.MAX_VALUE;
     }
@@ -229,8 +231,8 @@ public final class Election {
     }
 
     private void stand(long nowNanos) {
-        output.explain(
-                Sentence.of("votes for itself, as it may lead by the new configuration and everybody else holds less"));
+        output.explain(Sentence.of(
+                "votes for itself: it may lead in the new configuration, and the others have shorter histories"));
         candidacy.begin(nowNanos);
         initial = new Vote(self, initial.zxid(), round, initial.peerEpoch());
         propose(initial);
@@ -239,7 +241,7 @@ public final class Election {
 
     private void standBack(long nowNanos) {
         output.explain(Sentence.of(
-                "no longer votes for itself: some may not know the new configuration, and can elect others"));
+                "no longer votes for itself: servers without the new configuration may elect another leader"));
         candidacy.end(nowNanos);
         initial = new Vote(NOBODY, initial.zxid(), round, initial.peerEpoch());
         beginRound(nowNanos);
@@ -271,7 +273,7 @@ public final class Election {
         }
         if (!configurations.isVoter(notification.vote().leader())) {
             if (notification.vote().leader().equals(NOBODY) && proposal.leader().equals(from)) {
-                output.explain(Sentence.of("%s no longer stands: begins a new round", from));
+                output.explain(Sentence.of("%s is no longer a candidate: starts a new round", from));
                 beginRound(nowNanos);
             } else {
                 countVotes(nowNanos);
@@ -316,7 +318,8 @@ public final class Election {
         }
         if (vote.leader().equals(self) && !holds(vote)) {
             // The vote has a zxid from before this server's log was truncated. It must not be elected with that zxid.
-            output.explain(Sentence.of("is voted for with a history that it has no longer: begins a new round"));
+            output.explain(
+                    Sentence.of("received a vote for itself with a zxid that it no longer has: starts a new round"));
             enter(Math.max(round, vote.round()) + 1);
             propose(initial);
             countVotes(nowNanos);
@@ -426,7 +429,8 @@ public final class Election {
         } else if (thisRound.isUnanimousFor(own, lost)) {
             decide(proposal);
         } else if (finalizeAtNanos == Long.MAX_VALUE) {
-            explainCount(Sentence.of("%s: a %s; a moment for a better vote", thisRound.share(own), thisRound.enough()));
+            explainCount(
+                    Sentence.of("%s: a %s; waits briefly for a better vote", thisRound.share(own), thisRound.enough()));
             finalizeAtNanos = nowNanos + FINALIZE_WAIT_NANOS;
         }
     }

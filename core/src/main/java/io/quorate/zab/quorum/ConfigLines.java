@@ -79,7 +79,7 @@ public final class ConfigLines {
         SortedSet<ServerId> servers = new TreeSet<>();
         // Loops in configuration templates often leave a trailing colon.
         for (String part : value.replaceAll(":+$", "").split(":", -1)) {
-            ServerId server = new ServerId(number(key, part.strip(), "ids of servers with colons between them"));
+            ServerId server = new ServerId(number(key, part.strip(), "server ids separated by colons"));
             if (!servers.add(server) || groups.values().stream().anyMatch(other -> other.contains(server))) {
                 throw new MalformedConfigException("Server " + server + " is in multiple groups; expected it in one");
             }
@@ -95,14 +95,14 @@ public final class ConfigLines {
         for (Member member : members.values()) {
             if (member.votes() && !made.contains(member.server())) {
                 throw new MalformedConfigException("Server " + member.server()
-                        + " is not in a group: where there are groups, each participant is in one");
+                        + " is not in a group: if groups are defined, every participant must be in one");
             }
         }
         return made;
     }
 
     private static long suffix(String key) throws MalformedConfigException {
-        return number(key, key.substring(key.indexOf('.') + 1), "a number behind the dot");
+        return number(key, key.substring(key.indexOf('.') + 1), "a number after the dot");
     }
 
     private static long number(String key, String text, String expected) throws MalformedConfigException {

@@ -51,8 +51,7 @@ public final class MembershipChange {
             throws MalformedConfigException, Refused {
         if (from.groups() != null) {
             throw new Refused(
-                    ErrorCode.BAD_ARGUMENTS,
-                    "where servers vote in groups, or with weights, the whole new list has to be given");
+                    ErrorCode.BAD_ARGUMENTS, "an ensemble with groups or weights needs the complete new member list");
         }
         SortedMap<ServerId, Member> members = new TreeMap<>(from.members());
         for (String id : parts(leaving)) {
@@ -87,8 +86,8 @@ public final class MembershipChange {
         Member member = ServerLine.parse(
                 "server." + number(id), line.substring(equals + 1).strip());
         if (!member.hasClientAddress()) {
-            throw new MalformedConfigException(line
-                    + " does not say where clients connect: expected ;<clientPort> or ;;<secureClientPort> at its end");
+            throw new MalformedConfigException(
+                    line + " has no client port: expected ;<clientPort> or ;;<secureClientPort> at its end");
         }
         return member;
     }

@@ -89,7 +89,7 @@ public final class RecentTxns {
 
     public void add(LoggedTxn txn) {
         if (!isEmpty() && !txn.zxid().follows(last)) {
-            throw Invariant.broken("txn %s leaves a hole in the history that ends at %s", txn, last);
+            throw Invariant.broken("txn %s leaves a gap in the history that ends at %s", txn, last);
         }
         byte[] encoded = txn.encoded();
         if (encoded.length > MOST_COPIED_BYTES) {

@@ -78,7 +78,7 @@ class PendingSyncsTest {
         ping();
         learners.clear();
         confirmations.observe(learners);
-        assertThat(confirmations.wantsRound()).as("with nobody there").isFalse();
+        assertThat(confirmations.wantsRound()).as("without connected followers").isFalse();
         Learner returned = follower(1, 13);
         confirmations.observe(learners);
         assertThat(confirmations.wantsRound()).isTrue();
@@ -113,7 +113,7 @@ class PendingSyncsTest {
         confirmations.add(follower, LAST);
         assertThat(confirmations.wantsRound()).isFalse();
         assertThat(confirmations.othersDone(Zxid.of(1, 6)))
-                .as("what was proposed before it comes first")
+                .as("earlier proposals must be committed first")
                 .isEmpty();
         assertThat(confirmations.othersDone(LAST)).containsExactly(new LinkId(11));
     }
@@ -126,7 +126,7 @@ class PendingSyncsTest {
         confirmations.add(follower, LAST);
         assertThat(confirmations.wantsRound()).isTrue();
         assertThat(confirmations.othersDone(LAST))
-                .as("the second one waits in its place")
+                .as("the follower's sync waits for the earlier one")
                 .isEmpty();
         ping();
         observer.answeredPing();

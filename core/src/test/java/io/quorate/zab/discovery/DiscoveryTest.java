@@ -20,7 +20,7 @@ class DiscoveryTest {
         assertThat(discovery.isSettled()).isTrue();
         assertThat(discovery.epoch()).isEqualTo(10);
         discovery.promised(id(3), false, 20);
-        assertThat(discovery.epoch()).as("frozen once a quorum has spoken").isEqualTo(10);
+        assertThat(discovery.epoch()).as("final once a quorum has reported").isEqualTo(10);
     }
 
     @Test

@@ -1,12 +1,13 @@
 package io.quorate.simulation;
 
+import io.quorate.simulation.report.Tally;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/// What many runs came to, together. May be told of outcomes by several threads.
+/// Statistics over many runs. Thread-safe.
 public final class Census {
     private final Tally tally = new Tally();
     private final List<Outcome> failures = new ArrayList<>();
@@ -33,19 +34,19 @@ public final class Census {
         return runs;
     }
 
-    /// How often something happened, over all runs.
+    /// How often an event was counted, over all runs.
     public synchronized long of(String what) {
         return tally.of(what);
     }
 
-    /// One line on how far it has come.
+    /// A one-line progress report.
     public synchronized String line() {
         double seconds = (System.nanoTime() - beganNanos) / 1e9;
         double hours = simulatedNanos / (double) TimeUnit.HOURS.toNanos(1);
         return String.format(
                 Locale.ROOT,
-                "%,d seeds, %,.1f simulated hours in %,.0f s (%,.0f times as fast as life), %,d faults, %,d txns "
-                        + "committed, %,d answers judged, %,d steps, %,d failed",
+                "%,d seeds, %,.1f simulated hours in %,.0f s (%,.0f times real time), %,d faults, %,d txns "
+                        + "committed, %,d replies checked, %,d steps, %,d failed",
                 runs,
                 hours,
                 seconds,
@@ -64,7 +65,7 @@ public final class Census {
                 .sum();
     }
 
-    /// Everything that was counted, one line each.
+    /// All counters, one per line.
     public synchronized String table() {
         StringBuilder text = new StringBuilder();
         tally.counts().forEach((what, times) -> text.append(String.format(Locale.ROOT, "%,14d  %s%n", times, what)));

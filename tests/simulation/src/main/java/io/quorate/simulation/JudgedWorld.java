@@ -15,6 +15,7 @@ import io.quorate.simulation.ghost.Steadfast;
 import io.quorate.simulation.history.Histories;
 import io.quorate.simulation.history.Recorder;
 import io.quorate.simulation.reference.Reference;
+import io.quorate.simulation.report.Violation;
 import io.quorate.simulation.world.Chance;
 import io.quorate.simulation.world.Fate;
 import io.quorate.simulation.world.Fingerprint;
@@ -35,22 +36,21 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/// A world and all who judge what happens in it: whatever is wrong is thrown out of the step in
-/// which it shows.
+/// A simulated world with all checkers attached. A checker throws at the first step that violates an invariant.
 public final class JudgedWorld {
     private static final int TRACED_STEPS = 150;
 
-    /// A notification that was lost is repeated after a minute at the latest; then an epoch must be
-    /// found, perhaps in several attempts.
+    /// The time allowed for recovery. A lost election notification is resent within a minute. After that,
+    /// establishing an epoch may take several attempts.
     private static final long PATIENCE_MILLIS = 150_000;
 
     private static final int PATIENCE_INIT_LIMITS = 10;
 
-    /// Whoever is behind gets the whole state once, or twice if another leader is elected meanwhile; what was on
-    /// its way before takes as long again.
+    /// A lagging server needs one snapshot transfer, or two if the leader changes meanwhile. Data that was
+    /// already in flight takes as long again.
     private static final int PATIENCE_TRANSFERS = 4;
 
-    /// What large znodes hold where the ways between servers are narrow.
+    /// The size of large znodes in runs with limited bandwidth.
     private static final int LARGE_BYTES = 40_000;
 
     private final Setting setting;
@@ -70,7 +70,7 @@ public final class JudgedWorld {
         world = new World(setting, chance, witnesses, new ZooKeepers());
         fate = new Fate(world);
         trace = new Trace(world.timeline()::nowNanos, TRACED_STEPS);
-        // Whoever is here to judge must come after those who only take down.
+        // The trace and the fingerprint come first, so that they record a step before a checker throws.
         all.add(trace);
         all.add(fingerprint);
         ghost = new Ghost(world.config(), setting.tickMillis(), setting.syncLimitTicks(), world.tally());
@@ -96,7 +96,7 @@ public final class JudgedWorld {
         });
     }
 
-    /// A server alone shows no configuration.
+    /// A standalone server has an empty `/zookeeper/config`.
     private static Reference reference(EnsembleConfig config, Setting setting) {
         boolean local = setting.service().newSessions() != NewSessions.GLOBAL;
         return setting.standalone()
@@ -112,17 +112,15 @@ public final class JudgedWorld {
         return world;
     }
 
-    /// What may befall it.
     public Fate fate() {
         return fate;
     }
 
-    /// The record of agreement.
     public Ghost ghost() {
         return ghost;
     }
 
-    /// The last things that happened, for people.
+    /// The most recent events, for failure reports.
     public Trace trace() {
         return trace;
     }
@@ -131,15 +129,15 @@ public final class JudgedWorld {
         return fingerprint;
     }
 
-    /// How many answers to clients have been judged.
+    /// How many replies to clients have been checked.
     public long answers() {
         return histories.answers();
     }
 
-    /// For clients whose every word is judged.
+    /// The environment for clients whose requests and replies are checked.
     public Surroundings surroundings() {
         List<ServerId> servers = world.machines().stream().map(Machine::id).toList();
-        // What a client is told can be no better than what a faulty leader says.
+        // With a faulty leader, replies to clients may be wrong, so they are not checked.
         Recorder recorder = setting.others().areFaulty() ? _ -> {} : histories;
         return new Surroundings(
                 world,
@@ -153,10 +151,10 @@ public final class JudgedWorld {
                 setting.others().areNone() ? 0 : setting.others().levels());
     }
 
-    /// The end of a run: no more faults, and the ensemble must recover by itself.
+    /// Ends a run: stops all faults and waits until the ensemble has recovered by itself.
     ///
-    /// @param clients are asked for their last questions once all is well again
-    /// @throws Violation if it is not, or if something has been wrong all the time
+    /// @param clients send final requests after the recovery
+    /// @throws Violation if the ensemble does not recover, or a final check fails
     public void calm(Clients clients) {
         witnesses.calmed();
         fate.calm();
@@ -171,7 +169,7 @@ public final class JudgedWorld {
         witnesses.ended(world.machines());
     }
 
-    /// How long the ways between servers need for a few times the whole state.
+    /// The time that the network needs to transfer a few snapshots.
     private long transfersMillis() {
         if (setting.bytesPerSecond() == 0) {
             return 0;
@@ -201,7 +199,7 @@ public final class JudgedWorld {
             if (world.timeline().nowNanos() > until) {
                 throw new Violation(
                         "I-LIVENESS",
-                        "%d ms after the last fault the servers are not in step or clients still wait: %s, %s",
+                        "%d ms after the last fault, the servers are not in sync or clients still wait: %s, %s",
                         patienceMillis,
                         world.machines().stream().map(JudgedWorld::describe).toList(),
                         clients);
@@ -211,7 +209,7 @@ public final class JudgedWorld {
         }
     }
 
-    /// Everybody serves under one leader and holds the same.
+    /// Whether all members serve under one leader and have the same last zxid.
     private boolean hasConverged() {
         EnsembleConfig config = world.roster().newest();
         Set<Zxid> ends = new HashSet<>();
@@ -240,7 +238,7 @@ public final class JudgedWorld {
                 return false;
             }
         }
-        // Some observers may be in step with a follower, even with one that is no member any more.
+        // Observers may be synced with a follower, even with a follower that is no longer a member.
         return ends.size() == 1
                 && leaders.size() == 1
                 && inStep >= config.members().size() - 1;

@@ -1,14 +1,16 @@
 package io.quorate.simulation;
 
 import io.quorate.simulation.plan.Plan;
+import io.quorate.simulation.report.Tally;
+import io.quorate.simulation.report.Violation;
 import org.jspecify.annotations.Nullable;
 
-/// What became of a run.
+/// The result of a run.
 ///
-/// @param failure what ended it, or null if all went well
-/// @param trace the last events of each server before a failure; empty without one
+/// @param failure the error that ended the run; null if it passed
+/// @param trace the last events of each server; empty if the run passed and no trace was requested
 /// @param fingerprint equal for equal runs
-/// @param simulatedNanos how long it lasted, in its own time
+/// @param simulatedNanos the duration in virtual time
 /// @param steps how many steps the replicas took
 public record Outcome(
         Plan plan,
@@ -22,12 +24,12 @@ public record Outcome(
         return failure == null;
     }
 
-    /// The failure in a sentence.
+    /// The failure message.
     public String reason() {
-        return failure == null ? "all went well" : String.valueOf(failure.getMessage());
+        return failure == null ? "passed" : String.valueOf(failure.getMessage());
     }
 
-    /// What kind of failure it was: the invariant, or the error's name.
+    /// The kind of failure: the name of the invariant or of the exception.
     public String verdict() {
         return switch (failure) {
             case null -> "passed";

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/// Makes a failing plan short: leaves out whatever is not needed to fail in the same way. Halves first,
-/// then ever smaller pieces (delta debugging, Zeller and Hildebrandt 2002).
+/// Shortens a failing plan by removing actions that are not needed for the same failure. Removes halves first,
+/// then smaller pieces (delta debugging, Zeller and Hildebrandt 2002).
 public final class Shrinker {
     private final Function<Plan, Outcome> run;
     private final String verdict;
@@ -22,9 +22,9 @@ public final class Shrinker {
         this.shortest = failed;
     }
 
-    /// @param failed an outcome that did not pass
-    /// @param runs how many attempts may be made
-    /// @return an outcome with the same verdict, of a plan that is no longer
+    /// @param failed the outcome of a failed run
+    /// @param runs the maximum number of attempts
+    /// @return an outcome with the same kind of failure, whose plan is at most as long
     public static Outcome shrink(Outcome failed, int runs) {
         return shrink(Simulation::run, failed, runs);
     }
@@ -40,7 +40,7 @@ public final class Shrinker {
         return shrinker.shortest;
     }
 
-    /// What was to come after the failure does not matter, nor does when the calm would have come.
+    /// Drops the actions that were scheduled after the failure.
     private void endWithTheFailure() {
         long endedMillis = TimeUnit.NANOSECONDS.toMillis(shortest.simulatedNanos()) + 1;
         Plan plan = shortest.plan();

@@ -19,81 +19,80 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/// `quorate simulate`: storms over whole ensembles, each drawn from a seed, judged after every step.
+/// `quorate simulate`: runs ensembles with random faults, one storm per seed, and checks them after every step.
 @Command(
         name = "quorate simulate",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = {
-            "Lets whole ensembles live through storms, in one thread each and in virtual time, and checks after every "
-                    + "step that nothing is wrong. The same seed gives the same run.",
-            "Exit code 0: all went well; 1: an invariant did not hold, and the seed and a short plan are shown."
+            "Runs whole ensembles with random faults in virtual time, and checks the invariants after every "
+                    + "step. One such run is a storm. The same seed gives the same storm.",
+            "Exit code 0: all storms passed. Exit code 1: an invariant failed; the seed and a short plan are printed."
         })
 public final class SimulateMain implements Callable<Integer> {
     private static final int SHRINKING_RUNS = 600;
     private static final double NANOS_PER_MINUTE = 60e9;
 
-    @Option(names = "--seeds", paramLabel = "N", description = "How many storms. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--seeds", paramLabel = "N", description = "Number of storms. Default: ${DEFAULT-VALUE}.")
     private long seeds = 100;
 
     @Option(
             names = "--seed",
             paramLabel = "S",
-            description = "The first seed; alone, just this one, with what was counted.")
+            description = "The first seed. Without --seeds, --txns or --minutes, runs only this seed.")
     private @Nullable Long firstSeed;
 
     @Option(
             names = "--servers",
             paramLabel = "N|A..B",
-            description = "Servers of an ensemble, 1 to 7, or a range to take turns. Default: ${DEFAULT-VALUE}.")
+            description = "Ensemble size, 1 to 7, or a range of sizes to use in turn. Default: ${DEFAULT-VALUE}.")
     private String servers = "3..5";
 
     @Option(
             names = "--zookeepers",
             paramLabel = "N",
-            description = "How many servers of each ensemble are models of ZooKeeper's; one is not, at least.")
+            description = "Replace N servers of each ensemble with a model of ZooKeeper. At least one Quorate remains.")
     private int zookeepers;
 
     @Option(
             names = "--faulty",
-            description = "Those may break promises of the protocol; then only the others are judged.")
+            description = "Let the ZooKeeper models violate the protocol. Only Quorate's servers are checked then.")
     private boolean faulty;
 
     @Option(
             names = "--operators",
-            description = "Somebody adds, removes and moves servers in every storm, not only in a quarter of them.")
+            description = "Add, remove and move servers in every storm. Default: in a quarter of the storms.")
     private boolean operators;
 
     @Option(
             names = "--busy",
             paramLabel = "N",
-            description = "Clients ask for N times as much. Default: ${DEFAULT-VALUE}.")
+            description = "Multiply the number of client requests by N. Default: ${DEFAULT-VALUE}.")
     private int busy = 1;
 
     @Option(
             names = "--narrow",
-            description = "States are large, and the network takes longer for them than the servers' limits.")
+            description = "Use large znodes and a slow network, so that snapshots take longer than initLimit.")
     private boolean narrow;
 
-    @Option(
-            names = "--txns",
-            paramLabel = "N",
-            description = "Goes on until N txns have been committed instead of counting seeds.")
+    @Option(names = "--txns", paramLabel = "N", description = "Run until N txns are committed. Overrides --seeds.")
     private @Nullable Long txns;
 
-    @Option(names = "--minutes", paramLabel = "M", description = "Goes on for so long instead of counting seeds.")
+    @Option(names = "--minutes", paramLabel = "M", description = "Run for M minutes. Overrides --seeds and --txns.")
     private @Nullable Double minutes;
 
-    @Option(names = "--threads", paramLabel = "N", description = "Storms at a time. Default: one for each core.")
+    @Option(names = "--threads", paramLabel = "N", description = "Storms to run in parallel. Default: one per core.")
     private int threads = Runtime.getRuntime().availableProcessors();
 
-    @Option(names = "--plan", paramLabel = "FILE", description = "Runs the plan in a file, such as a failure left.")
+    @Option(names = "--plan", paramLabel = "FILE", description = "Run the plan in FILE, as printed after a failure.")
     private @Nullable Path planFile;
 
-    @Option(names = "--trace", description = "Shows the last events of each server, also of a run that passed.")
+    @Option(
+            names = "--trace",
+            description = "Print the last events of each server even if the storm passes. For --seed and --plan.")
     private boolean trace;
 
-    @Option(names = "--no-shrink", negatable = true, description = "Shows failures as they are, without shortening.")
+    @Option(names = "--no-shrink", negatable = true, description = "Print a failing plan without shortening it.")
     private boolean shrink = true;
 
     @Spec
@@ -109,18 +108,18 @@ public final class SimulateMain implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         if (planFile != null) {
-            return show(Simulation.run(read(planFile)));
+            return show(Simulation.run(read(planFile), trace));
         }
         boolean many =
                 spec.commandLine().getParseResult().hasMatchedOption("--seeds") || minutes != null || txns != null;
         if (firstSeed != null && !many) {
-            return show(Simulation.run(Storm.of(firstSeed, sizes().getFirst(), climate())));
+            return show(Simulation.run(Storm.of(firstSeed, sizes().getFirst(), climate()), trace));
         }
         storms();
         say(census.table());
         say(census.line());
         if (census.failures().isEmpty()) {
-            say("No invariant was broken.");
+            say("All invariants held.");
             return 0;
         }
         return show(census.failures().getFirst());
@@ -143,7 +142,7 @@ public final class SimulateMain implements Callable<Integer> {
                 return sizes;
             }
         } catch (NumberFormatException _) {
-            // Said below.
+            // Reported below.
         }
         throw new ParameterException(
                 spec.commandLine(),
@@ -186,9 +185,9 @@ public final class SimulateMain implements Callable<Integer> {
         }
         say(shown.trace());
         say(PlanText.write(shown.plan()));
-        say(shown.plan().actions().size() + " of " + outcome.plan().actions().size() + " actions are enough for: "
+        say(shown.plan().actions().size() + " of " + outcome.plan().actions().size() + " actions reproduce: "
                 + shown.reason());
-        say("To see it again: quorate simulate --seed " + outcome.plan().seed() + " --servers "
+        say("To reproduce: quorate simulate --seed " + outcome.plan().seed() + " --servers "
                 + outcome.plan().setting().servers() + climate().options()
                 + ", or put the plan above into a file and use --plan.");
         return 1;

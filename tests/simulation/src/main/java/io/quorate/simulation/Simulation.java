@@ -14,15 +14,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/// One run of a plan: a storm, and the calm after it, in which the ensemble must recover by itself.
+/// One run of a plan: a storm, then a quiet period in which the ensemble must recover by itself.
 public final class Simulation {
-    /// What answers to clients are counted as.
-    static final String JUDGED = "answers judged";
+    /// The name of the counter for checked replies.
+    static final String JUDGED = "replies checked";
 
-    /// And committed txns.
+    /// The name of the counter for committed txns.
     static final String COMMITTED = "txns committed";
 
-    /// Where servers without a leader let anybody in.
+    /// The number of read-only clients, if read-only mode is enabled.
     private static final int READERS = 2;
 
     private final Plan plan;
@@ -47,17 +47,22 @@ public final class Simulation {
         }
     }
 
-    /// Never throws: what goes wrong is part of the outcome.
+    /// Never throws: a failure is returned in the outcome.
     public static Outcome run(Plan plan) {
-        return new Simulation(plan).run();
+        return run(plan, false);
     }
 
-    private Outcome run() {
+    /// @param alwaysTrace whether to include the trace in the outcome even if the run passes
+    static Outcome run(Plan plan, boolean alwaysTrace) {
+        return new Simulation(plan).run(alwaysTrace);
+    }
+
+    private Outcome run(boolean alwaysTrace) {
         Throwable failure = null;
         try {
             storm();
             judged.calm(clients);
-        } catch (RuntimeException | Error e) { // whatever it is, it is what the run was for
+        } catch (RuntimeException | Error e) { // any error is a finding
             failure = e;
         }
         world.tally().count(JUDGED, judged.answers());
@@ -65,7 +70,7 @@ public final class Simulation {
         return new Outcome(
                 plan,
                 failure,
-                failure == null ? "" : judged.trace().toString(),
+                failure == null && !alwaysTrace ? "" : judged.trace().toString(),
                 judged.fingerprint().value(),
                 world.timeline().nowNanos(),
                 judged.fingerprint().steps(),

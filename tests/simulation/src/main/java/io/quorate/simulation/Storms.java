@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Many storms, several at a time. No more are begun once one has failed.
+/// Runs many storms in parallel. Starts no more storms after the first failure.
 public final class Storms {
     private static final Duration BETWEEN_WORDS = Duration.ofSeconds(5);
 
@@ -25,17 +25,17 @@ public final class Storms {
         this.sizes = List.copyOf(sizes);
     }
 
-    /// @param sizes how many servers, in turns
+    /// @param sizes the ensemble sizes, used in turn
     public static Storms of(long first, long count, List<Integer> sizes) {
         return new Storms(first, first + count - 1, Long.MAX_VALUE, sizes);
     }
 
-    /// As many as can be begun in a time.
+    /// Starts storms until the time is up.
     public static Storms during(long first, long nanos, List<Integer> sizes) {
         return new Storms(first, Long.MAX_VALUE, System.nanoTime() + nanos, sizes);
     }
 
-    /// As many as it takes until so many txns have been committed in them.
+    /// Starts storms until they have committed `txns` txns in total.
     public static Storms until(long txns, long first, List<Integer> sizes) {
         Storms storms = new Storms(first, Long.MAX_VALUE, Long.MAX_VALUE, sizes);
         storms.enoughTxns = txns;
@@ -47,9 +47,9 @@ public final class Storms {
         return this;
     }
 
-    /// Returns when all is over.
+    /// Blocks until all storms have ended.
     ///
-    /// @param word called now and then meanwhile
+    /// @param word called periodically to report progress
     public void run(int threads, Census census, Runnable word) throws InterruptedException {
         List<Thread> workers = new ArrayList<>();
         for (int i = 1; i <= Math.max(1, threads); i++) {

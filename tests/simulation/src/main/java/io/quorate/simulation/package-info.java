@@ -1,13 +1,13 @@
-/// Whole ensembles in one thread, from a seed: the real core and the real storage code, in a world that
-/// is made up.
+/// Deterministic simulation of whole ensembles in one thread. The core and the storage code are real; time,
+/// network, disks and clients are simulated. A run with random faults is called a storm.
 ///
-/// `world` holds what is made up (time, network, machines), `disk` their disks, `client` who uses the
-/// service, `plan` what goes wrong and when; `ghost` watches it all and knows what must never be, with
-/// `reference` as its own idea of the tree and `history` for what clients were told.
+/// `world` simulates time, network and machines, `client` the clients, and `zookeeper` ZooKeeper peers. `plan`
+/// schedules the faults. `checker` checks the servers and `history` the replies to clients, both against
+/// `reference`, an independent implementation of the tree. `report` has the counters and the exception that
+/// they share.
 ///
-/// It promises that the same plan gives the same run, to the last bit. What a newcomer gets wrong:
-/// everything random comes from a named stream of {@link io.quorate.simulation.world.Chance}, nothing
-/// from a hash order, a clock or an identity; one slip and a seed means nothing any more.
+/// The same plan gives exactly the same run. Therefore all randomness must come from a named stream of
+/// {@link io.quorate.simulation.world.Chance}. Never depend on hash order, a real clock or object identity.
 @NullMarked
 package io.quorate.simulation;
 

@@ -7,11 +7,13 @@ import io.quorate.simulation.plan.Action;
 import io.quorate.simulation.plan.Deed;
 import io.quorate.simulation.plan.Plan;
 import io.quorate.simulation.plan.Storm;
+import io.quorate.simulation.report.Tally;
+import io.quorate.simulation.report.Violation;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/// On a world that fails for a reason of which everybody can see what it takes.
+/// Uses a fake simulation that fails if the plan contains certain actions.
 class ShrinkerTest {
     private static final Plan PLAN = Storm.of(1, 3)
             .withActions(LongStream.rangeClosed(1, 100)

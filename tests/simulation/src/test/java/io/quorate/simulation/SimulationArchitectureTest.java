@@ -5,10 +5,12 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyO
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.quorate.simulation.ghost.Ghost;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Random;
@@ -16,11 +18,18 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// The walls of the simulation: the reference knows nothing of the product, and nothing comes from outside the seed.
+/// The package rules: no cycles, a reference that is independent of the product, and no randomness besides the
+/// seed.
 class SimulationArchitectureTest {
     private static final JavaClasses SIMULATION = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .importPackages("io.quorate.simulation");
+    private static final String CHECKERS = Ghost.class.getPackageName() + "..";
+
+    @Test
+    void packagesHaveNoCycles() {
+        slices().matching("io.quorate.(**)").should().beFreeOfCycles().check(SIMULATION);
+    }
 
     @Test
     void theReferenceKnowsNothingOfTheProductButItsWords() {
@@ -34,7 +43,7 @@ class SimulationArchitectureTest {
 
     @Test
     void clientsDoNotLookIntoServers() {
-        // Configurations are what operators speak of.
+        // Operators need the configuration types.
         room("client", "model", "protocol", "zab.quorum", "simulation.world", "simulation.history");
     }
 
@@ -45,7 +54,7 @@ class SimulationArchitectureTest {
                 .resideInAPackage("io.quorate.simulation.world..")
                 .should()
                 .dependOnClassesThat(resideInAnyPackage(
-                        "io.quorate.simulation.ghost..",
+                        CHECKERS,
                         "io.quorate.simulation.history..",
                         "io.quorate.simulation.reference..",
                         "io.quorate.simulation.client..",
@@ -62,7 +71,7 @@ class SimulationArchitectureTest {
                         "io.quorate.storage.memory..",
                         "io.quorate.simulation.plan..",
                         "io.quorate.simulation.client..",
-                        "io.quorate.simulation.ghost..")
+                        CHECKERS)
                 .should()
                 .dependOnClassesThat(
                         belongToAnyOf(Random.class, ThreadLocalRandom.class, Instant.class, Clock.class, Thread.class))
@@ -79,8 +88,8 @@ class SimulationArchitectureTest {
                 .should()
                 .dependOnClassesThat(resideInAPackage("io.quorate..")
                         .and(not(resideInAPackage(own)))
-                        // What counts, and what is thrown when something is wrong.
-                        .and(not(belongToAnyOf(Tally.class, Violation.class)))
+                        // Every package may count events and report violations.
+                        .and(not(resideInAPackage("io.quorate.simulation.report")))
                         .and(not(resideInAnyPackage(allowed))))
                 .check(SIMULATION);
     }

@@ -15,6 +15,7 @@ class SimulationTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 5, 7})
+    @NotQuick
     void theSamePlanGivesTheSameRunToTheLastBit(int servers) {
         for (long seed = 1; seed <= SEEDS; seed++) {
             Outcome first = Simulation.run(Storm.of(seed, servers));
@@ -47,9 +48,9 @@ class SimulationTest {
                 .withMessageContaining("expected 'kill server'");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> PlanText.read(text + "100 tease 1\n"))
-                .withMessageContaining("'tease' is no deed");
+                .withMessageContaining("'tease' is not an action");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> PlanText.read(text + "colour 7\n"))
-                .withMessageContaining("a plan has no [colour]");
+                .withMessageContaining("unknown keys: [colour]");
     }
 }

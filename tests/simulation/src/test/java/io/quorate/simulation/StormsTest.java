@@ -2,22 +2,24 @@ package io.quorate.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.replica.Effect;
 import io.quorate.simulation.plan.Climate;
 import io.quorate.simulation.plan.PlanText;
 import io.quorate.simulation.world.CrashPoint;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/// Ensembles of all sizes live through storms, and every invariant is checked after every step. And
-/// the storms are worth it: whatever can happen to a server does happen.
+/// Runs storms on ensembles of all sizes, with every invariant checked after every step. Also asserts that the
+/// storms cover all important situations.
 class StormsTest {
     private static final int THREADS = Runtime.getRuntime().availableProcessors();
 
     /// The long profile runs more seeds of each kind of storm.
     private static final long TIMES = Boolean.getBoolean("tests.long") ? 3 : 1;
 
-    /// What must have happened in a few hundred storms.
+    /// Situations that a few hundred storms must cover.
     private static final List<String> OFTEN = List.of(
             "role looking -> following - discovery",
             "role looking -> leading - discovery",
@@ -31,32 +33,32 @@ class StormsTest {
             "role leading - synchronization -> leading - broadcast",
             "role leading - synchronization -> looking",
             "role leading - broadcast -> looking",
-            "synchronisation DIFF",
-            "synchronisation DIFF of nothing",
-            "synchronisation TRUNC",
-            "synchronisation SNAP",
-            "synchronisation SNAP+DIFF",
-            "synchronisation resumed SNAP+DIFF",
-            "ended while LOOKING election",
-            "ended while FOLLOWING discovery",
-            "ended while FOLLOWING synchronization",
-            "ended while FOLLOWING broadcast",
-            "ended while LEADING discovery",
-            "ended while LEADING synchronization",
-            "ended while LEADING broadcast",
-            "ended with Append on its way to the disk",
-            "ended with SaveEpochs on its way to the disk",
-            "ended after its last write, before it knew",
-            "ended in the middle of a write",
-            "recovery of exactly what was durable",
-            "recovery of more than was reported",
+            "synchronization DIFF",
+            "synchronization DIFF without txns",
+            "synchronization TRUNC",
+            "synchronization SNAP",
+            "synchronization SNAP+DIFF",
+            "synchronization resumed SNAP+DIFF",
+            "stopped while LOOKING election",
+            "stopped while FOLLOWING discovery",
+            "stopped while FOLLOWING synchronization",
+            "stopped while FOLLOWING broadcast",
+            "stopped while LEADING discovery",
+            "stopped while LEADING synchronization",
+            "stopped while LEADING broadcast",
+            pending(Effect.Append.class),
+            pending(Effect.SaveEpochs.class),
+            "stopped after a write, before its result",
+            "stopped during a write",
+            "recovery of the durable history",
+            "recovery including pending writes",
             "recovery after damage",
             "proposal dropped",
             "half-open connection",
             "start refused",
-            "stopped by its disk",
-            "storage work in the middle of a snapshot",
-            "client sessions begun",
+            "stopped by a disk error",
+            "storage work during a snapshot",
+            "client sessions created",
             "client sessions resumed",
             "client sessions moved",
             "client sessions expired",
@@ -65,14 +67,23 @@ class StormsTest {
             "session of a follower expired",
             "session expired under a later leader");
 
-    /// What takes some thousands.
+    /// Situations that need thousands of storms.
     private static final List<String> SELDOM = List.of(
-            "synchronisation TRUNC+DIFF",
-            "ended with TakeSnapshot on its way to the disk",
-            "ended with InstallSnapshot on its way to the disk",
-            "ended with TruncateLog on its way to the disk");
+            "synchronization TRUNC+DIFF",
+            pending(Effect.TakeSnapshot.class),
+            pending(Effect.InstallSnapshot.class),
+            pending(Effect.TruncateLog.class));
+
+    /// The other tests include these seeds.
+    @Test
+    @EnabledIfSystemProperty(named = "tests.quick", matches = "true")
+    void aFewStormsPass() throws InterruptedException {
+        live(1, 6, List.of(3, 4, 5));
+        live(Climate.inCompany(2, false), 1);
+    }
 
     @Test
+    @NotQuick
     void hundredsOfStormsBreakNothing() throws InterruptedException {
         Census census = live(1, 200 * TIMES, List.of(3, 4, 5));
         assertThat(OFTEN)
@@ -80,30 +91,35 @@ class StormsTest {
     }
 
     @Test
+    @NotQuick
     void norDoStormsOverTheSmallestAndTheLargestEnsembles() throws InterruptedException {
         live(1, 20 * TIMES, List.of(1, 2, 7));
     }
 
     @Test
+    @NotQuick
     void norDoThoseWhoseLargeStatesTakeLongerThanTheLimits() throws InterruptedException {
         Census census = live(Climate.USUAL.narrowed(), 15 * TIMES);
-        assertThat(census.of("synchronisation SNAP")).isPositive();
+        assertThat(census.of("synchronization SNAP")).isPositive();
     }
 
     @Test
+    @NotQuick
     void norDoThoseInCompanyOfServersOfAnotherMake() throws InterruptedException {
         Census census = live(Climate.inCompany(2, false), 20 * TIMES);
         assertThat(census.of("epoch established")).isPositive();
-        assertThat(census.of("epoch established by another make")).isPositive();
+        assertThat(census.of("epoch established by ZooKeeper")).isPositive();
     }
 
     @Test
+    @NotQuick
     void norDoServersOfAnotherMakeThatDoWrong() throws InterruptedException {
         Census census = live(Climate.inCompany(2, true), 20 * TIMES);
-        assertThat(census.of("another make was found out")).isPositive();
+        assertThat(census.of("ZooKeeper bug detected")).isPositive();
     }
 
     @Test
+    @NotQuick
     void norDoThoseInWhichSomebodyChangesTheEnsembleWhileClientsAreBusy() throws InterruptedException {
         Census census = new Census();
         Storms.until(7_000 * TIMES, 1, List.of(3, 4, 5))
@@ -128,6 +144,10 @@ class StormsTest {
                 assertThat(census.of(crash)).as(crash).isPositive();
             }
         });
+    }
+
+    private static String pending(Class<? extends Effect.StorageOrder> command) {
+        return "stopped with pending " + command.getSimpleName();
     }
 
     private static Census live(long first, long count, List<Integer> sizes) throws InterruptedException {

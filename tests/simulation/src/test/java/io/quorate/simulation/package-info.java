@@ -1,4 +1,4 @@
-/// Whole ensembles in storms, and whether the storms are what they should be.
+/// Tests that run storms, and tests of the simulation itself.
 @NullMarked
 package io.quorate.simulation;
 

@@ -10,8 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/// What an operator may want of the ensemble. Servers by their numbers, 0 being whoever leads when
-/// the request is made.
+/// The reconfigurations that an operator can request. Server 0 means the leader at the time of the request.
 public final class Changes {
     private static final int OBSERVED = 100;
 
@@ -35,7 +34,7 @@ public final class Changes {
         operator.ask(() -> new Request.Reconfig(null, id(server).toString(), null, -1));
     }
 
-    /// The server gets another address, as far as it is a member.
+    /// Gives the server a new address. A server that is not a member joins as an observer.
     public void move(int server) {
         ServerId id = id(server);
         operator.roster().move(id);
@@ -45,7 +44,7 @@ public final class Changes {
         });
     }
 
-    /// These servers get other ports, as far as they are members.
+    /// Gives new ports to those of the servers that are members.
     public void ports(List<Integer> servers) {
         List<ServerId> ids = servers.stream().map(this::id).toList();
         ids.forEach(operator.roster()::changePorts);
@@ -59,11 +58,11 @@ public final class Changes {
         });
     }
 
-    /// The whole list, for the version that the operator has seen: another change may come in
-    /// between.
+    /// Replaces the member list, conditional on the version that the operator has seen. Another reconfiguration
+    /// may come first.
     ///
-    /// @param groups 0 for plain majorities
-    /// @param servers with {@link #OBSERVED} added to the number of one that has no vote
+    /// @param groups 0 for a simple majority
+    /// @param servers server ids, with {@link #OBSERVED} added for observers
     public void members(int groups, List<Integer> servers) {
         long seen = operator.roster().newest().version();
         operator.ask(() -> {

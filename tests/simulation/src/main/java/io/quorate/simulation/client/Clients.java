@@ -4,8 +4,8 @@ import io.quorate.simulation.world.Chance;
 import java.util.ArrayList;
 import java.util.List;
 
-/// All clients of a run. They connect, stay connected and keep their sessions by themselves; what they ask for is
-/// decided outside. They are numbered from 1.
+/// All clients of a run, numbered from 1. They connect, reconnect and keep their sessions by themselves. The
+/// caller triggers their operations.
 public final class Clients {
     private final List<SimulatedClient> clients = new ArrayList<>();
 
@@ -23,28 +23,28 @@ public final class Clients {
         return clients.size();
     }
 
-    /// Whether every client has a session on a connection that it believes to be open, and waits for nothing.
+    /// Whether every client is connected with a session and has no outstanding requests.
     public boolean areAtRest() {
         return clients.stream().allMatch(SimulatedClient::isAtRest);
     }
 
-    /// One client asks for the newest state, if it has a session.
+    /// Makes one client sync and read, if it is connected.
     public void sync(int client) {
         clients.get(client - 1).sync();
     }
 
-    /// From now on they come back soon whenever they are not connected: somebody waits for them to be at rest.
+    /// Makes all clients reconnect quickly from now on.
     public void hurry() {
         clients.forEach(SimulatedClient::hurry);
     }
 
-    /// Every client asks for the newest state, so that nothing can be left that it should have been told of before.
+    /// Makes every client sync and read, which exposes any missing watch events.
     public void askOnceMore() {
         clients.forEach(SimulatedClient::askOnceMore);
     }
 
-    /// One client does one thing, which depends on `choice` and on what the client knows. Without a connection it does
-    /// nothing.
+    /// Makes one client perform an operation, chosen by `choice` and the client's state. A client that is
+    /// disconnected or busy queues a few operations and drops the rest.
     public void operate(int client, long choice) {
         clients.get(client - 1).operate(choice);
     }

@@ -7,7 +7,7 @@ import io.quorate.protocol.client.Request;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// What a client may ask for in the words of ClickHouse Keeper.
+/// Generates random requests for the extension operations of ClickHouse Keeper.
 final class ExtensionRequests {
     private static final int NO_LIMIT = -1;
 
@@ -21,7 +21,7 @@ final class ExtensionRequests {
         return random.nextInt(3) == 0 ? read(random) : write(random);
     }
 
-    /// What may also be part of a multi. The checks are reads when they stand alone.
+    /// An operation that may also be part of a multi. Outside a multi, the checks are reads.
     Request write(RandomGenerator random) {
         String path = Paths.any(random);
         return switch (random.nextInt(9)) {

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// What would end a ZooKeeper in the ensemble, and what is just not enough for that: chains of znodes, made one by one
-/// or in one step, and limits that belong to no subtree.
+/// Generates requests that would crash a ZooKeeper server, or almost would: deep chains of znodes, created one
+/// by one or in a multi, and quota limits without a subtree.
 final class HarmfulRequests {
     private static final String LINK = "/deep";
     private static final List<String> LIMITS_OF_NOTHING = List.of(
@@ -16,7 +16,7 @@ final class HarmfulRequests {
 
     private final int levels;
 
-    /// @param levels how deep a tree may be without ending a ZooKeeper
+    /// @param levels the maximum tree depth that a ZooKeeper server survives
     HarmfulRequests(int levels) {
         this.levels = levels;
     }
@@ -37,7 +37,7 @@ final class HarmfulRequests {
         };
     }
 
-    /// The links behind the first `from`, up to number `to`.
+    /// A multi that creates levels `from` + 1 to `to` below `top`.
     private static Request chain(String top, int from, int to) {
         List<Request> operations = new ArrayList<>();
         for (int length = from + 1; length <= to; length++) {

@@ -12,8 +12,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// What a client has learnt of the tree: the versions it last saw, and znodes with a number in their names, which
-/// somebody has to delete again.
+/// What a client remembers from its replies: the last seen versions, and sequential znodes that it can delete
+/// later.
 final class Knowledge {
     private static final int REMEMBERED = 40;
 
@@ -25,7 +25,7 @@ final class Knowledge {
         return versions.getOrDefault(path, 0);
     }
 
-    /// A znode whose name nobody guesses; null if none is known.
+    /// Removes and returns a known sequential znode; null if there is none.
     @Nullable
     String takeNumbered() {
         return numbered.poll();
@@ -35,7 +35,7 @@ final class Knowledge {
         return numbered.size();
     }
 
-    /// A znode that was missed lately; null if none was.
+    /// The last path that failed with NO_NODE; null if there is none.
     @Nullable
     String takeMissed() {
         String path = missed;
@@ -65,7 +65,7 @@ final class Knowledge {
 
     private void missed(Request request) {
         String path = missing(request);
-        // The znodes of a quota come together or not at all, and parts of lists are no znodes.
+        // Skip quota znodes, which are created in pairs, and page paths, which are not znodes.
         missed = path == null || path.contains("/zookeeper") ? null : path;
     }
 
@@ -73,7 +73,7 @@ final class Knowledge {
         return switch (request) {
             case Request.Watchable watchable -> watchable.path();
             case Request.SetData setData -> setData.path();
-            // What was to be created has no parent.
+            // For a create, the missing znode is the parent.
             case Request.Create(OpCode _, String path, var _, var _, int _, long _)
             when path != null && !path.contains("..") -> ZnodePath.parent(path);
             default -> null;
@@ -101,7 +101,7 @@ final class Knowledge {
         if (request instanceof Request.Watchable(OpCode _, String parent, boolean _)
                 && parent != null
                 && !parent.contains("/zookeeper")) {
-            // Everybody lists them, so everybody leaves some of them to others.
+            // All clients list these znodes, so each remembers only a quarter of them.
             for (int i = names.size() & 3; i < names.size(); i += 4) {
                 String name = names.get(i);
                 if (name.startsWith(Paths.NUMBERED)) {

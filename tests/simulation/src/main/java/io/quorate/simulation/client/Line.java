@@ -10,16 +10,16 @@ import io.quorate.simulation.world.ClientPorts;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
-/// One connection of a client, as the client sees it. Whatever passes is recorded.
+/// The client's side of one connection. Records all requests and replies.
 public final class Line implements ClientPorts.Listener {
     public static final int PING_XID = -2;
     public static final int AUTH_XID = -4;
 
-    /// Who is told of what comes in.
+    /// Receives the server's messages.
     public interface Owner {
         void welcomed(Line line, ServerMessage.Handshake handshake);
 
-        /// @param request what was answered, if the answer fits what was asked
+        /// @param request the oldest outstanding request; null for an auth reply, or if there is none
         void answered(Line line, @Nullable Request request, ServerMessage.Reply reply);
 
         void notified(Line line, ServerMessage.Notification notification);
@@ -50,7 +50,7 @@ public final class Line implements ClientPorts.Listener {
         connection.handshake(request);
     }
 
-    // ---- what the client does
+    // ---- sending
 
     public void ask(int xid, Request request) {
         if (isOver) {
@@ -68,7 +68,7 @@ public final class Line implements ClientPorts.Listener {
         ask(PING_XID, new Request.Bare(OpCode.PING));
     }
 
-    /// Nothing is heard after this.
+    /// The owner is not called after this.
     public void close() {
         if (!isOver) {
             connection.close();
@@ -80,7 +80,7 @@ public final class Line implements ClientPorts.Listener {
         return isOpen && !isOver;
     }
 
-    /// Whether the handshake was answered.
+    /// Whether the handshake succeeded.
     boolean wasOpen() {
         return isOpen;
     }
@@ -89,7 +89,7 @@ public final class Line implements ClientPorts.Listener {
         return outstanding.size();
     }
 
-    /// Whether it waits for no answer but that to a sign of life.
+    /// Whether the connection is open and only pings are outstanding.
     boolean isAtRest() {
         return isOpen() && outstanding.stream().allMatch(asked -> asked.xid() == PING_XID);
     }
@@ -102,7 +102,7 @@ public final class Line implements ClientPorts.Listener {
         return saidNanos;
     }
 
-    // ---- what comes in
+    // ---- receiving
 
     @Override
     public void heard(ServerMessage message) {

@@ -4,7 +4,7 @@ import io.quorate.model.ErrorCode;
 import io.quorate.protocol.client.Request;
 import java.util.Locale;
 
-/// What operations and their outcomes are called where they are counted.
+/// The counter names for operations and their results.
 final class Names {
     private Names() {}
 
@@ -13,7 +13,7 @@ final class Names {
     }
 
     static String lost(Request request) {
-        return "operation without an answer: " + kind(request);
+        return "operation without a reply: " + kind(request);
     }
 
     private static String kind(Request request) {

@@ -15,10 +15,10 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// Whoever runs the ensemble: may everything, and says who belongs to it. Comes with a session for each change, to any
-/// server, and tries others until one has answered.
+/// A super user that reconfigures the ensemble. Opens a session on a random server for each change, and retries
+/// on other servers until it gets a reply.
 public final class Operator {
-    /// What it is called where clients have numbers.
+    /// The operator's client number.
     private static final int NUMBER = 0;
 
     private static final int ATTEMPTS = 5;
@@ -37,12 +37,11 @@ public final class Operator {
         this.random = random;
     }
 
-    /// What operators know.
     public Roster roster() {
         return roster;
     }
 
-    /// @param wanted made when a server listens
+    /// @param wanted builds the request once a session is open
     public void ask(Supplier<Request.Reconfig> wanted) {
         new Attempt(wanted, ATTEMPTS).begin();
     }

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// The few znodes that all clients quarrel about.
+/// The small set of paths that all clients use, so that their operations conflict.
 final class Paths {
-    /// How names that the service completes with a number begin.
+    /// The name prefix of sequential znodes.
     static final String NUMBERED = "n-";
 
     private static final List<String> ALL = all();
@@ -17,7 +17,7 @@ final class Paths {
     private static List<String> all() {
         List<String> paths = new ArrayList<>();
         for (String top : List.of("/a", "/b", "/c", "/d")) {
-            // More often than those below, which need them.
+            // Parents are listed twice, because their children need them.
             paths.add(top);
             paths.add(top);
             for (String middle : List.of("/x", "/y")) {
@@ -34,12 +34,12 @@ final class Paths {
         return ALL.get(random.nextInt(ALL.size()));
     }
 
-    /// A znode that may have children, the root now and then.
+    /// A path that may have children; occasionally the root.
     static String parent(RandomGenerator random) {
         return random.nextInt(12) == 0 ? "/" : PARENTS.get(random.nextInt(PARENTS.size()));
     }
 
-    /// What to ask for to get a part of a parent's children: all, or those behind one that may be there.
+    /// A path that requests a page of children: from the start, or after a name that may exist.
     static String page(RandomGenerator random) {
         String parent = parent(random);
         String all = (parent.equals("/") ? "" : parent) + "/zookeeper_children";
@@ -50,7 +50,7 @@ final class Paths {
         };
     }
 
-    /// What to ask for to get a numbered name.
+    /// A path prefix for a sequential create.
     static String prefix(RandomGenerator random) {
         String parent = PARENTS.get(random.nextInt(PARENTS.size()));
         return parent + "/" + NUMBERED;

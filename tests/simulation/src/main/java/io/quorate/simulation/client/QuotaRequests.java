@@ -8,8 +8,8 @@ import io.quorate.protocol.client.Request;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// What clients do with quotas: as the tools do, except that limits and usage come and go in one step. So what servers
-/// count step by step is what anybody can count from the start.
+/// Generates quota requests like those of the shell, except that limits and usage are created and deleted in
+/// one multi. The servers' incremental usage therefore always equals a full recount.
 final class QuotaRequests {
     private static final List<String> TOPS = List.of("/a", "/b", "/c", "/d");
 

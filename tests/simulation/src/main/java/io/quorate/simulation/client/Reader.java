@@ -13,11 +13,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// Somebody who is content to read, and so is let in where there is no leader. It comes to one
-/// server after the other for a few questions each, with its old session if it has one. Where
-/// nobody could do it, it asks for writes too.
+/// A client that allows read-only mode. Visits random servers for a few reads each, and resumes its session if
+/// it has one. On a read-only server it also tries writes, which must fail.
 public final class Reader implements Line.Owner {
-    /// Others have lower numbers.
+    /// Other clients have lower numbers.
     private static final int FIRST_NUMBER = 100;
 
     private static final long CONNECTIONS_PER_CLIENT = 1L << 32;
@@ -38,7 +37,7 @@ public final class Reader implements Line.Owner {
     private boolean over;
     private @Nullable Line line;
 
-    /// @param which of several, from 1
+    /// @param which the number among the read-only clients, from 1
     public Reader(int which, Surroundings world, RandomGenerator random) {
         this.number = FIRST_NUMBER + which;
         this.world = world;
@@ -49,7 +48,7 @@ public final class Reader implements Line.Owner {
         comeLater();
     }
 
-    /// Does not come back.
+    /// Disconnects permanently.
     public void end() {
         over = true;
         leave();
@@ -105,7 +104,11 @@ public final class Reader implements Line.Owner {
         turnedAway = 0;
         session = response.session();
         password = response.password();
-        world.tally().count(response.readOnly() ? "readers let in without a leader" : "readers let in");
+        world.tally()
+                .count(
+                        response.readOnly()
+                                ? "read-only clients accepted without a leader"
+                                : "read-only clients accepted");
         for (int left = 1 + random.nextInt(MOST_QUESTIONS); left > 0; left--) {
             boolean inVain = response.readOnly() && random.nextInt(4) == 0;
             from.ask(++xid, inVain ? write() : Repertoire.read(random));
@@ -126,7 +129,7 @@ public final class Reader implements Line.Owner {
 
     @Override
     public void notified(Line from, ServerMessage.Notification notification) {
-        world.tally().count("client events for readers");
+        world.tally().count("client events for read-only clients");
     }
 
     @Override

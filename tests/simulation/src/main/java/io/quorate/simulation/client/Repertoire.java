@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// What a client may think of asking, by chance and by what it knows.
+/// Generates a client's random requests, guided by its earlier replies.
 final class Repertoire {
     private static final int MANY_NUMBERED = 6;
     private static final int ONE_IN_HARMFUL = 12;
@@ -22,8 +22,8 @@ final class Repertoire {
     private final @Nullable ExtensionRequests extensions;
     private final @Nullable HarmfulRequests harmful;
 
-    /// @param extensions whether the operations of ClickHouse Keeper may be used
-    /// @param levels how deep a tree may be without ending a ZooKeeper; 0 if there is none
+    /// @param extensions whether to use the operations of ClickHouse Keeper
+    /// @param levels the maximum tree depth that a ZooKeeper server survives; 0 if the ensemble has none
     Repertoire(Knowledge knowledge, WatchBook watches, boolean extensions, int levels) {
         this.knowledge = knowledge;
         this.watches = watches;
@@ -154,7 +154,7 @@ final class Repertoire {
         return new Request.Multi(OpCode.MULTI, List.copyOf(operations));
     }
 
-    /// Each of these succeeds only because of the one before it.
+    /// Operations that each depend on the previous one.
     private static void together(List<Request> operations, RandomGenerator random) {
         operations.clear();
         String path = Paths.any(random);
@@ -202,7 +202,7 @@ final class Repertoire {
         };
     }
 
-    /// Mostly one that exists.
+    /// A watcher type; usually a valid one.
     private static int type(RandomGenerator random) {
         return random.nextInt(12) == 0 ? random.nextInt(8) : 1 + random.nextInt(5);
     }
@@ -216,8 +216,8 @@ final class Repertoire {
             case 7, 8 -> new Request.PathOnly(OpCode.GET_ALL_CHILDREN_NUMBER, Paths.parent(random));
             case 9 -> new Request.Bare(OpCode.WHO_AM_I);
             case 10, 11 -> auth(USERS.get(random.nextInt(USERS.size())));
-            case 12 -> new Request.Malformed(OpCode.SET_DATA, "made so");
-            case 13 -> new Request.Malformed(OpCode.EXISTS, "made so");
+            case 12 -> new Request.Malformed(OpCode.SET_DATA, "malformed on purpose");
+            case 13 -> new Request.Malformed(OpCode.EXISTS, "malformed on purpose");
             case 14 ->
                 new Request.Create(OpCode.CREATE_TTL, path, data(random), acl(random), 5, -1L << random.nextInt(64));
             case 15 -> create(OpCode.CREATE, path + "/../nowhere", random.nextInt(9), random);

@@ -11,7 +11,7 @@ import io.quorate.protocol.client.ConnectResponse;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
 import io.quorate.protocol.client.ServerMessage;
-import io.quorate.simulation.Tally;
+import io.quorate.simulation.report.Tally;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,15 +20,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// One user of the service: a session at a time, on one server after the other, as a client library does it. It knows
-/// only what it was told.
+/// A simulated application with its client library: one session at a time, with failover between servers. It
+/// knows only what servers have sent to it.
 final class SimulatedClient implements Line.Owner {
     private static final int MANY_OUTSTANDING = 24;
     private static final int MANY_POSTPONED = 8;
     private static final long CONNECTIONS_PER_CLIENT = 1L << 32;
     private static final int LARGE_ZNODES = 4;
 
-    /// Where there are large znodes, every so many operations write one.
+    /// In runs with large znodes, every n-th operation writes one.
     private static final int ONE_IN_LARGE = 30;
 
     private final int number;
@@ -38,7 +38,7 @@ final class SimulatedClient implements Line.Owner {
     private final WatchBook watches = new WatchBook();
     private final List<Request.Auth> proofs = new ArrayList<>();
 
-    /// What the client will do as soon as it can.
+    /// Operations that wait for a connection.
     private final ArrayDeque<Long> postponed = new ArrayDeque<>();
 
     private Knowledge knowledge = new Knowledge();
@@ -53,7 +53,7 @@ final class SimulatedClient implements Line.Owner {
     private boolean hurries;
     private @Nullable Line line;
 
-    /// Left open when the client went to another server.
+    /// The previous connection, left open when the client moved to another server.
     private @Nullable Line former;
 
     SimulatedClient(int number, Surroundings world, RandomGenerator random) {
@@ -72,12 +72,12 @@ final class SimulatedClient implements Line.Owner {
         connectAfter(random.nextLong(TimeUnit.MILLISECONDS.toNanos(world.tickMillis())));
     }
 
-    /// Whether it has a session on a connection that it believes to be open, and waits for nothing.
+    /// Whether the client is connected with a session and has no outstanding requests.
     boolean isAtRest() {
         return line != null && line.isAtRest();
     }
 
-    /// From now on it tries the next server soon, whatever has happened.
+    /// From now on, always reconnects quickly.
     void hurry() {
         hurries = true;
     }
@@ -97,8 +97,8 @@ final class SimulatedClient implements Line.Owner {
         tend(dialled);
     }
 
-    /// Looks after a connection three times in each timeout: says something if nothing else was said, gives up when
-    /// too long nothing was heard.
+    /// Checks a connection three times per timeout: pings if it is idle, and closes it if the server is silent
+    /// too long.
     private void tend(Line tended) {
         world.timeline().after(thirdOfTimeout(), () -> {
             if (line != tended) {
@@ -106,7 +106,7 @@ final class SimulatedClient implements Line.Owner {
             }
             long now = world.timeline().nowNanos();
             if (now - tended.heardNanos() >= 2 * thirdOfTimeout()) {
-                count("connections given up");
+                count("connections timed out");
                 tended.close();
                 gone(true);
                 return;
@@ -122,7 +122,7 @@ final class SimulatedClient implements Line.Owner {
         return TimeUnit.MILLISECONDS.toNanos(timeoutMillis) / 3;
     }
 
-    /// Mostly the next server is tried soon; sometimes so late that the session is over.
+    /// Schedules a reconnect: usually soon, sometimes only after the session has expired.
     private void gone(boolean inVain) {
         line = null;
         long timeoutNanos = TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
@@ -150,7 +150,7 @@ final class SimulatedClient implements Line.Owner {
             gone(false);
             return;
         }
-        count(session.equals(SessionId.NONE) ? "sessions begun" : "sessions resumed");
+        count(session.equals(SessionId.NONE) ? "sessions created" : "sessions resumed");
         session = response.session();
         password = response.password();
         timeoutMillis = response.timeoutMillis();
@@ -164,7 +164,7 @@ final class SimulatedClient implements Line.Owner {
         }
     }
 
-    /// As a user does who makes a new client.
+    /// Resets all state, like an application that creates a new client.
     private void forgetSession() {
         if (former != null) {
             former.close();
@@ -198,7 +198,7 @@ final class SimulatedClient implements Line.Owner {
             if (postponed.size() < MANY_POSTPONED) {
                 postponed.add(choice);
             } else {
-                count("operations given up");
+                count("operations dropped");
             }
             return;
         }
@@ -226,7 +226,7 @@ final class SimulatedClient implements Line.Owner {
         }
     }
 
-    /// One of a few znodes that are much larger than all others.
+    /// Writes one of a few large znodes.
     private void writeLarge(Line to, RandomGenerator chosen) {
         String path = "/large-" + chosen.nextInt(LARGE_ZNODES);
         byte[] data = new byte[world.largeBytes() / 2 + chosen.nextInt(world.largeBytes())];
@@ -241,7 +241,7 @@ final class SimulatedClient implements Line.Owner {
         }
     }
 
-    /// What it is answered must show all that happened, and be told after all events of it.
+    /// Sends a sync and a read. The replies must reflect all earlier writes and follow their watch events.
     void askOnceMore() {
         if (line != null) {
             line.ask(++xid, new Request.PathOnly(OpCode.SYNC, "/"));
@@ -265,7 +265,7 @@ final class SimulatedClient implements Line.Owner {
         to.ask(++xid, new Request.Watchable(OpCode.GET_DATA, path, chosen.nextInt(3) == 0));
     }
 
-    /// Goes to another server while the old connection stays, with a few last words still on their way.
+    /// Moves to another server, but keeps the old connection open and sends a few more requests on it.
     private void move(Line from, RandomGenerator chosen) {
         count("sessions moved");
         if (former != null) {
@@ -288,9 +288,9 @@ final class SimulatedClient implements Line.Owner {
         });
     }
 
-    /// Somebody who does not know the password wants to go on with this session; it must not be disturbed.
+    /// Tries to resume this session with a wrong password. The session must not be affected.
     private void knock() {
-        count("strangers at the door");
+        count("handshakes with a wrong password");
         byte[] guess = password.clone();
         guess[random.nextInt(guess.length)] ^= 1;
         ConnectRequest request = new ConnectRequest(0, Zxid.ZERO, wantedTimeoutMillis, session, guess, true, false);
@@ -306,7 +306,7 @@ final class SimulatedClient implements Line.Owner {
         return number * CONNECTIONS_PER_CLIENT + ++connections;
     }
 
-    // ---- answers
+    // ---- replies
 
     @Override
     public void answered(Line from, @Nullable Request request, ServerMessage.Reply reply) {
@@ -352,7 +352,7 @@ final class SimulatedClient implements Line.Owner {
     public String toString() {
         String state = line == null
                 ? "is not connected"
-                : line.isOpen() ? "waits for %d answers".formatted(line.outstanding()) : "waits for its handshake";
+                : line.isOpen() ? "waits for %d replies".formatted(line.outstanding()) : "waits for its handshake";
         return "client %d of session %s, which has seen %s, %s".formatted(number, session, seen, state);
     }
 }

@@ -4,7 +4,7 @@ import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.ServerMessage;
 import org.jspecify.annotations.Nullable;
 
-/// Tries to get into a session of somebody else, and does nothing if it succeeds; whether it may is judged elsewhere.
+/// Owns a connection that uses a wrong session password. The history checker verifies that it is rejected.
 final class Stranger implements Line.Owner {
     @Override
     public void welcomed(Line line, ServerMessage.Handshake handshake) {

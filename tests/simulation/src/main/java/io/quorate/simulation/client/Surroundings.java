@@ -1,19 +1,19 @@
 package io.quorate.simulation.client;
 
 import io.quorate.model.ServerId;
-import io.quorate.simulation.Tally;
 import io.quorate.simulation.history.Recorder;
+import io.quorate.simulation.report.Tally;
 import io.quorate.simulation.world.ClientPorts;
 import io.quorate.simulation.world.Timeline;
 import java.util.List;
 
-/// What clients need of the world.
+/// The environment of simulated clients.
 ///
-/// @param servers whom they may connect to
-/// @param extensions whether they may use the operations of ClickHouse Keeper
-/// @param tickMillis what session timeouts are measured by
-/// @param largeBytes what a few znodes hold, roughly; 0 if all are small
-/// @param levels how deep a tree may be without ending a ZooKeeper; 0 if there is none
+/// @param servers the servers that clients may connect to
+/// @param extensions whether clients use the operations of ClickHouse Keeper
+/// @param tickMillis the unit of session timeouts
+/// @param largeBytes the average size of large znodes; 0 if all znodes are small
+/// @param levels the maximum tree depth that a ZooKeeper server survives; 0 if the ensemble has none
 public record Surroundings(
         ClientPorts ports,
         Timeline timeline,

@@ -12,9 +12,9 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The watches that a client believes to have, to ask for them again on its next connection.
+/// The client's record of its watches, for setWatches after a reconnect.
 final class WatchBook {
-    // Sorted, so that they are told in one order.
+    // Sorted, so that setWatches is deterministic.
     private final Set<String> data = new TreeSet<>();
     private final Set<String> exist = new TreeSet<>();
     private final Set<String> child = new TreeSet<>();
@@ -84,7 +84,7 @@ final class WatchBook {
         }
     }
 
-    /// Where there should be a watch; null without one.
+    /// A random watched path; null if there are no watches.
     @Nullable
     String anyPath(RandomGenerator random) {
         List<String> paths = Stream.of(data, exist, child, persistent, recursive)
@@ -93,7 +93,7 @@ final class WatchBook {
         return paths.isEmpty() ? null : paths.get(random.nextInt(paths.size()));
     }
 
-    /// What to say first on a new connection; null without a watch.
+    /// The setWatches request for a new connection; null if there are no watches.
     Request.@Nullable SetWatches again(Zxid seen) {
         boolean oneShots = data.isEmpty() && exist.isEmpty() && child.isEmpty();
         boolean others = persistent.isEmpty() && recursive.isEmpty();

@@ -1,7 +1,7 @@
-/// Those who use the service: sessions with random operations, watches, reconnections.
+/// Simulated clients: sessions with random operations, watches and reconnects.
 ///
-/// Relies on {@code world} for connections and on {@code history} to record what was said. What a
-/// newcomer gets wrong: a client knows only what it was told; it must not look into servers.
+/// They use {@code world} for connections and {@code history} to record requests and replies. A client knows
+/// only what it has received; it must not inspect servers.
 @NullMarked
 package io.quorate.simulation.client;
 

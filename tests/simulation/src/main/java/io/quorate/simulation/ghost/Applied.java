@@ -1,15 +1,15 @@
 package io.quorate.simulation.ghost;
 
 import io.quorate.replica.Event;
-import io.quorate.simulation.Violation;
+import io.quorate.simulation.report.Violation;
 import io.quorate.tree.Tree;
 import java.util.Collection;
 
-/// What the trees of the servers stand for. I-PREFIX, I-AGREEMENT, I-TOTAL-ORDER, I-GLOBAL-PRIMARY,
-/// I-NO-APPLY-AHEAD.
+/// Checks which history each server's tree corresponds to. I-PREFIX, I-AGREEMENT, I-TOTAL-ORDER,
+/// I-GLOBAL-PRIMARY, I-NO-APPLY-AHEAD.
 ///
-/// Only what a server applies while it serves counts as applied. Before that its tree follows its disk,
-/// and holds what a leader may still take away.
+/// A txn counts as applied only while the server is serving. Before that, the tree mirrors the disk and may
+/// contain txns that a leader truncates later.
 final class Applied {
     private final Collection<Subject> servers;
     private final Proposals proposals;
@@ -21,7 +21,7 @@ final class Applied {
         this.commits = commits;
     }
 
-    /// A server has taken a step, and this is its tree now.
+    /// Checks a server's tree after a step.
     void stepped(Subject server, Event event, Tree tree) {
         Past before = server.applied();
         if (!tree.zxid().equals(before.zxid()) || event instanceof Event.LogTruncated) {
@@ -41,13 +41,13 @@ final class Applied {
         serve(server, before);
     }
 
-    /// A tree is what its history adds up to.
+    /// The digest of a tree must equal the digest of its history.
     static void checkTree(Subject server, Past past, Tree tree) {
         long digest = tree.digest().treeDigest();
         if (digest != past.digest()) {
             throw new Violation(
                     "I-PREFIX",
-                    "the tree of server %s at %s adds up to %s, but the leader's was %s",
+                    "the tree of server %s at %s has digest %s, but the leader's had %s",
                     server,
                     past,
                     Long.toHexString(digest),
@@ -80,7 +80,7 @@ final class Applied {
         }
     }
 
-    // ---- servers that serve
+    // ---- serving servers
 
     private void serve(Subject server, Past before) {
         Sequence sequence = server.sequence();
@@ -103,7 +103,7 @@ final class Applied {
         }
     }
 
-    /// Of two servers that serve, one has applied whatever the other has.
+    /// Of any two serving servers, one must have applied all txns that the other has applied.
     static void checkAgreement(Subject server, Collection<Subject> servers) {
         Sequence sequence = server.sequence();
         for (Subject other : servers) {
@@ -111,7 +111,7 @@ final class Applied {
             if (other != server && others.isOpen() && !(sequence.has(others.last()) || others.has(sequence.last()))) {
                 throw new Violation(
                         "I-AGREEMENT",
-                        "server %s has applied %s and server %s %s, and neither has both",
+                        "server %s has applied %s and server %s has applied %s, but neither has applied both",
                         server,
                         sequence.last(),
                         other,

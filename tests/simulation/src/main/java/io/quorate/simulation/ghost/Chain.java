@@ -5,7 +5,7 @@ import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.Txn;
-import io.quorate.simulation.Violation;
+import io.quorate.simulation.report.Violation;
 import io.quorate.zab.quorum.ConfigLines;
 import io.quorate.zab.quorum.Configurations;
 import io.quorate.zab.quorum.EnsembleConfig;
@@ -17,23 +17,22 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The configurations that were ever proposed, and those that came into force, one after the other.
-/// What a txn says of them is read once, when it is proposed; what servers say later must agree.
-/// I-CONFIG-CHAIN, I-CONFIG-INTERSECT.
+/// Tracks all proposed configurations and the sequence of activated ones. A configuration is parsed when it is
+/// proposed; the configurations that servers use later must match. I-CONFIG-CHAIN, I-CONFIG-INTERSECT.
 final class Chain {
-    /// A configuration in force, and the history that made it so.
+    /// An activated configuration, and the history at which it became active.
     record Link(Voters voters, Past since) {
         long version() {
             return voters.config().version();
         }
 
-        /// Whether the last txn of that history has brought it.
+        /// Whether the last txn of that history is the reconfiguration.
         boolean isOfTxn() {
             return since.zxid().value() == version();
         }
     }
 
-    /// Where a reconfiguration has handed over to another leader.
+    /// A reconfiguration with which a leader handed over to another server.
     private record HandOver(ServerId from, Past at) {}
 
     private final Map<Long, EnsembleConfig> known = new HashMap<>();
@@ -44,21 +43,21 @@ final class Chain {
         links.add(new Link(new Voters(first), beginning));
     }
 
-    /// Who decides now.
+    /// The voters of the active configuration.
     Voters inForce() {
         return links.getLast().voters();
     }
 
-    /// How many reconfigurations have come into force.
+    /// The number of activated reconfigurations.
     int length() {
         return links.size() - 1;
     }
 
     // ---- proposals
 
-    /// A leader proposes a txn.
+    /// Called when a leader proposes a txn.
     ///
-    /// @param past the history with it
+    /// @param past the history that ends with the txn
     void proposed(Subject leader, Past past) {
         EnsembleConfig config = in(past.txn());
         if (config == null) {
@@ -85,7 +84,7 @@ final class Chain {
         known.put(config.version(), config);
     }
 
-    /// The configuration that a txn brings; null if it brings none.
+    /// The configuration in a reconfig txn; null for any other txn.
     static @Nullable EnsembleConfig in(LoggedTxn logged) {
         if (!(logged.txn() instanceof Txn.SetData(OpCode type, String _, byte[] text, int _))
                 || type != OpCode.RECONFIG
@@ -95,12 +94,12 @@ final class Chain {
         try {
             return ConfigLines.parse(new String(text, StandardCharsets.UTF_8));
         } catch (MalformedConfigException e) {
-            throw new Violation("I-CONFIG-CHAIN", "%s brings a configuration that cannot be read: %s", logged, e);
+            throw new Violation("I-CONFIG-CHAIN", "%s contains a malformed configuration: %s", logged, e);
         }
     }
 
-    /// The newest configuration that a history brings, as its version; 0 if it brings none. What is
-    /// committed is looked up, so that this takes no time.
+    /// The version of the newest configuration in a history; 0 if there is none. For speed, the committed part
+    /// is looked up instead of scanned.
     long newestIn(Past history) {
         Past at = history;
         while (!at.isCommitted()) {
@@ -122,9 +121,9 @@ final class Chain {
 
     // ---- commits
 
-    /// A history is about to be committed that begins with all that is.
+    /// Called before `past`, which extends the committed history `last`, is committed.
     ///
-    /// @return the configurations that come into force by it, each with what must be held by whom
+    /// @return the configurations that this commit activates, in order
     List<Link> links(Past last, Past past) {
         List<Link> found = new ArrayList<>();
         for (Past at = past; at != last; at = at.before()) {
@@ -140,10 +139,10 @@ final class Chain {
         links.add(link);
     }
 
-    /// A leader whose epoch is established ends what another has begun: a proposed configuration
-    /// comes into force, even if its txn has been lost.
+    /// A newly established leader completes a pending reconfiguration: the proposed configuration becomes
+    /// active, even if its txn was lost.
     ///
-    /// @return whether it is that of a txn
+    /// @return whether the leader's configuration came from a txn
     boolean completed(Configurations configurations, Past history) {
         EnsembleConfig config = configurations.current();
         boolean proposed = known.containsKey(config.version());
@@ -153,14 +152,14 @@ final class Chain {
         return proposed;
     }
 
-    /// COMMITANDACTIVATE names who leads from now on.
+    /// COMMITANDACTIVATE names the next leader.
     void designated(Subject leader, Past past, ServerId designated) {
         if (!designated.equals(leader.id())) {
             handOvers.put(past.epoch(), new HandOver(leader.id(), past));
         }
     }
 
-    /// A leader says that something is committed.
+    /// Called when a leader announces a commit.
     void committed(Subject leader, Past past) {
         HandOver over = handOvers.get(leader.epoch());
         if (over != null
@@ -183,7 +182,7 @@ final class Chain {
         }
     }
 
-    /// Nobody who does not know of a configuration may find enough others who do not.
+    /// The servers that lack an activated reconfiguration must not form a quorum of the previous configuration.
     void checkIntersect(Iterable<Subject> servers, Subject changed) {
         for (int i = 1; i < links.size(); i++) {
             Link link = links.get(i);
@@ -197,30 +196,30 @@ final class Chain {
             if (forgotten) {
                 throw new Violation(
                         "I-CONFIG-INTERSECT",
-                        "since the disk of server %s has changed a quorum of the configuration before %s lacks it",
+                        "after a change on the disk of server %s, a quorum of the previous configuration lacks %s",
                         changed,
                         link.since());
             }
         }
     }
 
-    // ---- what servers go by
+    // ---- configurations in use
 
-    /// A server goes by other configurations than before, or was started with them.
+    /// Called when a server starts or changes its configurations.
     void goesBy(Subject server, Configurations configurations) {
-        check(server, configurations.current(), "goes by");
+        check(server, configurations.current(), "uses");
         check(server, configurations.lastSeen(), "has seen");
         long version = configurations.current().version();
         Zxid zxid = new Zxid(version);
         boolean ofTxn = version > 0 && !zxid.isEpochStart();
         if (ofTxn && links.stream().noneMatch(link -> link.version() == version)) {
             throw new Violation(
-                    "I-CONFIG-CHAIN", "server %s goes by configuration %s, which is not committed", server, zxid);
+                    "I-CONFIG-CHAIN", "server %s uses configuration %s, which is not committed", server, zxid);
         }
     }
 
-    /// Version 0 is what an operator has written; the first version of an epoch is given to what
-    /// was there before.
+    /// Version 0 is a file written by an operator. A version of the form `epoch:0` is the initial
+    /// configuration, stamped by the first leader.
     private void check(Subject server, EnsembleConfig config, String how) {
         if (config.version() == 0) {
             return;
@@ -231,7 +230,7 @@ final class Chain {
             if (!new Zxid(config.version()).isEpochStart()) {
                 throw new Violation(
                         "I-CONFIG-CHAIN",
-                        "server %s %s configuration %s, which nobody has proposed",
+                        "server %s %s configuration %s, which was never proposed",
                         server,
                         how,
                         Long.toHexString(config.version()));

@@ -1,15 +1,14 @@
 package io.quorate.simulation.ghost;
 
 import io.quorate.model.ServerId;
-import io.quorate.simulation.Violation;
+import io.quorate.simulation.report.Violation;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/// Servers tell one another whom they vote for and what they know of a leader; they must not talk without end.
-/// I-LIVENESS.
+/// Detects servers that exchange election notifications in an endless loop. I-LIVENESS.
 final class Chatter {
-    /// An election takes some dozens.
+    /// A normal election needs a few dozen notifications.
     private static final int MOST_IN_A_TICK = 500;
 
     private static final class Talk {
@@ -19,7 +18,7 @@ final class Chatter {
 
     private record Pair(ServerId from, ServerId to) {}
 
-    // Only ever asked by key.
+    // Never iterated, so hash order cannot affect a run.
     private final Map<Pair, Talk> talks = new HashMap<>();
     private final long tickNanos;
 
@@ -35,7 +34,7 @@ final class Chatter {
         }
         if (++talk.words > MOST_IN_A_TICK) {
             throw new Violation(
-                    "I-LIVENESS", "server %s has told server %s its vote %s times in a tick", from, to, talk.words);
+                    "I-LIVENESS", "server %s has sent server %s its vote %s times in one tick", from, to, talk.words);
         }
     }
 }

@@ -5,7 +5,7 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.Txn;
-import io.quorate.simulation.Violation;
+import io.quorate.simulation.report.Violation;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// The one history that all servers must come to have. I-QUORUM-COMMIT, I-DURABLE, I-PRIMARY-INTEGRITY,
-/// I-ACKED, and the part of I-PREFIX that concerns commits.
+/// Tracks the committed history, which all servers must converge to. I-QUORUM-COMMIT, I-DURABLE,
+/// I-PRIMARY-INTEGRITY, I-ACKED, and I-PREFIX for commits.
 final class Commits {
     private final Collection<Subject> servers;
     private final Chain chain;
@@ -32,7 +32,7 @@ final class Commits {
         last = beginning;
     }
 
-    /// Sessions may begin without a txn; somebody else judges which.
+    /// Allows sessions without a createSession txn. {@link SessionWitness} checks those.
     void expectLocalSessions() {
         localSessions = true;
     }
@@ -41,7 +41,7 @@ final class Commits {
         listeners.add(listener);
     }
 
-    /// All that is committed.
+    /// The committed history.
     Past last() {
         return last;
     }
@@ -50,13 +50,13 @@ final class Commits {
         return committed.size();
     }
 
-    /// The first txn that `past`, a committed history, lacks; null if there is none.
+    /// The first committed txn after the committed history `past`; null if there is none.
     @Nullable
     Past firstAfter(Past past) {
         return past.length() < committed.size() ? committed.get(past.length()) : null;
     }
 
-    /// A server says that all of `past` is committed, or acts as if it were.
+    /// Called when a server announces that `past` is committed, or acts as if it were.
     void commit(Subject by, Past past) {
         if (past.isCommitted()) {
             return;
@@ -83,12 +83,12 @@ final class Commits {
         }
     }
 
-    /// Those who decide hold a history.
+    /// A quorum must have the history on disk.
     void checkHeld(Subject by, Past past, Voters deciding) {
         if (!deciding.isQuorum(servers, server -> server.hasHeld(past))) {
             throw new Violation(
                     "I-QUORUM-COMMIT",
-                    "server %s commits %s, but the disks of the servers hold %s, and those decide by [%s]",
+                    "server %s commits %s without a quorum: the disks hold %s, and the configuration is [%s]",
                     by,
                     past,
                     histories(),
@@ -105,8 +105,8 @@ final class Commits {
         listeners.forEach(listener -> listener.accept(txn));
     }
 
-    /// A leader's epoch is established: its history, as it stands, is that of the ensemble. It may learn of that only
-    /// after a quorum has gone on to a later epoch; then what it has is part of what that epoch began with.
+    /// Called when a leader establishes its epoch, which commits its history. The leader may learn this only
+    /// after a quorum has moved to a later epoch; then its history must already be committed.
     void established(Subject leader, Past history) {
         Past required = last;
         while (required.epoch() >= leader.epoch()) {
@@ -119,7 +119,7 @@ final class Commits {
             }
             throw new Violation(
                     missing.isSeen() ? "I-PRIMARY-INTEGRITY" : "I-DURABLE",
-                    "server %s leads epoch %s with the history %s, which lacks the committed txn %s; all up to %s is",
+                    "server %s leads epoch %s with history %s, which lacks the committed txn %s; last committed: %s",
                     leader,
                     leader.epoch(),
                     history,
@@ -139,8 +139,8 @@ final class Commits {
         }
     }
 
-    /// The disk of a server may hold less than before: whichever servers come together next, one of them
-    /// must hold what is committed.
+    /// Called when a server's disk may have lost txns. Every quorum must still include a server that has the
+    /// committed history.
     void checkDurable(Subject changed) {
         chain.checkIntersect(servers, changed);
         if (chain.inForce()
@@ -150,7 +150,7 @@ final class Commits {
                                 !server.isDamaged() && !server.shelf().history().contains(last))) {
             throw new Violation(
                     "I-DURABLE",
-                    "%s is committed, but since the disk of server %s has changed a quorum lacks it: %s",
+                    "%s is committed, but after a change on the disk of server %s a quorum lacks it: %s",
                     last,
                     changed,
                     histories());
@@ -169,9 +169,9 @@ final class Commits {
         return text.toString();
     }
 
-    // ---- towards clients
+    // ---- messages to clients
 
-    /// A server says something to a client that shows its state.
+    /// A message to a client may expose only committed state.
     void said(Subject server, ServerMessage message, Proposals proposals) {
         switch (message) {
             case ServerMessage.Handshake(var response) -> {
@@ -179,7 +179,7 @@ final class Commits {
                 if (response.timeoutMillis() > 0 && !localSessions && !sessions.contains(session)) {
                     throw new Violation(
                             "I-ACKED",
-                            "server %s lets a client have session %s, whose creation is not committed",
+                            "server %s grants a client session %s, whose creation is not committed",
                             server,
                             session);
                 }
@@ -199,7 +199,7 @@ final class Commits {
         if (past == null || !past.isCommitted()) {
             throw new Violation(
                     "I-ACKED",
-                    "server %s shows a client %s (%s), but what is committed ends at %s",
+                    "server %s sends a client zxid %s (%s), but the last committed zxid is %s",
                     server,
                     zxid,
                     where,

@@ -5,8 +5,8 @@ import io.quorate.model.Zxid;
 import java.util.HashMap;
 import java.util.Map;
 
-/// When a server heard of its leader last, or as the leader, of each learner, and how long it has been
-/// waiting for its disk; all by its own clock.
+/// Tracks, on a server's own clock, when it last heard from its leader or from each learner, and how long it
+/// has been waiting for its disk.
 final class Contact {
     private long tickedAtNanos = Long.MIN_VALUE;
     private long patientUntilNanos = Long.MIN_VALUE;
@@ -17,9 +17,8 @@ final class Contact {
     private long diskHeardAwakeNanos;
     private final Map<ServerId, Long> heardAwakeNanos = new HashMap<>();
 
-    /// Time passes. Right after it has slept a server cannot know whether others were silent or it was
-    /// deaf, so neither that nor the next moment counts as time in which it might have heard of a
-    /// learner.
+    /// Advances the time. After a pause, a server cannot tell whether its peers were silent. So neither the
+    /// pause nor the following tick counts as a learner's silence.
     void ticked(long nowNanos, long tickNanos) {
         long passed = tickedAtNanos == Long.MIN_VALUE ? 0 : nowNanos - tickedAtNanos;
         if (passed > tickNanos) {
@@ -42,7 +41,7 @@ final class Contact {
         heardAwakeNanos.put(learner, awakeNanos);
     }
 
-    /// For how much of the time in which it could hear this server has not heard of `learner`.
+    /// How long this server has received nothing from `learner`, not counting its own pauses.
     long silenceNanos(ServerId learner) {
         Long heard = heardAwakeNanos.get(learner);
         return heard == null ? Long.MAX_VALUE : awakeNanos - heard;
@@ -61,7 +60,7 @@ final class Contact {
         diskHeardAwakeNanos = awakeNanos;
     }
 
-    /// For how long a txn has been waiting for a disk that has flushed nothing.
+    /// How long a txn has been waiting without any flush completing.
     long diskSilenceNanos() {
         return awaitsFlush ? awakeNanos - diskHeardAwakeNanos : 0;
     }

@@ -14,22 +14,22 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Which session each open connection of each server belongs to, by what was said on it.
+/// Tracks the session of each open client connection of each server, from the handshakes.
 final class Conversations implements Witness {
-    /// @param asked what the client began with, {@link SessionId#NONE} for a new session
-    /// @param granted null until the server has answered
+    /// @param asked the session that the client requested; {@link SessionId#NONE} for a new session
+    /// @param granted null until the server has replied
     record Conversation(SessionId asked, @Nullable SessionId granted, int timeoutMillis) {
         boolean isNew() {
             return asked.equals(SessionId.NONE);
         }
     }
 
-    /// Hears of handshakes that were granted.
+    /// Receives successful handshakes.
     interface Granted {
         void granted(ServerView server, Conversation conversation, SessionId session);
     }
 
-    // Only ever asked by key.
+    // Never iterated, so hash order cannot affect a run.
     private final Map<ServerId, Map<ConnectionId, Conversation>> open = new HashMap<>();
     private final Granted granted;
 
@@ -66,7 +66,7 @@ final class Conversations implements Witness {
         }
     }
 
-    /// Null for a connection that is not open, or was never heard of.
+    /// Returns null for a closed or unknown connection.
     @Nullable
     Conversation on(ServerId server, ConnectionId connection) {
         Map<ConnectionId, Conversation> here = open.get(server);

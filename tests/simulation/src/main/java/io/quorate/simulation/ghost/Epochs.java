@@ -6,16 +6,16 @@ import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.peer.Vote;
-import io.quorate.simulation.Violation;
+import io.quorate.simulation.report.Violation;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Who leads which epoch, who has promised what, and what an epoch begins with. I-ONE-LEADER,
-/// I-EPOCH-PROMISE, I-EPOCH-FENCE, I-INITIAL-HISTORY, I-EPOCH-HISTORY, and what votes may say
-/// (I-NO-APPLY-AHEAD).
+/// Tracks the leader and the initial history of each epoch, and the epochs that each server has accepted.
+/// I-ONE-LEADER, I-EPOCH-PROMISE, I-EPOCH-FENCE, I-INITIAL-HISTORY, I-EPOCH-HISTORY, and I-NO-APPLY-AHEAD for
+/// votes.
 final class Epochs {
-    /// Who offers to lead an epoch, and with which history.
+    /// The prospective leader of an epoch and its initial history.
     private record Beginning(ServerId leader, Past history) {}
 
     private final Map<Long, Beginning> beginnings = new HashMap<>();
@@ -25,35 +25,34 @@ final class Epochs {
         return established.size();
     }
 
-    // ---- what a leader does
+    // ---- leader
 
-    /// LEADERINFO is sent.
+    /// Called when LEADERINFO is sent.
     void proposed(Subject leader, long epoch) {
         if (leader.shelf().acceptedEpoch() != epoch) {
             throw new Violation(
                     "I-EPOCH-PROMISE",
-                    "server %s proposes epoch %s, but its own promise on disk is %s",
+                    "server %s proposes epoch %s, but the acceptedEpoch on its disk is %s",
                     leader,
                     epoch,
                     leader.shelf().acceptedEpoch());
         }
     }
 
-    /// A server is about to write down its current epoch: a leader does so once a quorum has promised
-    /// that epoch.
+    /// Called before a server saves currentEpoch. A leader does that after a quorum has accepted its epoch.
     void claimed(Subject server, long epoch) {
         if (server.state() == ServerState.LEADING && epoch > server.shelf().currentEpoch()) {
             begin(server, epoch, server.shelf().ordered());
         }
     }
 
-    /// NEWLEADER is sent.
+    /// Called when NEWLEADER is sent.
     void offered(Subject leader, Zxid zxid) {
         long epoch = zxid.epoch();
         if (leader.shelf().currentEpoch() != epoch) {
             throw new Violation(
                     "I-EPOCH-PROMISE",
-                    "server %s says it leads epoch %s, but the current epoch on its disk is %s",
+                    "server %s sends NEWLEADER for epoch %s, but the currentEpoch on its disk is %s",
                     leader,
                     epoch,
                     leader.shelf().currentEpoch());
@@ -83,20 +82,24 @@ final class Epochs {
         }
     }
 
-    /// A quorum has taken over the leader's history.
+    /// Called when a quorum has adopted the leader's history.
     ///
-    /// @param history what the leader has before its first proposal
+    /// @param history the leader's history before its first proposal
     void established(Subject leader, Past history) {
         long epoch = leader.epoch();
         ServerId former = established.putIfAbsent(epoch, leader.id());
         if (former != null) {
             throw new Violation(
-                    "I-ONE-LEADER", "epoch %s has been led by server %s, now server %s does", epoch, former, leader);
+                    "I-ONE-LEADER",
+                    "epoch %s was led by server %s, and is now led by server %s",
+                    epoch,
+                    former,
+                    leader);
         }
         if (leader.shelf().acceptedEpoch() != epoch || leader.promised() >= epoch) {
             throw new Violation(
                     "I-EPOCH-FENCE",
-                    "server %s leads epoch %s, but has promised epoch %s to others, %s on its disk",
+                    "server %s leads epoch %s, but has sent ACKEPOCH for %s and has acceptedEpoch %s",
                     leader,
                     epoch,
                     leader.promised(),
@@ -109,29 +112,29 @@ final class Epochs {
         begin(leader, epoch, history);
     }
 
-    // ---- what a learner does
+    // ---- learner
 
-    /// FOLLOWERINFO is sent.
+    /// Called when FOLLOWERINFO is sent.
     void introduced(Subject learner, PeerMessage.LearnerInfo info) {
         if (info.acceptedEpoch() != learner.shelf().acceptedEpoch()) {
             throw new Violation(
                     "I-EPOCH-PROMISE",
-                    "server %s says it has promised epoch %s, but its disk says %s",
+                    "server %s reports acceptedEpoch %s, but its disk has %s",
                     learner,
                     info.acceptedEpoch(),
                     learner.shelf().acceptedEpoch());
         }
     }
 
-    /// ACKEPOCH is sent.
+    /// Called when ACKEPOCH is sent.
     ///
-    /// @param epoch what LEADERINFO proposed
+    /// @param epoch the epoch in LEADERINFO
     void promised(Subject learner, long epoch, PeerMessage.AckEpoch ack) {
         boolean counts = ack.currentEpoch().isPresent();
         if (epoch < learner.promised() || (counts && epoch == learner.promised())) {
             throw new Violation(
                     "I-EPOCH-FENCE",
-                    "server %s promises epoch %s, but has promised %s before",
+                    "server %s accepts epoch %s, but has already accepted %s",
                     learner,
                     epoch,
                     learner.promised());
@@ -140,7 +143,7 @@ final class Epochs {
         if (shelf.acceptedEpoch() != epoch || (counts && ack.currentEpoch().getAsLong() != shelf.currentEpoch())) {
             throw new Violation(
                     "I-EPOCH-PROMISE",
-                    "server %s promises epoch %s with %s, but its disk says accepted %s, current %s",
+                    "server %s accepts epoch %s with %s, but its disk has acceptedEpoch %s, currentEpoch %s",
                     learner,
                     epoch,
                     ack,
@@ -154,12 +157,12 @@ final class Epochs {
         learner.promised(epoch);
     }
 
-    /// ACK is sent, of a proposal or of NEWLEADER.
+    /// Called when the ACK of a proposal or of NEWLEADER is sent.
     void acknowledged(Subject learner, Zxid zxid, LearnerTalk talk) {
         if (zxid.epoch() < learner.promised() || talk.epoch() < learner.promised()) {
             throw new Violation(
                     "I-EPOCH-FENCE",
-                    "server %s acknowledges %s to the leader of epoch %s, but has promised epoch %s",
+                    "server %s acknowledges %s to the leader of epoch %s, but has accepted epoch %s",
                     learner,
                     zxid,
                     talk.epoch(),
@@ -189,7 +192,7 @@ final class Epochs {
         Beginning beginning = beginnings.get(epoch);
         Past history = learner.shelf().history();
         if (beginning == null) {
-            throw new Violation(invariant, "server %s adopts epoch %s, which nobody leads", learner, epoch);
+            throw new Violation(invariant, "server %s adopts epoch %s, which has no leader", learner, epoch);
         }
         Past at = history;
         while (at.length() > beginning.history().length() && at.epoch() == epoch) {
@@ -207,9 +210,9 @@ final class Epochs {
         }
     }
 
-    // ---- what disks say
+    // ---- disks
 
-    /// New epochs are on a server's disk.
+    /// Called when new epochs are durable on a server's disk.
     void saved(Subject server, long formerAccepted, long formerCurrent) {
         long accepted = server.shelf().acceptedEpoch();
         long current = server.shelf().currentEpoch();
@@ -228,7 +231,7 @@ final class Epochs {
         }
     }
 
-    /// A server speaks as one that has a history, so it must be past the middle of a synchronisation.
+    /// A server that votes or acknowledges txns must have no txns from an epoch above its currentEpoch.
     private void checkInEpoch(Subject server, String how) {
         long reached = server.shelf().history().epoch();
         if (reached > server.shelf().currentEpoch()) {
@@ -268,7 +271,7 @@ final class Epochs {
         if (!history.zxid().equals(zxid)) {
             throw new Violation(
                     "I-NO-APPLY-AHEAD",
-                    "server %s says in %s that its history ends at %s, but on its disk it ends at %s",
+                    "server %s reports in %s that its history ends at %s, but on its disk it ends at %s",
                     server,
                     where,
                     zxid,
@@ -276,7 +279,7 @@ final class Epochs {
         }
     }
 
-    /// Who has led `epoch`; null if nobody has.
+    /// The established leader of `epoch`; null if there was none.
     @Nullable
     ServerId leaderOf(long epoch) {
         return established.get(epoch);

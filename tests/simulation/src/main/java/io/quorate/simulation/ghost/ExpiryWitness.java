@@ -11,7 +11,7 @@ import io.quorate.protocol.txn.Txn;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.LinkId;
-import io.quorate.simulation.Violation;
+import io.quorate.simulation.report.Violation;
 import io.quorate.simulation.world.ServerView;
 import io.quorate.simulation.world.Witness;
 import java.util.HashMap;
@@ -22,21 +22,19 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// I-SESSION-EXPIRY, the leader's half: only an established leader ends sessions, none before its
-/// timeout has passed on the leader's clock since the last sign of life that the leader has heard
-/// of, or since it was established.
+/// I-SESSION-EXPIRY on the leader. Only an established leader expires sessions. It waits for the whole timeout
+/// on its own clock, counted from the session's last known activity or from the start of its leadership.
 ///
-/// The other half, that the leader hears of each sign of life and how soon, is {@link
-/// ReportWitness} and {@link PulseWitness}.
+/// {@link ReportWitness} and {@link PulseWitness} check that each activity reaches the leader in time.
 final class ExpiryWitness implements Witness, Conversations.Granted {
-    /// How long after its time a session may last in the end: it is rounded up to a tick, and the
-    /// clock is looked at now and then.
+    /// How late a session may expire: the deadline is rounded up to a tick, and the clock is read only
+    /// periodically.
     private static final int GRACE_TICKS = 3;
 
     private final Roles roles;
     private final Conversations conversations;
     private final long graceNanos;
-    // These are only ever asked by key.
+    // Hash order cannot affect a run: nothing depends on the order of these.
     private final Map<ServerId, Long> clocks = new HashMap<>();
     private final Map<ServerId, Set<LinkId>> learners = new HashMap<>();
     private final Map<ServerId, Map<SessionId, Long>> offices = new HashMap<>();
@@ -79,9 +77,9 @@ final class ExpiryWitness implements Witness, Conversations.Granted {
         }
     }
 
-    // ---- signs of life
+    // ---- session activity
 
-    /// When each session that the last leader has left may end.
+    /// The earliest expiry time of each session that a new leader inherits.
     private Map<SessionId, Long> inherited(ServerView server) {
         Map<SessionId, Long> notBefore = new HashMap<>();
         server.tree()
@@ -114,7 +112,7 @@ final class ExpiryWitness implements Witness, Conversations.Granted {
 
     @Override
     public void granted(ServerView server, Conversations.Conversation conversation, SessionId session) {
-        // For a new one it has been begun by the txn.
+        // The timeout of a new session starts with its createSession txn.
         if (!conversation.isNew() && roles.before(server.id()).isLeading()) {
             checkLives(server, session);
             touch(server.id(), session, conversation.timeoutMillis());
@@ -125,7 +123,7 @@ final class ExpiryWitness implements Witness, Conversations.Granted {
         Map<SessionId, Long> office = offices.get(leader.id());
         if (office != null && !office.containsKey(session)) {
             throw new Violation(
-                    "I-SESSION-LIFE", "leader %s lets session %s go on, which is over", leader.id(), session);
+                    "I-SESSION-LIFE", "leader %s revalidates session %s, which is closed", leader.id(), session);
         }
     }
 
@@ -151,7 +149,7 @@ final class ExpiryWitness implements Witness, Conversations.Granted {
         }
     }
 
-    // ---- ends
+    // ---- expiry
 
     private void proposed(ServerView server, Event event, LoggedTxn txn) {
         SessionId session = txn.header().session();
@@ -169,7 +167,7 @@ final class ExpiryWitness implements Witness, Conversations.Granted {
         }
     }
 
-    /// Whether a client has asked for it, of this server or of another one.
+    /// Whether the event is a client's closeSession request, direct or forwarded.
     static boolean isAskedFor(Event event) {
         Request request = null;
         if (event instanceof Event.ClientRequest(var _, int _, Request own)) {
@@ -184,14 +182,17 @@ final class ExpiryWitness implements Witness, Conversations.Granted {
         Map<SessionId, Long> office = offices.get(server.id());
         if (office == null || !roles.before(server.id()).isLeading()) {
             throw new Violation(
-                    "I-SESSION-EXPIRY", "server %s ends session %s and is no established leader", server.id(), session);
+                    "I-SESSION-EXPIRY",
+                    "server %s expires session %s, but is not an established leader",
+                    server.id(),
+                    session);
         }
         Long notBefore = office.get(session);
         long now = clocks.getOrDefault(server.id(), 0L);
         if (notBefore == null || now < notBefore) {
             throw new Violation(
                     "I-SESSION-EXPIRY",
-                    "leader %s ends session %s at %s ns of its clock; %s",
+                    "leader %s expires session %s at %s ns of its clock; %s",
                     server.id(),
                     session,
                     now,
@@ -200,7 +201,7 @@ final class ExpiryWitness implements Witness, Conversations.Granted {
     }
 
     private static String said(@Nullable Long notBefore) {
-        return notBefore == null ? "it is over or was never begun" : "it lives until " + notBefore + " ns";
+        return notBefore == null ? "the session is closed or unknown" : "it lives until " + notBefore + " ns";
     }
 
     @Override
@@ -211,13 +212,13 @@ final class ExpiryWitness implements Witness, Conversations.Granted {
             if (office == null || !server.isUp()) {
                 continue;
             }
-            // In the order of the sessions, for the sake of the message.
+            // Iterate in session order, so that the message is deterministic.
             server.tree().sessions().keys().forEach(session -> {
                 Long notBefore = office.get(session);
                 if (notBefore != null && notBefore + graceNanos < now) {
                     throw new Violation(
                             "I-SESSION-EXPIRY",
-                            "session %s should have ended at %s ns of the clock of leader %s, and lives at %s ns",
+                            "session %s should have expired at %s ns on the clock of leader %s, but is alive at %s ns",
                             session,
                             notBefore,
                             server.id(),

@@ -16,10 +16,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/// A snapshot as Apache writes it, while the tree goes on changing: it is named, then the sessions and the ACLs are
-/// taken, then one znode after the other, each with its stat and the names of its children as they are by then.
+/// A fuzzy snapshot, as ZooKeeper writes it while the tree keeps changing. The zxid is fixed first, then the
+/// sessions and the ACL table are written, then each znode in its state at that moment.
 ///
-/// An ACL that came into use after the table was written is missing in it, and reads as open.
+/// An ACL that is first used after the table was written is missing from it, and is read as the open ACL.
 final class FuzzySnapshot implements SnapshotSource {
     private final List<Tree> moments;
     private final RandomGenerator random;
@@ -30,7 +30,7 @@ final class FuzzySnapshot implements SnapshotSource {
     private final List<ZnodeImage> images = new ArrayList<>();
     private int at;
 
-    /// @param moments the states after successive txns; it is named after the first
+    /// @param moments the trees after successive txns; the snapshot has the zxid of the first
     FuzzySnapshot(List<Tree> moments, RandomGenerator random) {
         this.moments = moments;
         this.random = random;

@@ -8,8 +8,8 @@ import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.Recovered;
-import io.quorate.simulation.Tally;
-import io.quorate.simulation.Violation;
+import io.quorate.simulation.report.Tally;
+import io.quorate.simulation.report.Violation;
 import io.quorate.simulation.world.ServerView;
 import io.quorate.simulation.world.Witness;
 import io.quorate.tree.Tree;
@@ -21,12 +21,11 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/// The record of agreement: who led when, what was proposed, what is on which disk, what is committed,
-/// who has applied what. Its parts throw a {@link Violation} at the first step that breaks an invariant
-/// of the broadcast.
+/// Checks the invariants of Zab. Tracks the leaders, the proposals, the content of each disk, the commits and
+/// the applied txns. Throws a {@link Violation} at the first step that breaks an invariant.
 ///
-/// It knows what was ordered from the effects, and what is durable from the answers of the storage. Of
-/// what a server says of itself it believes the role and the phase only.
+/// It derives pending writes from the replica's effects, and durable writes from the storage's results. Of a
+/// server's own reports, it trusts only the role and the phase.
 public final class Ghost implements Witness {
     private final SortedMap<ServerId, Subject> servers = new TreeMap<>();
     private final Tally tally;
@@ -43,8 +42,8 @@ public final class Ghost implements Witness {
     private final Chatter chatter;
     private Consumer<String> completed = _ -> {};
 
-    /// @param config of all first members
-    /// @param tally counts what has been covered
+    /// @param config the initial configuration
+    /// @param tally counts the covered cases
     public Ghost(EnsembleConfig config, int tickMillis, int syncLimitTicks, Tally tally) {
         this.tally = tally;
         this.config = config;
@@ -59,21 +58,19 @@ public final class Ghost implements Witness {
         liveness = new Liveness(chain, commits, TimeUnit.MILLISECONDS.toNanos((long) tickMillis * syncLimitTicks));
     }
 
-    // ---- for other judges
+    // ---- for other checkers
 
-    /// Sessions may begin without a txn; somebody else judges which.
+    /// Allows sessions without a createSession txn. {@link SessionWitness} checks those.
     public void expectLocalSessions() {
         commits.expectLocalSessions();
     }
 
-    /// `listener` is given every committed txn, in the order of the zxids and without gaps, as soon
-    /// as it is known to be committed.
+    /// `listener` receives every txn as soon as it is known to be committed, in zxid order and without gaps.
     public void onCommit(Consumer<LoggedTxn> listener) {
         commits.listen(listener);
     }
 
-    /// `listener` is given each configuration that a new leader puts in force as it begins, whether
-    /// or not its txn is there.
+    /// `listener` receives each configuration that a new leader activates, even if its txn was lost.
     public void onCompleted(Consumer<String> listener) {
         completed = listener;
     }
@@ -91,7 +88,7 @@ public final class Ghost implements Witness {
         return past != null && past.isCommitted();
     }
 
-    /// How many reconfigurations have come into force.
+    /// The number of activated reconfigurations.
     public int configurationCount() {
         return chain.length();
     }
@@ -101,7 +98,7 @@ public final class Ghost implements Witness {
         return epochs.establishedCount();
     }
 
-    // ---- the witness
+    // ---- listener methods
 
     @Override
     public void started(ServerView server, Recovered recovered) {
@@ -143,7 +140,7 @@ public final class Ghost implements Witness {
         liveness.check(views, servers);
     }
 
-    // ---- the same by name
+    // ---- the same by server id, for tests
 
     void started(ServerId id, Recovered recovered) {
         Subject server = server(id);
@@ -184,7 +181,7 @@ public final class Ghost implements Witness {
                 recoveries.checkRecent(server, shelf.history(), recent);
             }
             default -> {
-                // Says nothing more.
+                // No further checks.
             }
         }
     }
@@ -218,7 +215,7 @@ public final class Ghost implements Witness {
         effects.forEach(effect -> shown(server, effect, before));
     }
 
-    /// What a leader proposes at once comes before its report that it leads.
+    /// Runs before the step's other effects, because a new leader's first proposals precede its state change.
     private void establish(Subject leader, ServerState state, String detail) {
         changed(leader, state, detail);
         Past history = leader.shelf().ordered();
@@ -226,7 +223,7 @@ public final class Ghost implements Witness {
         commits.established(leader, history);
         checkMayLead(leader);
         leader.mended();
-        tally.count(leader.appliesAhead() ? "epoch established by another make" : "epoch established");
+        tally.count(leader.appliesAhead() ? "epoch established by ZooKeeper" : "epoch established");
     }
 
     private void complete(Subject leader, List<Effect> effects) {
@@ -241,15 +238,14 @@ public final class Ghost implements Witness {
         }
     }
 
-    /// By the configuration that it has gone by, or by the one that it has been proposed and that
-    /// is in force now.
+    /// The server must be allowed to lead by its previous configuration or by the one that is active now.
     private void checkMayLead(Subject leader) {
         EnsembleConfig before = leader.papers().now().current();
         EnsembleConfig after = chain.inForce().config();
         if (!before.mayLead(leader.id()) && !after.mayLead(leader.id())) {
             throw new Violation(
                     "I-CONFIG-LEADER",
-                    "server %s leads epoch %s, but may not by the configuration in force: %s",
+                    "server %s leads epoch %s, but the active configuration does not allow that: %s",
                     leader,
                     leader.epoch(),
                     after.text());
@@ -265,7 +261,8 @@ public final class Ghost implements Witness {
             }
             case Effect.TruncateLog(Zxid zxid) -> truncate(server, zxid);
             case Effect.InstallSnapshot(Tree tree) -> install(server, tree);
-            case Effect.ReplaceState _ -> throw new IllegalStateException("no operator restores anything here");
+            case Effect.ReplaceState _ ->
+                throw new IllegalStateException("the simulation does not support restoring a snapshot");
             case Effect.Send(var link, var message) -> messages.sent(server, link, message);
             case Effect.DialLeader(var link, var leader, long _) -> messages.dialled(server, link, leader);
             case Effect.DialObserverMaster(var link, var master, long _) -> messages.dialled(server, link, master);
@@ -273,7 +270,8 @@ public final class Ghost implements Witness {
             case Effect.Notify(var to, var notification) -> {
                 chatter.told(server, to);
                 if (!server.papers().isNew()) {
-                    // With another configuration the search begins anew, after one more vote as others see it.
+                    // After a configuration change, the server may send one more vote before the election
+                    // restarts.
                     epochs.voted(server, notification);
                 }
             }
@@ -307,13 +305,13 @@ public final class Ghost implements Witness {
                     Effect.Answered _,
                     Effect.EphemeralsGone _,
                     Effect.Warning _ -> {
-                // Of no concern here, or judged once the state is known.
+                // Irrelevant here, or checked after the step.
             }
         }
     }
 
-    /// A leader whose own change is in force has committed it. It may have told nobody, for lack of learners, and
-    /// be gone with the same step.
+    /// A leader that activates its own reconfiguration has committed it. It may have no learners to notify, and
+    /// may step down in the same step.
     private void activated(Subject server, EnsembleConfig config) {
         Past change = proposals.find(new Zxid(config.version()));
         if (server.isEstablished() && change != null && server.shelf().ordered().contains(change)) {
@@ -338,7 +336,7 @@ public final class Ghost implements Witness {
         if (past.before() != end) {
             throw new Violation(
                     "I-PREFIX",
-                    "server %s logs %s after %s, but its leader did after %s",
+                    "server %s logs %s after %s, but its leader logged it after %s",
                     server,
                     txn,
                     end,
@@ -348,7 +346,7 @@ public final class Ghost implements Witness {
     }
 
     private void truncate(Subject server, Zxid zxid) {
-        server.shelf().truncate(proposals.require(zxid, "cuts its log behind", server));
+        server.shelf().truncate(proposals.require(zxid, "truncates its log after", server));
     }
 
     private void install(Subject server, Tree tree) {
@@ -359,7 +357,7 @@ public final class Ghost implements Witness {
 
     private void changed(Subject server, ServerState state, String detail) {
         if (server.isEstablished() && state == ServerState.LEADING) {
-            // It went through the earlier phases in the same step.
+            // The leader passed through the earlier phases in this same step.
             return;
         }
         if (!server.detail().equals(detail)) {
@@ -371,13 +369,13 @@ public final class Ghost implements Witness {
         }
     }
 
-    /// Without how the synchronisation is done.
+    /// Strips the synchronization mode, such as ` - diff`.
     private static String phase(String detail) {
         int second = detail.indexOf(" - ", detail.indexOf(" - ") + 1);
         return second < 0 ? detail : detail.substring(0, second);
     }
 
-    /// What the state after the step justifies.
+    /// Checks an effect against the state after the step.
     private void shown(Subject server, Effect effect, ServerState before) {
         if (effect instanceof Effect.Say(var _, var message) && before == ServerState.LOOKING) {
             checkOwn(server, message);
@@ -389,7 +387,7 @@ public final class Ghost implements Witness {
         } else if (effect instanceof Effect.SaveConfigurations(Configurations next)) {
             chain.goesBy(server, next);
         } else if (effect instanceof Effect.TakeSnapshot(Tree tree)) {
-            // What could be taken away again must not be in a snapshot.
+            // A snapshot must not contain txns that could still be truncated.
             Past past = proposals.require(tree.zxid(), "takes a snapshot at", server);
             if (!past.isCommitted()) {
                 throw new Violation(
@@ -398,16 +396,19 @@ public final class Ghost implements Witness {
         }
     }
 
-    /// Who has no leader shows what it has itself, whatever becomes of that.
+    /// A read-only server serves its own state, even if that is truncated later.
     private static void checkOwn(Subject server, ServerMessage message) {
         if (message instanceof ServerMessage.Reply(int _, Zxid zxid, var _, var _)
                 && !zxid.equals(server.applied().zxid())) {
             throw new Violation(
-                    "I-READ-ONLY", "server %s has no leader and %s, but tells %s", server, server.applied(), message);
+                    "I-READ-ONLY",
+                    "server %s has no leader and is at %s, but sends %s",
+                    server,
+                    server.applied(),
+                    message);
         }
     }
 
-    /// What is known of a server.
     Subject server(ServerId id) {
         return servers.computeIfAbsent(id, _ -> new Subject(id, proposals.beginning(), config));
     }

@@ -4,10 +4,10 @@ import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.txn.LoggedTxn;
-import io.quorate.simulation.Violation;
+import io.quorate.simulation.report.Violation;
 import org.jspecify.annotations.Nullable;
 
-/// What a leader, or a follower that serves observers, says to one learner and hears from it. I-MSG.
+/// Checks the message order on one link at a leader or an observer master. I-MSG.
 final class LeaderTalk {
     private static final int ACKS_OF_NEWLEADER = 2;
 
@@ -20,25 +20,25 @@ final class LeaderTalk {
     private boolean active;
     private int acksOfNewLeader;
 
-    /// The last of what the learner was sent; it knows it all.
+    /// The last txn that was sent to the learner.
     private Zxid sent = Zxid.ZERO;
 
     private Zxid acknowledged = Zxid.ZERO;
 
-    /// Where the learner's own history ends that it has kept; it counts once NEWLEADER is acknowledged.
+    /// The end of the history that the learner keeps or gets by snapshot. Valid once NEWLEADER is acknowledged.
     private Zxid kept = Zxid.ZERO;
 
     LeaderTalk(Subject leader) {
         this.leader = leader;
     }
 
-    /// Null until it has introduced itself.
+    /// Null until the learner has sent its id.
     @Nullable
     ServerId learner() {
         return learner;
     }
 
-    /// The end of what the learner has said that it holds: what it came with, and what was proposed to it.
+    /// The last zxid that the learner has confirmed, by acknowledging NEWLEADER or a proposal.
     Zxid held() {
         return acksOfNewLeader == 0 ? Zxid.ZERO : Zxid.max(kept, acknowledged);
     }
@@ -51,7 +51,7 @@ final class LeaderTalk {
             }
             case PeerMessage.NewLeader _ -> offered = true;
             case PeerMessage.UpToDate _ -> {
-                // The quorum is there first.
+                // UPTODATE requires an established quorum.
                 expect(acksOfNewLeader > 0 && leader.isBroadcasting(), message);
                 active = true;
             }
@@ -67,7 +67,7 @@ final class LeaderTalk {
                     PeerMessage.Revalidated _,
                     PeerMessage.Synced _,
                     PeerMessage.Unrecognised _ -> {
-                // Judged where it arrives.
+                // Checked at the learner.
             }
         }
     }
@@ -104,7 +104,7 @@ final class LeaderTalk {
         if (!legal) {
             throw new Violation(
                     "I-MSG",
-                    "%s between leader %s of epoch %s and its learner %s, which was sent %s and has acknowledged %s",
+                    "illegal %s between leader %s of epoch %s and learner %s; last sent: %s, last acknowledged: %s",
                     message,
                     leader,
                     epoch,

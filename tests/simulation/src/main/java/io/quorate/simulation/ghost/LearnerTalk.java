@@ -6,24 +6,24 @@ import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.replica.LinkId;
-import io.quorate.simulation.Tally;
-import io.quorate.simulation.Violation;
+import io.quorate.simulation.report.Tally;
+import io.quorate.simulation.report.Violation;
 
-/// What a learner hears from the leader on one link, and what may come next. I-MSG.
+/// Checks the message order on a learner's link to its leader. I-MSG.
 final class LearnerTalk {
     private enum Stage {
         BEGUN,
-        /// LEADERINFO heard.
+        /// LEADERINFO received.
         INVITED,
         /// ACKEPOCH sent.
         PROMISED,
-        /// DIFF, TRUNC or SNAP heard.
+        /// DIFF, TRUNC or SNAP received.
         SYNCHRONISING,
-        /// NEWLEADER heard.
+        /// NEWLEADER received.
         COMPLETE,
         /// NEWLEADER acknowledged.
         ADOPTED,
-        /// UPTODATE heard.
+        /// UPTODATE received.
         ACTIVE
     }
 
@@ -37,10 +37,10 @@ final class LearnerTalk {
     private String how = "";
     private int proposed;
 
-    /// The history that the learner has heard of.
+    /// The history that the learner has received.
     private Past heard;
 
-    /// What of it is committed, as far as the learner was told.
+    /// The part of that history for which the learner has received commits.
     private Past committed;
 
     LearnerTalk(Subject learner, LinkId link, ServerId leader, Proposals proposals, Tally tally) {
@@ -61,12 +61,12 @@ final class LearnerTalk {
         return leader;
     }
 
-    /// What LEADERINFO proposed; -1 before.
+    /// The epoch in LEADERINFO; -1 before that message.
     long epoch() {
         return epoch;
     }
 
-    // ---- hearing
+    // ---- receiving
 
     void hear(PeerMessage.FromLeader message) {
         switch (message) {
@@ -76,16 +76,16 @@ final class LearnerTalk {
                 epoch = info.newEpoch();
             }
             case PeerMessage.Diff(Zxid upTo) -> {
-                Past leaders = proposals.require(upTo, "is to be brought to", learner);
+                Past leaders = proposals.require(upTo, "receives a DIFF to", learner);
                 Past own = learner.shelf().ordered();
                 begin("DIFF", own, own.length() <= leaders.length() ? own : leaders, message);
             }
             case PeerMessage.Trunc(Zxid end) -> {
-                Past left = proposals.require(end, "is to be cut behind", learner);
+                Past left = proposals.require(end, "receives a TRUNC to", learner);
                 begin("TRUNC", left, left, message);
             }
             case PeerMessage.Snap(Zxid zxid, var held) -> {
-                Past received = proposals.require(zxid, "is to be given a snapshot at", learner);
+                Past received = proposals.require(zxid, "receives a SNAP at", learner);
                 begin(held.isEmpty() ? "SNAP" : "resumed SNAP", received, received, message);
             }
             case PeerMessage.Proposal(LoggedTxn txn) -> proposed(txn, message);
@@ -100,7 +100,7 @@ final class LearnerTalk {
                 expect(stage == Stage.ADOPTED, message);
                 stage = Stage.ACTIVE;
             }
-            // Also while it makes the history durable, so that it knows the leader is there.
+            // Pings also arrive while the learner flushes the history, so that it does not time out.
             case PeerMessage.LeaderPing _ -> expect(stage.compareTo(Stage.COMPLETE) >= 0, message);
             case PeerMessage.Synced _, PeerMessage.Revalidated _ -> expect(stage == Stage.ACTIVE, message);
             case PeerMessage.Inform(LoggedTxn txn) -> informed(txn, message);
@@ -118,7 +118,7 @@ final class LearnerTalk {
     }
 
     private void proposed(LoggedTxn txn, PeerMessage message) {
-        Past past = proposals.require(txn, "hears of", learner);
+        Past past = proposals.require(txn, "receives", learner);
         expect(stage.compareTo(Stage.SYNCHRONISING) >= 0 && past.before() == heard, message);
         heard = past;
         if (stage == Stage.SYNCHRONISING) {
@@ -133,7 +133,7 @@ final class LearnerTalk {
     }
 
     private void committed(Zxid zxid, PeerMessage message) {
-        Past past = proposals.require(zxid, "hears of the commit of", learner);
+        Past past = proposals.require(zxid, "receives the commit of", learner);
         expect(
                 stage.compareTo(Stage.SYNCHRONISING) >= 0 && past.before() == committed && heard.contains(past),
                 message);
@@ -144,7 +144,7 @@ final class LearnerTalk {
         if (!legal) {
             throw new Violation(
                     "I-MSG",
-                    "server %s hears %s from leader %s of epoch %s at stage %s, having heard of %s and of commits up to %s",
+                    "server %s gets illegal %s from leader %s of epoch %s at stage %s; received: %s, committed: %s",
                     learner,
                     message,
                     leader,
@@ -157,13 +157,13 @@ final class LearnerTalk {
 
     private void countSynchronisation() {
         if (how.equals("DIFF")) {
-            tally.count(proposed == 0 ? "synchronisation DIFF of nothing" : "synchronisation DIFF");
+            tally.count(proposed == 0 ? "synchronization DIFF without txns" : "synchronization DIFF");
         } else {
-            tally.count("synchronisation " + how + (proposed == 0 ? "" : "+DIFF"));
+            tally.count("synchronization " + how + (proposed == 0 ? "" : "+DIFF"));
         }
     }
 
-    // ---- speaking
+    // ---- sending
 
     void said(PeerMessage.FromLearner message, Epochs epochs) {
         switch (message) {
@@ -184,7 +184,7 @@ final class LearnerTalk {
                     PeerMessage.Revalidate _,
                     PeerMessage.Forward _,
                     PeerMessage.Unrecognised _ -> {
-                // Promises nothing.
+                // These messages make no claim about the disk.
             }
         }
     }

@@ -3,14 +3,14 @@ package io.quorate.simulation.ghost;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Status;
-import io.quorate.simulation.Violation;
+import io.quorate.simulation.report.Violation;
 import io.quorate.simulation.world.ServerView;
 import io.quorate.zab.quorum.EnsembleConfig;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Once nothing goes wrong any more, the ensemble must come together by itself.
+/// Checks at the end of a run that the ensemble has recovered by itself.
 final class Liveness {
     private static final String ID = "LIVENESS";
 
@@ -18,15 +18,14 @@ final class Liveness {
     private final Commits commits;
     private final long patienceNanos;
 
-    /// @param patienceNanos how long a txn may take to be committed and applied everywhere
+    /// @param patienceNanos the maximum time for a txn to be committed and applied on all servers
     Liveness(Chain chain, Commits commits, long patienceNanos) {
         this.chain = chain;
         this.commits = commits;
         this.patienceNanos = patienceNanos;
     }
 
-    /// All has had its time. Servers that are no members do not count, and those that are down only if their disks were
-    /// damaged.
+    /// Ignores servers that are not members. A member may be down only if its disk was damaged.
     void check(Iterable<? extends ServerView> views, Map<ServerId, Subject> subjects) {
         Map<ServerId, ServerView> up = new TreeMap<>();
         Voters voters = chain.inForce();
@@ -55,7 +54,7 @@ final class Liveness {
             }
         }
         if (leader == null) {
-            throw new Violation(ID, "nobody leads: %s", details(subjects, up));
+            throw new Violation(ID, "there is no leader: %s", details(subjects, up));
         }
         for (ServerView view : up.values()) {
             Subject subject = subjects.get(view.id());
@@ -81,13 +80,17 @@ final class Liveness {
         }
     }
 
-    /// Everybody is what the configuration makes of it.
+    /// Each server's role must match the configuration.
     private static void checkPlace(Subject server, EnsembleConfig config) {
         boolean observes = server.state() == ServerState.OBSERVING;
         boolean leads = server.state() == ServerState.LEADING;
         if (observes != config.isObserver(server.id()) || (leads && !config.mayLead(server.id()))) {
             throw new Violation(
-                    ID, "server %s is %s, which it should not be by [%s]", server, server.state(), config.text());
+                    ID,
+                    "server %s is %s, which contradicts the configuration [%s]",
+                    server,
+                    server.state(),
+                    config.text());
         }
     }
 
@@ -101,7 +104,7 @@ final class Liveness {
         if (clock != null && clock.localNanos() - missing.committedAtNanos() > patienceNanos) {
             throw new Violation(
                     ID,
-                    "server %s has applied up to %s, but %s has been committed for long",
+                    "server %s has applied up to %s, but %s was committed long ago",
                     server,
                     server.applied(),
                     missing);

@@ -7,12 +7,12 @@ import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.replica.Event;
 import io.quorate.replica.LinkId;
-import io.quorate.simulation.Tally;
-import io.quorate.simulation.Violation;
+import io.quorate.simulation.report.Tally;
+import io.quorate.simulation.report.Violation;
 import java.util.HashMap;
 import java.util.Map;
 
-/// What leaders and learners say to each other, and what that means for the rest of the record.
+/// Checks the messages between leaders and learners, and passes them on to the epoch and commit checks.
 final class Messages {
     /// A leader's end of a link.
     private record End(ServerId leader, LinkId link) {}
@@ -32,7 +32,7 @@ final class Messages {
         this.tally = tally;
     }
 
-    // ---- what arrives
+    // ---- received messages
 
     void happened(Subject server, Event event) {
         switch (event) {
@@ -61,12 +61,12 @@ final class Messages {
             case Event.BytesMoved(LinkId link) -> moved(server, link);
             case Event.LinkLost(LinkId link) -> leaderTalks.remove(new End(server.id(), link));
             default -> {
-                // Of no concern to peers.
+                // Not a peer event.
             }
         }
     }
 
-    /// Whoever takes long to say or to hear something is there.
+    /// Progress of a long transfer counts as contact with the peer.
     private void moved(Subject server, LinkId link) {
         LearnerTalk up = server.talk();
         if (up != null && up.isOn(link)) {
@@ -79,7 +79,7 @@ final class Messages {
         }
     }
 
-    // ---- what is sent
+    // ---- sent messages
 
     void dialled(Subject server, LinkId link, ServerId leader) {
         server.talk(new LearnerTalk(server, link, leader, proposals, tally));
@@ -93,7 +93,7 @@ final class Messages {
         }
     }
 
-    /// The process is gone and all links with it.
+    /// Forgets all links of a stopped server.
     void stopped(Subject server) {
         leaderTalks.keySet().removeIf(end -> end.leader().equals(server.id()));
     }
@@ -111,7 +111,7 @@ final class Messages {
                     throw illegal(server, message);
                 }
                 if (talk != null) {
-                    // On a link that has gone nobody hears it.
+                    // A message on a closed link is not checked.
                     talk.said(fromLeader);
                 }
             }
@@ -147,17 +147,17 @@ final class Messages {
                     PeerMessage.Synced _,
                     PeerMessage.Revalidated _,
                     PeerMessage.Unrecognised _ -> {
-                // Says nothing of the history.
+                // These messages do not refer to the history.
             }
         }
     }
 
-    /// Whether it may serve observers.
+    /// Whether the server may act as an observer master.
     private static boolean isMaster(Subject server) {
         return server.state() == ServerState.FOLLOWING && server.isBroadcasting();
     }
 
-    /// A master decides nothing: what it tells observers is committed.
+    /// An observer master may forward only committed txns.
     private void handedOn(Subject master, PeerMessage.FromLeader message) {
         Zxid zxid = switch (message) {
             case PeerMessage.Proposal(LoggedTxn txn) -> txn.zxid();
@@ -175,15 +175,15 @@ final class Messages {
                     PeerMessage.Revalidated _ -> master.applied().zxid();
             case PeerMessage.CommitAndActivate _, PeerMessage.Unrecognised _ -> throw illegal(master, message);
         };
-        Past past = proposals.require(zxid, "hands on", master);
+        Past past = proposals.require(zxid, "forwards", master);
         checkOwn(master, past);
         if (!past.isCommitted()) {
             throw new Violation(
-                    "I-QUORUM-COMMIT", "server %s tells an observer of %s, which is not committed", master, past);
+                    "I-QUORUM-COMMIT", "server %s sends an observer %s, which is not committed", master, past);
         }
     }
 
-    /// Before its epoch is established a leader commits what is history only if it gets that far.
+    /// A COMMIT that is sent during synchronization counts only once the leader's epoch is established.
     private void committed(Subject leader, Zxid zxid) {
         Past past = proposals.require(zxid, "commits", leader);
         checkOwn(leader, past);
@@ -201,7 +201,7 @@ final class Messages {
         }
     }
 
-    /// Whoever goes on from here must have what is committed, as far as that can be had.
+    /// The new leader must have acknowledged the reconfiguration, if any eligible server has.
     private void checkNobodyHolds(Subject leader, ServerId designated, Zxid zxid) {
         for (ServerId other : chain.inForce().config().voterIds()) {
             if (chain.inForce().config().mayLead(other) && hasAcknowledged(leader, other, zxid)) {
@@ -227,7 +227,7 @@ final class Messages {
         if (!leader.shelf().ordered().contains(past)) {
             throw new Violation(
                     "I-INTEGRITY",
-                    "leader %s hands on %s, which is not part of its own history %s",
+                    "leader %s sends %s, which is not part of its own history %s",
                     leader,
                     past,
                     leader.shelf().ordered());

@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// What the operations of one txn meet, each after the ones before it: a state, and what they have changed so far.
+/// The state that each operation of a txn sees: the state before the txn, plus the earlier operations' changes.
 final class Outlook {
     /// @param incarnation the zxid that created the znode, 0 for one that this txn creates
     record Facts(long incarnation, int version, int aversion, int cversion, int children, boolean ephemeral) {
@@ -36,7 +36,7 @@ final class Outlook {
     }
 
     private final State state;
-    // A key with no value is a znode that is gone.
+    // A null value marks a deleted znode.
     private final Map<String, @Nullable Facts> changed = new HashMap<>();
 
     Outlook(State state) {
@@ -52,7 +52,7 @@ final class Outlook {
         return entry == null ? null : Facts.of(entry);
     }
 
-    /// Takes in one operation, as far as it fits.
+    /// Applies one operation without validating it.
     void apply(Txn txn) {
         switch (txn) {
             case Txn.Create create -> created(create);
@@ -72,7 +72,7 @@ final class Outlook {
                 changed.put(path, facts == null ? null : facts.withAversion(version));
             }
             case Txn.Check _, Txn.Multi _, Txn.CreateSession _, Txn.CloseSession _, Txn.Failed _ -> {
-                // Nothing of the kind, or the whole of a txn.
+                // These change no znode, or cannot be part of a multi.
             }
         }
     }

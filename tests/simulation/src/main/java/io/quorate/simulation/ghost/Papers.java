@@ -1,21 +1,22 @@
 package io.quorate.simulation.ghost;
 
-import io.quorate.simulation.Violation;
+import io.quorate.simulation.report.Violation;
 import io.quorate.zab.quorum.Configurations;
 import io.quorate.zab.quorum.EnsembleConfig;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The configurations of one server: what it goes by, and what its disk may say of that. I-CONFIG-FILE.
+/// Tracks a server's configurations, and which of them its files may contain after a crash. I-CONFIG-FILE.
 ///
-/// They are written in one queue with everything else, and not answered: what is ordered later is durable later.
+/// Saving a configuration produces no result event. It shares one queue with all other storage commands, so it
+/// is durable once a later command has completed.
 final class Papers {
     private final Subject server;
 
-    /// What the disk may say: first what is durable for sure, last what was ordered last.
+    /// The configurations that may be on disk, from the last durable one to the last requested one.
     private final List<Configurations> written = new ArrayList<>();
 
-    /// How many answers of the disk are to come before what was ordered is durable, for each of `written`.
+    /// For each entry of `written`, how many storage commands must still complete before it is durable.
     private final List<Integer> awaited = new ArrayList<>();
 
     private boolean known;
@@ -27,7 +28,7 @@ final class Papers {
         known = false;
     }
 
-    /// What it goes by.
+    /// The configurations that the server uses.
     Configurations now() {
         return written.getLast();
     }
@@ -39,7 +40,7 @@ final class Papers {
         awaited.add(0);
     }
 
-    /// The disk is gone, or an operator has written something else.
+    /// Called when the disk was damaged, or an operator has replaced the files.
     void lost() {
         known = false;
     }
@@ -48,19 +49,19 @@ final class Papers {
         isNew = false;
     }
 
-    /// Whether it goes by others since this step.
+    /// Whether the configurations changed in the current step.
     boolean isNew() {
         return isNew;
     }
 
-    /// @param ordersBefore what is on its way to the disk
+    /// @param ordersBefore the number of pending storage commands
     void ordered(Configurations configurations, int ordersBefore) {
         isNew = true;
         written.add(configurations);
         awaited.add(ordersBefore + 1);
     }
 
-    /// So many more orders have been carried out.
+    /// Called when storage commands have completed.
     void durable(int ordersDone) {
         for (int i = 0; i < awaited.size(); i++) {
             awaited.set(i, awaited.get(i) - ordersDone);
@@ -71,14 +72,14 @@ final class Papers {
         }
     }
 
-    /// A start has read them.
+    /// Checks the configurations that a starting server has read.
     void found(Configurations found, long newestInHistory) {
         if (known) {
             check(found);
             if (newestInHistory > found.lastSeen().version() && found.lastSeen().version() > 0) {
                 throw new Violation(
                         "I-CONFIG-FILE",
-                        "the history of server %s has configuration %s, but its files know only %s",
+                        "the history of server %s has configuration %s, but the newest in its files is %s",
                         server,
                         Long.toHexString(newestInHistory),
                         Long.toHexString(found.lastSeen().version()));
@@ -96,7 +97,7 @@ final class Papers {
         if (found.current().version() < durable || !current || !lastSeen) {
             throw new Violation(
                     "I-CONFIG-FILE",
-                    "the files of server %s say %s and %s, but it has written %s",
+                    "the files of server %s contain %s and %s, but it has written %s",
                     server,
                     found.current().text(),
                     found.lastSeen().text(),
@@ -104,7 +105,7 @@ final class Papers {
         }
     }
 
-    /// The version never goes back while the server runs.
+    /// The version never decreases while the server runs.
     void checkForward(Configurations next) {
         if (next.current().version() < now().current().version()) {
             throw new Violation(

@@ -8,9 +8,8 @@ import io.quorate.tree.Tree;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// A history, told by its end: a txn, and the history that its leader had when it proposed it. All
-/// histories together are a tree; those of servers that agree are one branch of it. Two are equal only if
-/// they are the same object.
+/// A history, represented by its last txn and a link to the history that the leader had when it proposed that
+/// txn. All histories form a tree; servers that agree are on one branch. Histories are compared by identity.
 final class Past {
     private final @Nullable Past before;
     private final @Nullable LoggedTxn txn;
@@ -41,7 +40,7 @@ final class Past {
         this.proposedAtNanos = proposedAtNanos;
     }
 
-    /// The history of an ensemble in which nothing has happened.
+    /// The empty history.
     static Past beginning() {
         Past beginning =
                 new Past(null, null, null, Zxid.ZERO, Tree.fresh().digest().treeDigest(), 0);
@@ -50,26 +49,26 @@ final class Past {
         return beginning;
     }
 
-    /// This history and one more txn.
+    /// This history, extended by one txn.
     ///
-    /// @param atNanos the leader's time
+    /// @param atNanos the time on the leader's clock
     Past then(LoggedTxn next, ServerId by, long atNanos) {
         long after = next.digest() == null ? digest : next.digest().treeDigest();
         return new Past(this, next, by, next.zxid(), after, atNanos);
     }
 
-    /// @throws Invariant.Broken of the beginning
+    /// @throws Invariant.Broken for the empty history
     Past before() {
         if (before == null) {
-            throw Invariant.broken("there is nothing before the beginning");
+            throw Invariant.broken("the empty history has no predecessor");
         }
         return before;
     }
 
-    /// @throws Invariant.Broken of the beginning
+    /// @throws Invariant.Broken for the empty history
     LoggedTxn txn() {
         if (txn == null) {
-            throw Invariant.broken("the beginning is no txn");
+            throw Invariant.broken("the empty history has no txn");
         }
         return txn;
     }
@@ -82,12 +81,12 @@ final class Past {
         return zxid.epoch();
     }
 
-    /// How many txns it has.
+    /// The number of txns.
     int length() {
         return length;
     }
 
-    /// What the tree must add up to after it.
+    /// The expected tree digest after the last txn.
     long digest() {
         return digest;
     }
@@ -100,12 +99,12 @@ final class Past {
         return server.equals(leader);
     }
 
-    /// Whether `other` is how this history begins, or all of it.
+    /// Whether `other` is a prefix of this history, or equal to it.
     boolean contains(Past other) {
         Past at = this;
         while (at.length > other.length) {
             if (at.committed) {
-                // What is committed is one branch, from the beginning on.
+                // All committed histories are on one branch.
                 return other.committed;
             }
             at = at.before();
@@ -113,12 +112,12 @@ final class Past {
         return at == other;
     }
 
-    /// Whether its last txn is `other`, to the last byte.
+    /// Whether the last txn equals `other`, byte for byte.
     boolean endsWith(LoggedTxn other) {
         return txn != null && Arrays.equals(txn.encoded(), other.encoded());
     }
 
-    // ---- what became of it
+    // ---- commit status
 
     boolean isCommitted() {
         return committed;
@@ -130,7 +129,8 @@ final class Past {
         committedAtNanos = atNanos;
     }
 
-    /// Whose time {@link #committedAtNanos} is; null if it is not committed, or has always been.
+    /// The server whose clock {@link #committedAtNanos} refers to; null if uncommitted, and for the empty
+    /// history.
     @Nullable
     ServerId committedBy() {
         return committedBy;
@@ -140,7 +140,7 @@ final class Past {
         return committedAtNanos;
     }
 
-    /// Whether a server has shown it to clients.
+    /// Whether a server has exposed this zxid to a client.
     boolean isSeen() {
         return seen;
     }

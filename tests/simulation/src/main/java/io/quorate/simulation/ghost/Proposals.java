@@ -2,17 +2,17 @@ package io.quorate.simulation.ghost;
 
 import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.LoggedTxn;
-import io.quorate.simulation.Violation;
+import io.quorate.simulation.report.Violation;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Every txn that a leader has ever handed to a disk or a channel. I-ZXID-UNIQUE, I-INTEGRITY.
+/// Tracks every txn that a leader has ever proposed. I-ZXID-UNIQUE, I-INTEGRITY.
 final class Proposals {
     private final Past beginning = Past.beginning();
     private final Map<Zxid, Past> pasts = new HashMap<>();
 
-    /// The last of each epoch; a leader begins to count anew.
+    /// The last proposed zxid of each epoch.
     private final Map<Long, Zxid> last = new HashMap<>();
 
     Proposals() {
@@ -29,9 +29,9 @@ final class Proposals {
         return pasts.get(zxid);
     }
 
-    /// The history that ends with `zxid`.
+    /// The history that ends with `zxid`, which must have been proposed.
     ///
-    /// @param what who has to do with it and how, for people
+    /// @param what what the server does with the zxid, for the failure message
     Past require(Zxid zxid, String what, Subject server) {
         Past past = pasts.get(zxid);
         if (past == null) {
@@ -45,20 +45,24 @@ final class Proposals {
         Past past = require(txn.zxid(), what, server);
         if (!past.endsWith(txn)) {
             throw new Violation(
-                    "I-INTEGRITY", "server %s %s %s, but what was proposed is %s", server, what, txn, past.txn());
+                    "I-INTEGRITY", "server %s %s %s, but the proposed txn is %s", server, what, txn, past.txn());
         }
         return past;
     }
 
-    /// A leader begins to propose what nobody has heard of.
+    /// Records a new proposal.
     ///
-    /// @param after its own history
+    /// @param after the leader's history before the proposal
     Past propose(Subject leader, LoggedTxn txn, Past after) {
         Zxid zxid = txn.zxid();
         Past former = pasts.get(zxid);
         if (former != null) {
             throw new Violation(
-                    "I-ZXID-UNIQUE", "leader %s proposes %s, but there has been %s", leader, txn, former.txn());
+                    "I-ZXID-UNIQUE",
+                    "leader %s proposes %s, but that zxid was already used by %s",
+                    leader,
+                    txn,
+                    former.txn());
         }
         if (!leader.isEstablished() || zxid.epoch() != leader.epoch()) {
             throw new Violation(

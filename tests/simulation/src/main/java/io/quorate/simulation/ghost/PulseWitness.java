@@ -6,7 +6,7 @@ import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.LinkId;
-import io.quorate.simulation.Violation;
+import io.quorate.simulation.report.Violation;
 import io.quorate.simulation.world.ServerView;
 import io.quorate.simulation.world.Witness;
 import java.util.HashMap;
@@ -17,15 +17,15 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/// I-SESSION-EXPIRY, how fast the leader hears of a sign of life: whenever a leader looks at its clock, no follower in
-/// step was pinged longer than a tick ago; and a follower answers each ping at once.
+/// I-SESSION-EXPIRY: session activity reaches the leader in time. Whenever the leader reads its clock, it has
+/// pinged every synced follower within the last tick. A follower replies to each ping at once.
 ///
-/// So a session whose client says something every timeout less two ticks does not expire as long as the network is
-/// quicker than half a tick.
+/// Hence a session does not expire if its client sends a request at least every (timeout - 2 ticks), and the
+/// network delay is below half a tick.
 final class PulseWitness implements Witness {
     private final Roles roles;
     private final long tickNanos;
-    // Only ever asked by key.
+    // Never iterated, so hash order cannot affect a run.
     private final Map<ServerId, Map<Long, Long>> pinged = new HashMap<>();
     private final Map<ServerId, Long> clocks = new HashMap<>();
     private final Map<ServerId, LinkId> dialled = new HashMap<>();
@@ -67,7 +67,7 @@ final class PulseWitness implements Witness {
         boolean answered =
                 effects.stream().anyMatch(effect -> effect instanceof Effect.Send(var _, PeerMessage.LearnerPing _));
         if (follows && link.equals(dialled.get(server.id())) && !answered) {
-            throw new Violation("I-SESSION-EXPIRY", "server %s does not answer a ping of its leader", server.id());
+            throw new Violation("I-SESSION-EXPIRY", "server %s does not reply to a ping of its leader", server.id());
         }
     }
 
@@ -76,7 +76,7 @@ final class PulseWitness implements Witness {
     }
 
     private void leads(ServerView server, Event event, List<Effect> effects) {
-        // In the order of the links, for the sake of the message.
+        // Sorted by link, so that the message is deterministic.
         Map<Long, Long> links = pinged.computeIfAbsent(server.id(), _ -> new TreeMap<>());
         long now = clocks.getOrDefault(server.id(), 0L);
         if (event instanceof Event.LinkLost(LinkId link)) {
@@ -86,7 +86,7 @@ final class PulseWitness implements Witness {
             if (effect instanceof Effect.Send(LinkId link, PeerMessage message)) {
                 if (message instanceof PeerMessage.CommitAndActivate(var _, ServerId designated)
                         && !designated.equals(server.id())) {
-                    // It leads no more, and only waits for the others to go.
+                    // The server has handed over, and only waits for its learners to disconnect.
                     handedOver.add(server.id());
                 } else if (message instanceof PeerMessage.LeaderPing || message instanceof PeerMessage.UpToDate) {
                     links.put(link.value(), now);

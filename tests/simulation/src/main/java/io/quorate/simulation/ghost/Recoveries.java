@@ -3,12 +3,12 @@ package io.quorate.simulation.ghost;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.replica.Recovered;
-import io.quorate.simulation.Tally;
-import io.quorate.simulation.Violation;
+import io.quorate.simulation.report.Tally;
+import io.quorate.simulation.report.Violation;
 import java.util.List;
 
-/// What servers find on their disks when they start, against what they had been told was there.
-/// I-DURABLE, I-RECOVERY, I-EPOCH-PROMISE, I-LOG-CONTIGUOUS.
+/// Compares the state that a server recovers with the writes that its storage had confirmed. I-DURABLE,
+/// I-RECOVERY, I-EPOCH-PROMISE, I-LOG-CONTIGUOUS.
 final class Recoveries {
     private final Proposals proposals;
     private final Tally tally;
@@ -41,8 +41,8 @@ final class Recoveries {
         server.shelf().restarted(found, accepted, current);
     }
 
-    /// A server may refuse to start, or say that it has no voice. If it takes part its history is what
-    /// it was.
+    /// After disk damage, a server may refuse to start or start without voting. If it votes, it must still have
+    /// its history.
     private void checkAfterDamage(Subject server, Past found, Recovered recovered) {
         Shelf whole = server.shelf().whole();
         if (recovered.mayVote() && !whole.mayLeaveDamaged(found, recovered.acceptedEpoch(), recovered.currentEpoch())) {
@@ -58,7 +58,7 @@ final class Recoveries {
                     whole.acceptedEpoch(),
                     whole.currentEpoch());
         }
-        tally.count(recovered.mayVote() ? "recovery after damage" : "recovery of nothing");
+        tally.count(recovered.mayVote() ? "recovery after damage" : "recovery without a vote");
     }
 
     private void checkAgainstShelf(Subject server, Past found, long accepted, long current) {
@@ -66,7 +66,7 @@ final class Recoveries {
         if (!shelf.mayLeave(found)) {
             throw new Violation(
                     found.contains(shelf.history()) ? "I-RECOVERY" : "I-DURABLE",
-                    "server %s recovers %s, but its disk held %s and was to hold %s",
+                    "server %s recovers %s, but %s was durable and writes up to %s were pending",
                     server,
                     found,
                     shelf.history(),
@@ -85,22 +85,22 @@ final class Recoveries {
                     shelf.currentEpoch());
         }
         if (found == shelf.history()) {
-            tally.count("recovery of exactly what was durable");
+            tally.count("recovery of the durable history");
         } else if (found.contains(shelf.history())) {
-            tally.count("recovery of more than was reported");
+            tally.count("recovery including pending writes");
         } else {
-            tally.count("recovery from an unfinished change of history");
+            tally.count("recovery of a truncated or replaced history");
         }
     }
 
-    /// What a server gives to learners from memory must be its history, without a hole.
+    /// The recovered cache of recent txns must be a suffix of the history, without gaps.
     void checkRecent(Subject server, Past found, List<LoggedTxn> recent) {
         Past at = found;
         for (LoggedTxn txn : recent.reversed()) {
             if (!at.zxid().equals(txn.zxid())) {
                 throw new Violation(
                         "I-LOG-CONTIGUOUS",
-                        "server %s loads a history that ends at %s with the recent txns %s to %s, where %s belongs",
+                        "server %s loads a history that ends at %s, but its recent txns from %s have %s instead of %s",
                         server,
                         found,
                         recent.getFirst(),
@@ -109,7 +109,7 @@ final class Recoveries {
             }
             if (at.zxid().equals(Zxid.ZERO) || !at.endsWith(txn)) {
                 throw new Violation(
-                        "I-INTEGRITY", "server %s loads %s, but what was proposed is %s", server, txn, at.txn());
+                        "I-INTEGRITY", "server %s loads %s, but the proposed txn is %s", server, txn, at.txn());
             }
             at = at.before();
         }

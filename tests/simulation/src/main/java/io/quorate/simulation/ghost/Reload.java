@@ -4,12 +4,12 @@ import io.quorate.replica.Recovered;
 import io.quorate.simulation.world.ServerView;
 import org.jspecify.annotations.Nullable;
 
-/// Loads a copy of what is on a server's disk, as a process that starts now would; the server does not notice.
+/// Recovers from a copy of a server's disk, as a restart would, without affecting the server.
 public interface Reload {
-    /// Where disks cannot be looked at.
+    /// For tests without simulated disks.
     Reload NEVER = _ -> null;
 
-    /// Null if that cannot be told now, such as in the midst of a change.
+    /// Returns null if the disk cannot be inspected now, for example during a change.
     @Nullable
     Recovered reload(ServerView server);
 }

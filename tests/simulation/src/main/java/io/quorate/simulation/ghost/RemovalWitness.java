@@ -3,17 +3,17 @@ package io.quorate.simulation.ghost;
 import io.quorate.model.OpCode;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.Txn;
-import io.quorate.simulation.Violation;
 import io.quorate.simulation.reference.Entry;
 import io.quorate.simulation.reference.State;
+import io.quorate.simulation.report.Violation;
 import org.jspecify.annotations.Nullable;
 
-/// I-REMOVAL: what a leader removes without being asked has served its time, by the clock of its txn: a container whose
-/// children have gone or that nobody wanted, or a znode whose time to live has passed; and there is nothing below it.
+/// I-REMOVAL: the leader removes a znode on its own only if it has no children and is due at the txn's time. It
+/// must be an emptied or unused container, or a znode whose TTL has expired.
 final class RemovalWitness {
     private static final long TTL_BITS = 0xFF_FFFF_FFFFL;
 
-    /// @param before the state that the txn meets
+    /// @param before the state before the txn
     void commit(LoggedTxn txn, State before) {
         if (txn.txn() instanceof Txn.Delete(OpCode type, String path) && type == OpCode.DELETE_CONTAINER) {
             String objection = objection(before.find(path), txn.header().timeMillis());
@@ -25,19 +25,19 @@ final class RemovalWitness {
 
     private static @Nullable String objection(@Nullable Entry entry, long nowMillis) {
         if (entry == null) {
-            return "is not there";
+            return "does not exist";
         }
         if (!entry.children().isEmpty()) {
             return "has children";
         }
         long ageMillis = nowMillis - entry.stat().mtime();
         if (entry.isContainer()) {
-            return entry.stat().cversion() > 0 || ageMillis > 0 ? null : "has only just come";
+            return entry.stat().cversion() > 0 || ageMillis > 0 ? null : "was only just created";
         }
         if (!entry.hasTtl()) {
-            return "is to stay";
+            return "is neither a container nor a TTL znode";
         }
         long ttlMillis = entry.stat().ephemeralOwner() & TTL_BITS;
-        return ageMillis > ttlMillis ? null : "is to stay for %d ms more".formatted(ttlMillis - ageMillis);
+        return ageMillis > ttlMillis ? null : "expires only in %d ms".formatted(ttlMillis - ageMillis);
     }
 }

@@ -8,8 +8,8 @@ import io.quorate.protocol.snapshot.SnapshotSource;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
-import io.quorate.simulation.Violation;
 import io.quorate.simulation.reference.State;
+import io.quorate.simulation.report.Violation;
 import io.quorate.simulation.world.ServerView;
 import io.quorate.simulation.world.Witness;
 import io.quorate.tree.Tree;
@@ -19,19 +19,19 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// I-REPLAY-IDEMPOTENT: a snapshot of any moment, exact or taken while txns went on, loaded and
-/// with the log replayed from it or from before it, gives the state that the log leads to.
+/// I-REPLAY-IDEMPOTENT: loading an exact or fuzzy snapshot and replaying the log, from the snapshot's zxid or
+/// earlier, gives the same state as the log alone.
 ///
-/// Tried on samples: a tree that a server had is kept until some more txns are committed.
+/// Checked on samples: a server's tree is kept until a few more txns are committed.
 final class ReplayWitness implements Witness {
-    /// How many trees move between two samples. A snapshot that is taken makes a sample, too.
+    /// The number of tree changes between two samples. Taking a snapshot also starts a sample.
     private static final int PACE = 256;
 
     private static final int MOST_TXNS_AFTER = 40;
     private static final int MOST_TXNS_AGAIN = 20;
 
-    /// @param index how many txns the tree holds
-    /// @param goal after how many txns it is tried
+    /// @param index the number of txns in the tree
+    /// @param goal the number of committed txns at which the sample is checked
     private record Sample(Tree tree, int index, int goal) {}
 
     private final States states;
@@ -89,7 +89,7 @@ final class ReplayWitness implements Witness {
             moments.add(after(moments.getLast(), states.txn(i)));
         }
         replay("an exact snapshot", moment.tree(), moment);
-        replay("a snapshot taken while txns went on", new FuzzySnapshot(moments, random), moment);
+        replay("a fuzzy snapshot", new FuzzySnapshot(moments, random), moment);
     }
 
     private void replay(String what, SnapshotSource source, Sample moment) {
@@ -108,7 +108,7 @@ final class ReplayWitness implements Witness {
         if (difference != null) {
             throw new Violation(
                     "I-REPLAY-IDEMPOTENT",
-                    "%s named %s, with %d txns replayed, the last %s, is not what it should be: %s",
+                    "%s at %s is wrong after replaying %d txns up to %s: %s",
                     what,
                     source.zxid(),
                     moment.goal() - from,
@@ -131,11 +131,11 @@ final class ReplayWitness implements Witness {
                 decoder.feed(chunk, 0, chunk.length);
             }
             if (!decoder.finished()) {
-                throw new MalformedException("there should be more");
+                throw new MalformedException("the snapshot is incomplete");
             }
             return builder.build(source.zxid());
         } catch (MalformedException e) {
-            throw new Violation("I-REPLAY-IDEMPOTENT", "the snapshot named %s cannot be read: %s", source.zxid(), e);
+            throw new Violation("I-REPLAY-IDEMPOTENT", "the snapshot at %s cannot be read: %s", source.zxid(), e);
         }
     }
 }

@@ -7,7 +7,7 @@ import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.ConnectionId;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
-import io.quorate.simulation.Violation;
+import io.quorate.simulation.report.Violation;
 import io.quorate.simulation.world.ServerView;
 import io.quorate.simulation.world.Witness;
 import java.util.HashMap;
@@ -18,16 +18,16 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// I-SESSION-EXPIRY, the followers' half: with each answer to a ping the leader hears of every connected session that
-/// has said something since the last answer.
+/// I-SESSION-EXPIRY on followers: each reply to a ping lists every connected session that was active since the
+/// previous reply.
 final class ReportWitness implements Witness {
     private final Roles roles;
     private final Conversations conversations;
     private final Predicate<SessionId> isLocal;
-    // Only ever asked by key.
+    // Never iterated, so hash order cannot affect a run.
     private final Map<ServerId, Set<SessionId>> heard = new HashMap<>();
 
-    /// @param isLocal whether a session is no business of the leader's
+    /// @param isLocal whether a session is local, and therefore not reported to the leader
     ReportWitness(Roles roles, Conversations conversations, Predicate<SessionId> isLocal) {
         this.isLocal = isLocal;
         this.roles = roles;
@@ -80,7 +80,7 @@ final class ReportWitness implements Witness {
             if (!touched.contains(session)) {
                 throw new Violation(
                         "I-SESSION-EXPIRY",
-                        "server %s does not tell its leader that session %s was heard of, only %s",
+                        "server %s does not report the active session %s to its leader, only %s",
                         server.id(),
                         session,
                         touched);

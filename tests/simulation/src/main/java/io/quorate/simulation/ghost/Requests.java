@@ -14,10 +14,9 @@ import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Which request each txn was made of, from the leader's step that turned the one into the other until the txn is
-/// committed.
+/// Remembers the request behind each txn, from the leader's proposal until the commit.
 final class Requests implements Witness {
-    /// One operation, in a multi or alone; `request` is null for what no client has asked for.
+    /// One operation, alone or in a multi. `request` is null if no client has requested it.
     record Act(@Nullable Request request, Txn txn) {}
 
     private final TreeMap<Zxid, Request> byZxid = new TreeMap<>();
@@ -40,7 +39,7 @@ final class Requests implements Witness {
         }
     }
 
-    /// What the txn does, one by one. Asked when it is committed, and once.
+    /// The operations of a txn. Call this once, when the txn is committed.
     List<Act> acts(LoggedTxn txn) {
         Request request = byZxid.get(txn.zxid());
         byZxid.headMap(txn.zxid(), true).clear();

@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// What each server is, and what it was before the present step. Asks a server only when it says
-/// that it has changed.
+/// Tracks each server's role before and after the current step. Reads a server's status only after a state
+/// change.
 final class Roles implements Witness {
     private static final String BROADCAST = "broadcast";
 
-    /// @param leader null while there is none
+    /// @param leader null if there is no leader
     record Role(
             ServerState state,
             boolean broadcasting,
@@ -30,7 +30,7 @@ final class Roles implements Witness {
         }
     }
 
-    // Only ever asked by key.
+    // Never iterated, so hash order cannot affect a run.
     private final Map<ServerId, Role> now = new HashMap<>();
     private final Map<ServerId, Role> before = new HashMap<>();
 
@@ -66,7 +66,7 @@ final class Roles implements Witness {
         return before.getOrDefault(server, Role.NONE);
     }
 
-    /// Whether the present step has brought the server into broadcast.
+    /// Whether the server entered the broadcast phase in the current step.
     boolean hasEnteredBroadcast(ServerId server) {
         return now(server).broadcasting() && !before(server).broadcasting();
     }

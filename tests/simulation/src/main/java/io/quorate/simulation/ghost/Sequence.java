@@ -1,12 +1,11 @@
 package io.quorate.simulation.ghost;
 
 import io.quorate.model.Zxid;
-import io.quorate.simulation.Violation;
+import io.quorate.simulation.report.Violation;
 import java.util.Arrays;
 
-/// The txns that a server has applied since it began to serve, on top of what it had then; kept apart
-/// from the histories, so that a mistake in the one shows in the other. I-TOTAL-ORDER, I-LOCAL-PRIMARY,
-/// I-GLOBAL-PRIMARY.
+/// The zxids that a server has applied since it began to serve. Tracked independently of {@link Past}, so that
+/// each detects mistakes in the other. I-TOTAL-ORDER, I-LOCAL-PRIMARY, I-GLOBAL-PRIMARY.
 final class Sequence {
     private static final int INITIAL_CAPACITY = 64;
 
@@ -15,7 +14,7 @@ final class Sequence {
     private boolean open;
     private Zxid base = Zxid.ZERO;
 
-    /// Begins with all that leads to `zxid`.
+    /// Starts a sequence on top of the history that ends at `zxid`.
     void begin(Zxid zxid) {
         base = zxid;
         length = 0;
@@ -27,7 +26,7 @@ final class Sequence {
         length = 0;
     }
 
-    /// Whether the server serves.
+    /// Whether the server is serving.
     boolean isOpen() {
         return open;
     }
@@ -47,7 +46,7 @@ final class Sequence {
         if (!zxid.follows(before)) {
             throw new Violation(
                     "I-LOCAL-PRIMARY",
-                    "server %s applies %s after %s, without what its leader proposed before it",
+                    "server %s applies %s after %s, skipping earlier proposals of its leader",
                     server,
                     zxid,
                     before);
@@ -58,7 +57,7 @@ final class Sequence {
         zxids[length++] = zxid.value();
     }
 
-    /// Whether `zxid` is one of them. What the server began with counts if it is not too new.
+    /// Whether `zxid` was applied. Any zxid up to the start of the sequence counts as applied.
     boolean has(Zxid zxid) {
         return zxid.isAtMost(base) || Arrays.binarySearch(zxids, 0, length, zxid.value()) >= 0;
     }

@@ -4,27 +4,27 @@ import io.quorate.model.ZnodePath;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.Txn;
-import io.quorate.simulation.Violation;
 import io.quorate.simulation.reference.State;
+import io.quorate.simulation.report.Violation;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// I-SEQ: the numbers of sequential znodes below one parent grow as long as the parent lives and its counter does not
-/// wrap.
+/// I-SEQ: the numbers of sequential znodes under one parent increase, as long as the parent exists and its
+/// counter does not overflow.
 final class SequenceWitness {
     private static final int SEQUENTIAL = 2;
     private static final int EPHEMERAL_SEQUENTIAL = 3;
     private static final int SEQUENTIAL_WITH_TTL = 6;
 
-    /// @param incarnation the zxid that created it
+    /// @param incarnation the zxid that created the parent
     private record Parent(String path, long incarnation) {}
 
-    // Only ever asked by key.
+    // Never iterated, so hash order cannot affect a run.
     private final Map<Parent, Integer> numbers = new HashMap<>();
 
-    /// @param before the state that the txn meets
+    /// @param before the state before the txn
     void commit(LoggedTxn txn, List<Requests.Act> acts, State before) {
         if (acts.stream().anyMatch(act -> act.txn() instanceof Txn.Failed)) {
             return;
@@ -41,7 +41,7 @@ final class SequenceWitness {
         }
     }
 
-    /// The path that a number was to be added to; null if that was not asked for.
+    /// The path prefix of a sequential create; null for any other request.
     private static @Nullable String sequential(@Nullable Request request) {
         if (!(request instanceof Request.Create create)) {
             return null;
@@ -55,18 +55,16 @@ final class SequenceWitness {
     private void named(LoggedTxn txn, Txn.Create create, String asked, Outlook outlook) {
         Integer number = create.path().startsWith(asked) ? number(create.path(), asked.length()) : null;
         if (number == null) {
-            throw new Violation(
-                    "I-SEQ", "%s names %s a znode that was to be %s with a number", txn, create.path(), asked);
+            throw new Violation("I-SEQ", "%s creates %s, expected %s followed by a number", txn, create.path(), asked);
         }
         String path = ZnodePath.parent(create.path());
         Outlook.Facts facts = outlook.find(path);
         long born = facts == null || facts.incarnation() == 0 ? txn.zxid().value() : facts.incarnation();
-        // The system znodes are created by no txn.
+        // System znodes have no creating txn.
         Parent parent = new Parent(path, facts != null && ZnodePath.isReserved(path) ? 0 : born);
         Integer last = numbers.put(parent, number);
         if (last != null && last != Integer.MAX_VALUE && number <= last) {
-            throw new Violation(
-                    "I-SEQ", "%s creates %s, and a znode with number %s was there before", txn, create.path(), last);
+            throw new Violation("I-SEQ", "%s creates %s, but number %s was already used", txn, create.path(), last);
         }
     }
 

@@ -7,7 +7,7 @@ import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
-import io.quorate.simulation.Tally;
+import io.quorate.simulation.report.Tally;
 import io.quorate.simulation.world.ServerView;
 import io.quorate.simulation.world.Witness;
 import java.util.HashMap;
@@ -16,13 +16,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Counts in which ways sessions come to their ends, so that none of them is left out by the storms. It judges nothing.
+/// Counts the ways in which sessions end, so that tests can assert that storms cover all of them.
 public final class SessionEnds implements Witness {
     private static final int SERVER_SHIFT = 56;
 
     private final Tally tally;
 
-    /// The sessions that began under the leader that a server is. Only ever asked by key.
+    /// For each leader, the sessions that were created during its leadership. Never iterated.
     private final Map<ServerId, Set<SessionId>> begun = new HashMap<>();
 
     public SessionEnds(Tally tally) {

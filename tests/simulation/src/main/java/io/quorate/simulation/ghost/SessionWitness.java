@@ -11,9 +11,9 @@ import io.quorate.protocol.txn.Txn;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.Recovered;
-import io.quorate.simulation.Violation;
 import io.quorate.simulation.reference.Entry;
 import io.quorate.simulation.reference.State;
+import io.quorate.simulation.report.Violation;
 import io.quorate.simulation.world.ServerView;
 import io.quorate.simulation.world.Witness;
 import io.quorate.tree.Tree;
@@ -23,19 +23,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// I-SESSION-ID, I-SESSION-LIFE, I-EPHEMERAL: no id is given twice; what a session does lies
-/// between the txns that begin and end it; and what it owns goes with it, everywhere at the same
-/// zxid.
+/// I-SESSION-ID, I-SESSION-LIFE, I-EPHEMERAL: session ids are unique. A session's txns lie between its
+/// createSession and its closeSession. Its ephemerals are deleted with it, at the same zxid on all servers.
 ///
-/// I-LOCAL: a session that only one server knows goes on there and nowhere else, until that server
-/// ends it or ends itself; it owns nothing, and no txn ends it. One that may own something becomes
-/// everybody's before it asks for that. Where there is no leader, all sessions that begin are local;
-/// where no others are, they are over as soon as there is one.
+/// I-LOCAL: a local session is valid only on its own server, until it ends there or that server stops. It owns
+/// no znodes and has no closeSession txn. An upgradable session becomes global before it creates an ephemeral.
+/// All sessions created in read-only mode are local; unless local sessions are enabled, they end when a leader
+/// is elected.
 final class SessionWitness implements Witness, Conversations.Granted {
     private final States states;
     private final Roles roles;
     private final boolean localSessions;
-    // These are only ever asked by key.
+    // Hash order cannot affect a run: nothing depends on the order of these.
     private final Map<SessionId, Zxid> proposed = new HashMap<>();
     private final Set<SessionId> created = new HashSet<>();
     private final Set<SessionId> alive = new HashSet<>();
@@ -45,7 +44,7 @@ final class SessionWitness implements Witness, Conversations.Granted {
     private final Map<ServerId, Integer> applied = new HashMap<>();
     private final Map<ServerId, Tree> seen = new HashMap<>();
 
-    /// @param localSessions whether sessions may begin without a txn although there is a leader
+    /// @param localSessions whether local sessions are enabled outside of read-only mode
     SessionWitness(States states, Roles roles, boolean localSessions) {
         this.states = states;
         this.roles = roles;
@@ -58,12 +57,12 @@ final class SessionWitness implements Witness, Conversations.Granted {
     public void granted(ServerView server, Conversations.Conversation conversation, SessionId session) {
         if (conversation.isNew() && !given.add(session)) {
             throw new Violation(
-                    "I-SESSION-ID", "server %s gives the id %s, which was given before", server.id(), session);
+                    "I-SESSION-ID", "server %s grants session id %s, which was already used", server.id(), session);
         }
         if (!conversation.isNew() && !session.equals(conversation.asked())) {
             throw new Violation(
                     "I-SESSION-ID",
-                    "server %s answers session %s who asked for %s",
+                    "server %s grants session %s to a client that requested %s",
                     server.id(),
                     session,
                     conversation.asked());
@@ -76,20 +75,21 @@ final class SessionWitness implements Witness, Conversations.Granted {
     private void welcomesUnknown(ServerView server, Conversations.Conversation conversation, SessionId session) {
         if (!localSessions && roles.before(server.id()).broadcasting()) {
             throw new Violation(
-                    "I-SESSION-LIFE", "server %s welcomes session %s, which no txn has begun", server.id(), session);
+                    "I-SESSION-LIFE", "server %s accepts session %s, which no txn has created", server.id(), session);
         }
         if (conversation.isNew()) {
             local.put(session, server.id());
             return;
         }
-        // A leader lets a session go on while its upgrade is under way.
+        // A leader revalidates a session while its upgrade is in flight.
         boolean upgrading = proposed.containsKey(session);
         if (!upgrading && !server.id().equals(local.get(session))) {
-            throw new Violation("I-LOCAL", "server %s welcomes session %s, which it cannot know", server.id(), session);
+            throw new Violation(
+                    "I-LOCAL", "server %s accepts session %s, which is not local to it", server.id(), session);
         }
     }
 
-    /// Whether only one server knows the session, or knew it.
+    /// Whether the session is local to one server.
     boolean isLocal(SessionId session) {
         return local.containsKey(session);
     }
@@ -102,17 +102,18 @@ final class SessionWitness implements Witness, Conversations.Granted {
     private void issued(LoggedTxn txn) {
         SessionId session = txn.header().session();
         if (session.value() == 0 || session.value() == Long.MIN_VALUE) {
-            throw new Violation("I-SESSION-ID", "%s begins a session with the reserved id %s", txn, session);
+            throw new Violation("I-SESSION-ID", "%s creates a session with the reserved id %s", txn, session);
         }
         Zxid before = proposed.putIfAbsent(session, txn.zxid());
         if (before != null && !before.equals(txn.zxid())) {
-            throw new Violation("I-SESSION-ID", "%s begins session %s, as %s did before", txn, session, before);
+            throw new Violation(
+                    "I-SESSION-ID", "%s creates session %s, which %s has already created", txn, session, before);
         }
     }
 
     // ---- the order of txns
 
-    /// @param before the state that the txn meets
+    /// @param before the state before the txn
     void commit(LoggedTxn txn, State before) {
         SessionId session = txn.header().session();
         switch (txn.txn()) {
@@ -120,11 +121,11 @@ final class SessionWitness implements Witness, Conversations.Granted {
                 issued(txn);
                 if (refusedAsLocal.contains(session)) {
                     throw new Violation(
-                            "I-LOCAL", "%s comes after session %s was refused a znode as a local one", txn, session);
+                            "I-LOCAL", "%s upgrades session %s after its ephemeral create was rejected", txn, session);
                 }
                 local.remove(session);
                 if (!created.add(session)) {
-                    throw new Violation("I-SESSION-LIFE", "%s begins session %s a second time", txn, session);
+                    throw new Violation("I-SESSION-LIFE", "%s creates session %s a second time", txn, session);
                 }
                 alive.add(session);
             }
@@ -133,7 +134,7 @@ final class SessionWitness implements Witness, Conversations.Granted {
                 checkListed(txn, listed == null ? List.of() : listed, before);
                 alive.remove(session);
             }
-            // Also said of requests that came too late.
+            // Requests of closed sessions also become error txns.
             case Txn.Failed(ErrorCode error) -> {
                 if (error == ErrorCode.EPHEMERAL_ON_LOCAL_SESSION) {
                     refusedAsLocal.add(session);
@@ -144,7 +145,7 @@ final class SessionWitness implements Witness, Conversations.Granted {
                 if (create.ephemeral() && !alive.contains(session)) {
                     throw new Violation(
                             "I-EPHEMERAL",
-                            "%s creates %s for session %s, which does not live",
+                            "%s creates %s for session %s, which is not alive",
                             txn,
                             create.path(),
                             session);
@@ -165,7 +166,7 @@ final class SessionWitness implements Witness, Conversations.Granted {
         }
     }
 
-    /// What a local session has asked may be committed when it is over.
+    /// A write of a local session may be committed after the session has ended.
     private void checkMayWrite(LoggedTxn txn) {
         SessionId session = txn.header().session();
         if (!localSessions || created.contains(session) || !given.contains(session)) {
@@ -178,10 +179,10 @@ final class SessionWitness implements Witness, Conversations.Granted {
         if (!alive.contains(session)) {
             throw new Violation(
                     "I-SESSION-LIFE",
-                    "%s is of session %s, which %s",
+                    "%s belongs to session %s, which %s",
                     txn,
                     session,
-                    created.contains(session) ? "is over" : "no txn has begun");
+                    created.contains(session) ? "is closed" : "no txn has created");
         }
     }
 
@@ -239,7 +240,7 @@ final class SessionWitness implements Witness, Conversations.Granted {
         if (!left.isEmpty() || tree.sessions().containsKey(session)) {
             throw new Violation(
                     "I-EPHEMERAL",
-                    "server %s at %s has applied %s and still has the session or what it owned: %s",
+                    "server %s at %s has applied %s, but still has the session or its ephemerals: %s",
                     server.id(),
                     tree.zxid(),
                     txn,

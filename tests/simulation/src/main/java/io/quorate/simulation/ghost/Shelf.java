@@ -1,12 +1,12 @@
 package io.quorate.simulation.ghost;
 
 import io.quorate.replica.Event;
-import io.quorate.simulation.Violation;
+import io.quorate.simulation.report.Violation;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
-/// What one server's disk holds for sure, and the orders that are on their way there. A crash leaves the
-/// former and any number of the latter, from the first on.
+/// Tracks the durable content of one server's disk and its pending storage commands. A crash leaves the durable
+/// content plus any prefix of the pending commands.
 final class Shelf {
     private final Subject server;
     private final Past beginning;
@@ -16,11 +16,10 @@ final class Shelf {
     private long acceptedEpoch;
     private long currentEpoch;
 
-    /// What it held before it was damaged; null if it was not, or if something has been read from it
-    /// since.
+    /// The content before the disk was damaged; null if it is undamaged, or the server has restarted since.
     private @Nullable Shelf whole;
 
-    /// Something to be done to the disk, and the history after it.
+    /// A pending storage command, and the history after it.
     private sealed interface Order {
         Past after();
 
@@ -40,12 +39,12 @@ final class Shelf {
         ordered = beginning;
     }
 
-    /// What a restart would find, if nothing more were written.
+    /// The durable history.
     Past history() {
         return history;
     }
 
-    /// The history once all orders are carried out.
+    /// The history after all pending commands.
     Past ordered() {
         return ordered;
     }
@@ -58,17 +57,17 @@ final class Shelf {
         return currentEpoch;
     }
 
-    /// Whether a snapshot from a leader is about to replace everything.
+    /// Whether the installation of this snapshot is pending.
     boolean awaits(Past installation) {
         return orders.stream().anyMatch(order -> order instanceof Order.Install(Past after) && after == installation);
     }
 
-    /// How many orders are on their way.
+    /// The number of pending commands.
     int orders() {
         return orders.size();
     }
 
-    // ---- orders
+    // ---- commands
 
     void append(Past past) {
         order(new Order.Append(past));
@@ -91,9 +90,9 @@ final class Shelf {
         ordered = order.after();
     }
 
-    // ---- answers
+    // ---- results
 
-    /// @return whether the history may be another one than before
+    /// @return whether the history was truncated or replaced
     boolean answered(Event answer) {
         switch (answer) {
             case Event.LogFlushed(var zxid) -> {
@@ -138,7 +137,7 @@ final class Shelf {
                 return true;
             }
             default -> {
-                // Snapshots of the server's own history change nothing.
+                // The server's own snapshots do not change the history.
             }
         }
         return false;
@@ -146,12 +145,17 @@ final class Shelf {
 
     private Violation unexpected(Event answer) {
         return new Violation(
-                "I-DURABLE", "the storage of server %s says %s after %s and %s", server, answer, history, orders);
+                "I-DURABLE",
+                "the storage of server %s reports %s, but %s is durable and pending are %s",
+                server,
+                answer,
+                history,
+                orders);
     }
 
     // ---- crashes
 
-    /// Nobody may count on its content any more.
+    /// Marks the content as lost.
     void damaged() {
         Shelf before = whole == null ? copy() : whole;
         restarted(beginning, 0, 0);
@@ -166,13 +170,13 @@ final class Shelf {
         return copy;
     }
 
-    /// What it held before it was damaged; itself if it was not, or if something has been read from it
+    /// The content before the disk was damaged; this object if it is undamaged, or the server has restarted
     /// since.
     Shelf whole() {
         return whole == null ? this : whole;
     }
 
-    /// From now on this is what it holds.
+    /// Resets the content to the recovered state.
     void restarted(Past found, long accepted, long current) {
         whole = null;
         orders.clear();
@@ -182,7 +186,7 @@ final class Shelf {
         currentEpoch = current;
     }
 
-    /// Whether a crash may leave this history, whatever it leaves of the epochs.
+    /// Whether a crash may leave this history, ignoring the epochs.
     boolean mayLeave(Past found) {
         if (found == history) {
             return true;
@@ -198,8 +202,8 @@ final class Shelf {
         return false;
     }
 
-    /// Whether a crash and a flipped bit may leave this history: a last txn that is damaged looks as if
-    /// it had not been finished. All else has to be noticed.
+    /// Whether a crash and a flipped bit may leave this history. A corrupt last txn looks like a torn write;
+    /// the server must detect any other corruption.
     boolean mayLeaveDamaged(Past found, long accepted, long current) {
         boolean lastIsLost =
                 isLastLost(history, found) || orders.stream().anyMatch(order -> isLastLost(order.after(), found));
@@ -210,9 +214,8 @@ final class Shelf {
         return past.length() > 0 && past.before() == found;
     }
 
-    /// Whether a crash may leave this history together with these epochs. The two epochs are written one
-    /// after the other; and a start takes the epoch of the last txn for the current one, if that is
-    /// later.
+    /// Whether a crash may leave this history with these epochs. The two epoch files are written one after the
+    /// other. Recovery raises currentEpoch to the epoch of the last txn.
     boolean mayLeave(Past found, long accepted, long current) {
         Past before = history;
         long nowAccepted = acceptedEpoch;
@@ -230,7 +233,7 @@ final class Shelf {
                     possible |= half && accepted == nowAccepted && fits(found, current, nowCurrent);
                 }
                 case Order.Append _, Order.Install _ -> {
-                    // Done or not done.
+                    // These are atomic.
                 }
             }
             before = order.after();

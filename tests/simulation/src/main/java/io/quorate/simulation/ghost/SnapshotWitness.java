@@ -5,7 +5,7 @@ import io.quorate.model.Zxid;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.Recovered;
-import io.quorate.simulation.Violation;
+import io.quorate.simulation.report.Violation;
 import io.quorate.simulation.world.ServerView;
 import io.quorate.simulation.world.Witness;
 import io.quorate.tree.Tree;
@@ -15,20 +15,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// I-SNAPSHOT, I-PURGE: what is written or sent as a snapshot is a whole state, nothing of it uncommitted; and what is
-/// on disk after files have gone gives the state that it gave before.
+/// I-SNAPSHOT, I-PURGE: a snapshot is a complete state without uncommitted txns, and a purge does not change
+/// the state that the disk recovers to.
 ///
-/// A leader that has no quorum yet sends its history as it is, uncommitted end included, for that is what the epoch
-/// begins with; whoever installs it does not count it as committed either.
+/// The exception is a leader without a quorum yet. Its snapshot includes its uncommitted txns, which are the
+/// initial history of the epoch. The receiver does not treat them as committed either.
 final class SnapshotWitness implements Witness {
-    /// How many snapshots are written between two that are followed by a trial. A purge always is.
+    /// The disk is reloaded and checked after every n-th snapshot, and after every purge.
     private static final int PACE = 8;
 
     private final States states;
     private final Roles roles;
     private final StateWitness comparing;
     private final Reload reload;
-    // Only ever asked by key.
+    // Never iterated, so hash order cannot affect a run.
     private final Map<ServerId, Zxid> durable = new HashMap<>();
     private final Map<ServerId, Set<Zxid>> ordered = new HashMap<>();
     private long written;
@@ -65,7 +65,7 @@ final class SnapshotWitness implements Witness {
         if (mustBeCommitted && !states.isCommitted(tree.zxid())) {
             throw new Violation(
                     "I-SNAPSHOT",
-                    "%s a snapshot at %s, which is not committed; the last that is is %s",
+                    "%s a snapshot at %s, which is not committed; the last committed zxid is %s",
                     whose,
                     tree.zxid(),
                     states.last());
@@ -100,11 +100,11 @@ final class SnapshotWitness implements Witness {
         if (promised.isAfter(zxid)) {
             throw new Violation(
                     "I-PURGE",
-                    "the disk of server %s gives a state at %s after it was tidied, and held one at %s",
+                    "after a snapshot or purge, the disk of server %s recovers to %s, but %s was durable",
                     server.id(),
                     zxid,
                     promised);
         }
-        comparing.compareWholly("I-PURGE", "the disk of server %s gives".formatted(server.id()), found.tree());
+        comparing.compareWholly("I-PURGE", "the disk of server %s recovers".formatted(server.id()), found.tree());
     }
 }

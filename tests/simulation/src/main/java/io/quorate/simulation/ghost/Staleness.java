@@ -1,14 +1,13 @@
 package io.quorate.simulation.ghost;
 
 import io.quorate.protocol.peer.ServerState;
-import io.quorate.simulation.Violation;
+import io.quorate.simulation.report.Violation;
 import java.util.Collection;
 import java.util.concurrent.TimeUnit;
 
-/// Servers that have lost the ensemble, or whose disk hangs, must notice, and serve nobody. I-STALE-BOUND.
+/// I-STALE-BOUND: a server that has lost its quorum, or whose disk has stalled, must stop serving.
 final class Staleness {
-    /// A leader looks once per tick whether it still has a quorum, and drops a learner half a tick after
-    /// its time.
+    /// A leader checks its quorum once per tick, and drops a silent learner half a tick after its timeout.
     private static final int LEADERS_SLACK_TICKS = 2;
 
     private final Collection<Subject> servers;
@@ -26,13 +25,13 @@ final class Staleness {
         server.contact().ticked(nowNanos, tickNanos);
     }
 
-    /// A server answers a client.
+    /// Called when a server sends a message to a client.
     void answered(Subject server) {
         long diskSilence = server.contact().diskSilenceNanos();
         if (!server.appliesAhead() && diskSilence > syncLimitTicks * tickNanos) {
             throw new Violation(
                     "I-STALE-BOUND",
-                    "server %s answers a client, but its disk has flushed nothing for %s ms",
+                    "server %s replies to a client, but its disk has flushed nothing for %s ms",
                     server,
                     TimeUnit.NANOSECONDS.toMillis(diskSilence));
         }
@@ -43,7 +42,7 @@ final class Staleness {
             if (silence > syncLimitTicks * tickNanos) {
                 throw new Violation(
                         "I-STALE-BOUND",
-                        "server %s answers a client, but has not heard of its leader for %s ms",
+                        "server %s replies to a client, but has received nothing from its leader for %s ms",
                         server,
                         TimeUnit.NANOSECONDS.toMillis(silence));
             }
@@ -57,7 +56,7 @@ final class Staleness {
                 servers, other -> other == leader || leader.contact().silenceNanos(other.id()) <= limit);
         if (!heard) {
             throw new Violation(
-                    "I-STALE-BOUND", "leader %s answers a client, but a quorum has been silent for long", leader);
+                    "I-STALE-BOUND", "leader %s replies to a client, but has lost contact with its quorum", leader);
         }
     }
 }

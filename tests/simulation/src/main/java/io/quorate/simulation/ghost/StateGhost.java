@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// Checks what servers hold against what was committed: trees, snapshots, what disks give back, sessions and how they
-/// end, names and versions.
+/// Checks the servers' state against the committed txns: trees, snapshots, recovery, sessions and their expiry,
+/// sequence numbers and versions.
 ///
-/// It must be told of every committed txn, in order, before it hears of a step after which a server may hold it.
+/// The caller must pass each committed txn, in order, before any step in which a server applies it.
 public final class StateGhost implements Witness {
     private final Roles roles = new Roles();
     private final Requests requests = new Requests();
@@ -30,8 +30,8 @@ public final class StateGhost implements Witness {
     private final ReplayWitness replays;
     private final List<Witness> inOrder;
 
-    /// @param reference is told of committed txns by this ghost, and may be asked by others
-    /// @param random a stream of its own
+    /// @param reference this checker applies committed txns to it; others may read it
+    /// @param random a dedicated random stream
     public StateGhost(Reference reference, RandomGenerator random, Reload reload, int tickMillis) {
         Conversations conversations = new Conversations(this::granted);
         states = new States(reference);
@@ -42,7 +42,7 @@ public final class StateGhost implements Witness {
         PulseWitness pulse = new PulseWitness(roles, tickMillis);
         StateWitness trees = new StateWitness(states, roles);
         SnapshotWitness snapshots = new SnapshotWitness(states, roles, trees, reload);
-        // What a connection was before the step is asked by those before the conversations.
+        // The order matters: listeners before `conversations` see the connections as they were before the step.
         inOrder = List.of(
                 roles, states, requests, pulse, reports, expiry, conversations, sessions, trees, snapshots, replays);
     }
@@ -54,7 +54,7 @@ public final class StateGhost implements Witness {
         }
     }
 
-    /// The next txn has been committed.
+    /// Called for each committed txn, in order.
     public void commit(LoggedTxn txn) {
         State before = states.committedAt(states.last());
         List<Requests.Act> acts = requests.acts(txn);
@@ -65,12 +65,12 @@ public final class StateGhost implements Witness {
         states.commit(txn);
     }
 
-    /// The state after a txn that was proposed, committed or not; null if none was.
+    /// The state after a proposed txn, committed or not; null if no such txn was proposed.
     public @Nullable State at(Zxid zxid) {
         return states.at(zxid);
     }
 
-    /// How many snapshots have been loaded and replayed for trial.
+    /// How many sample snapshots have been loaded and replayed.
     public long snapshotsTried() {
         return replays.tried();
     }

@@ -13,7 +13,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 
-/// A state of the reference as a snapshot would hold it.
+/// Presents a state of the reference as a snapshot.
 record StateImage(State state, Zxid zxid) implements SnapshotSource {
     @Override
     public Iterable<Map.Entry<SessionId, Integer>> sessions() {

@@ -8,9 +8,9 @@ import io.quorate.protocol.txn.TxnDigest;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.Recovered;
-import io.quorate.simulation.Violation;
 import io.quorate.simulation.reference.Reference;
 import io.quorate.simulation.reference.State;
+import io.quorate.simulation.report.Violation;
 import io.quorate.simulation.world.ServerView;
 import io.quorate.simulation.world.Witness;
 import io.quorate.tree.Tree;
@@ -20,19 +20,18 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// I-STATE, I-DIGEST, I-ATOMIC-MULTI, I-RECOVERY: each server's tree is the one of the reference at
-/// its zxid.
+/// I-STATE, I-DIGEST, I-ATOMIC-MULTI, I-RECOVERY: each server's tree equals the reference's tree at the same
+/// zxid.
 ///
-/// Whenever a tree has moved its digest is compared, which covers all but ACLs and sessions.
-/// Everything is compared when a server starts, has cut its log, enters broadcast, at the end, and
-/// every now and then.
+/// The digest, which covers everything but ACLs and sessions, is compared after every change. The whole tree is
+/// compared after a start, after a truncation, on entering broadcast, periodically, and at the end.
 final class StateWitness implements Witness {
-    /// How many trees move between two that are compared wholly.
+    /// The number of tree changes between two full comparisons.
     private static final int PACE = 64;
 
     private final States states;
     private final Roles roles;
-    // Only ever asked by key.
+    // Never iterated, so hash order cannot affect a run.
     private final Map<ServerId, Tree> seen = new HashMap<>();
     private long moves;
 
@@ -51,7 +50,7 @@ final class StateWitness implements Witness {
             if (known == null || !Arrays.equals(known.encoded(), txn.encoded())) {
                 throw new Violation(
                         "I-RECOVERY",
-                        "server %s found %s in its log, and %s was proposed",
+                        "server %s has %s in its log, but the proposed txn is %s",
                         server.id(),
                         txn,
                         String.valueOf(known));
@@ -82,12 +81,12 @@ final class StateWitness implements Witness {
         if (roles.now(server.id()).broadcasting() && !states.isCommitted(zxid)) {
             throw new Violation(
                     "I-STATE",
-                    "server %s serves a tree at %s, which is not committed; the last that is is %s",
+                    "server %s serves a tree at %s, which is not committed; the last committed zxid is %s",
                     server.id(),
                     zxid,
                     states.last());
         }
-        String whose = "server %s has".formatted(server.id());
+        String whose = "server " + server.id() + " has";
         if (wholly || ++moves % PACE == 0) {
             compareWholly(event instanceof Event.LogTruncated ? "I-RECOVERY" : "I-STATE", whose, tree);
         } else {
@@ -100,12 +99,12 @@ final class StateWitness implements Witness {
     public void ended(Iterable<? extends ServerView> servers) {
         for (ServerView server : servers) {
             if (server.isUp()) {
-                compareWholly("I-STATE", "server %s has in the end".formatted(server.id()), server.tree());
+                compareWholly("I-STATE", "at the end, server %s has".formatted(server.id()), server.tree());
             }
         }
     }
 
-    /// What the leader has said that the digest would be.
+    /// Compares the tree's digest with the digest in its last txn.
     private void compareWithTxn(ServerView server, Tree tree) {
         LoggedTxn txn = states.find(tree.zxid());
         if (txn == null) {
@@ -130,9 +129,9 @@ final class StateWitness implements Witness {
         }
     }
 
-    /// Everything, and not only the digest.
+    /// Compares the whole tree, not only the digest.
     ///
-    /// @param whose the beginning of a sentence that goes on with "a tree"
+    /// @param whose the start of the failure message, which continues with "a tree"
     void compareWholly(String invariant, String whose, Tree tree) {
         State state = known(invariant, whose, tree);
         if (TreeComparison.difference(tree, state) != null) {
@@ -143,7 +142,7 @@ final class StateWitness implements Witness {
     private State known(String invariant, String whose, Tree tree) {
         State state = states.at(tree.zxid());
         if (state == null) {
-            throw new Violation(invariant, "%s a tree at %s, and nobody has proposed such a txn", whose, tree.zxid());
+            throw new Violation(invariant, "%s a tree at %s, but no such txn was proposed", whose, tree.zxid());
         }
         return state;
     }
@@ -164,7 +163,7 @@ final class StateWitness implements Witness {
         return index < states.count() ? states.txn(index) : null;
     }
 
-    /// Whether the tree holds some of a multi, and neither all nor none of it.
+    /// Whether the tree contains some operations of a multi, but not all.
     private boolean isPartOfMulti(Tree tree, @Nullable LoggedTxn txn) {
         if (txn == null || !(txn.txn() instanceof Txn.Multi(List<Txn> members)) || !states.isCommitted(txn.zxid())) {
             return false;

@@ -6,9 +6,9 @@ import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.Recovered;
-import io.quorate.simulation.Violation;
 import io.quorate.simulation.reference.Reference;
 import io.quorate.simulation.reference.State;
+import io.quorate.simulation.report.Violation;
 import io.quorate.simulation.world.ServerView;
 import io.quorate.simulation.world.Witness;
 import java.util.ArrayDeque;
@@ -20,11 +20,11 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Every state that a server may be in: the one after each committed txn, and those after txns that were proposed and
-/// never got further, which a server that is looking for a leader takes for history all the same.
+/// Provides every state that a server may have: after each committed txn, and after uncommitted proposals,
+/// which a server in an election also counts as its history.
 ///
-/// A txn that is proposed has one past, whatever server holds it. So what it was first logged behind tells where it
-/// belongs.
+/// A proposed txn has the same predecessor on every server. The first append of the txn therefore determines
+/// its position.
 final class States implements Witness {
     private static final int MOST_FORKS = 16;
 
@@ -32,7 +32,7 @@ final class States implements Witness {
 
     private final Reference reference;
     private final List<LoggedTxn> committed = new ArrayList<>();
-    // These two are only ever asked by key.
+    // These two are never iterated, so hash order cannot affect a run.
     private final Map<Zxid, Proposed> proposed = new HashMap<>();
     private final Map<ServerId, Zxid> ends = new HashMap<>();
     private final Map<Zxid, Reference> forks = new LinkedHashMap<>();
@@ -41,7 +41,7 @@ final class States implements Witness {
         this.reference = reference;
     }
 
-    // ---- what happens
+    // ---- updates
 
     @Override
     public void started(ServerView server, Recovered recovered) {
@@ -69,7 +69,7 @@ final class States implements Witness {
         }
     }
 
-    /// The next txn has been committed.
+    /// Called for each committed txn, in order.
     void commit(LoggedTxn txn) {
         try {
             reference.commit(txn.header(), txn.txn());
@@ -82,10 +82,10 @@ final class States implements Witness {
     }
 
     private static Violation unfit(LoggedTxn txn, IllegalStateException e) {
-        return new Violation("I-VERSION", "%s does not fit the state that it meets: %s", txn, e);
+        return new Violation("I-VERSION", "%s cannot be applied to the preceding state: %s", txn, e);
     }
 
-    // ---- what is known
+    // ---- queries
 
     /// The last txn that was committed.
     Zxid last() {
@@ -97,7 +97,7 @@ final class States implements Witness {
         return committed.size();
     }
 
-    /// The committed txn with this number, from 0 on.
+    /// The committed txn with this index, starting at 0.
     LoggedTxn txn(int index) {
         return committed.get(index);
     }
@@ -117,7 +117,7 @@ final class States implements Witness {
         return low;
     }
 
-    /// Whether this names a state that was committed, be it the first.
+    /// Whether `zxid` is committed. Zero, the initial state, counts as committed.
     boolean isCommitted(Zxid zxid) {
         int count = countUpTo(zxid);
         return count == 0
@@ -140,7 +140,7 @@ final class States implements Witness {
         return reference.at(zxid);
     }
 
-    /// The state after a txn and all of its past, committed or not; null if nobody ever proposed such a txn.
+    /// The state after a txn, committed or not; null if no such txn was proposed.
     @Nullable
     State at(Zxid zxid) {
         if (isCommitted(zxid)) {

@@ -2,14 +2,15 @@ package io.quorate.simulation.ghost;
 
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.TxnDigest;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.Recovered;
-import io.quorate.simulation.Tally;
-import io.quorate.simulation.Violation;
+import io.quorate.simulation.report.Tally;
+import io.quorate.simulation.report.Violation;
 import io.quorate.simulation.world.ServerView;
 import io.quorate.simulation.world.Witness;
 import io.quorate.tree.Tree;
@@ -20,18 +21,17 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// What the product's servers owe to themselves in the company of servers that break promises: a
-/// log without a hole, a disk that gives back what it was given, a tree that is the leader's.
-/// Nothing is asked of the others, and nothing of what clients see, which can be no better than
-/// what a faulty leader says.
+/// The checks that still hold for Quorate's servers when their ZooKeeper peers violate the protocol: the log
+/// has no gaps, recovery returns the logged txns, and a follower's tree matches the leader's digest. The faulty
+/// peers are not checked. Neither are replies to clients, which depend on a leader that may be faulty.
 ///
 /// I-LOG-CONTIGUOUS, I-RECOVERY, I-DIGEST, I-LIVENESS.
 public final class Steadfast implements Witness {
     private static final class Own {
-        /// What it has ordered of its disk since the last start, cut or installation, by zxid.
+        /// The txns that the server has recovered or appended, and not truncated since.
         private final TreeMap<Zxid, LoggedTxn> ordered = new TreeMap<>();
 
-        /// What the leader that it follows has said since it does.
+        /// The digests that the current leader has sent.
         private final Map<Zxid, TxnDigest> said = new HashMap<>();
 
         private Zxid end = Zxid.ZERO;
@@ -40,11 +40,11 @@ public final class Steadfast implements Witness {
         private boolean damaged;
     }
 
-    // Only ever asked by key.
+    // Never iterated, so hash order cannot affect a run.
     private final Map<ServerId, Own> servers = new HashMap<>();
     private final Tally tally;
 
-    /// @param tally counts what had to be detected
+    /// @param tally counts the peers' bugs and their detection
     public Steadfast(Tally tally) {
         this.tally = tally;
     }
@@ -104,7 +104,7 @@ public final class Steadfast implements Witness {
             case Event.SnapshotInstalled(Zxid zxid) -> rewritten(own, zxid);
             case Event.TruncationRefused _ -> own.rewriting = false;
             default -> {
-                // Changes no history.
+                // The history is unchanged.
             }
         }
     }
@@ -129,9 +129,8 @@ public final class Steadfast implements Witness {
                 when state != ServerState.FOLLOWING -> own.said.clear();
                 case Effect.TruncateLog(Zxid zxid) -> rewrite(own, zxid);
                 case Effect.InstallSnapshot(Tree tree) -> rewrite(own, tree.zxid());
-                case Effect.Warning(String sentence)
-                when sentence.contains("asks the leader for a whole snapshot") ->
-                    tally.count("another make was found out");
+                case Effect.Send(var _, PeerMessage.AckEpoch ack)
+                when requestsSnapshot(own, ack) -> tally.count("ZooKeeper bug detected");
                 default -> {
                     // Not about the history.
                 }
@@ -143,10 +142,15 @@ public final class Steadfast implements Witness {
         checkTree(server, own);
     }
 
+    /// A server that distrusts its history reports an empty one, so that the leader sends a snapshot.
+    private static boolean requestsSnapshot(Own own, PeerMessage.AckEpoch ack) {
+        return ack.lastZxid().equals(Zxid.ZERO) && !own.end.equals(Zxid.ZERO);
+    }
+
     private void countMisdeeds(List<Effect> effects) {
         for (Effect effect : effects) {
             if (effect instanceof Effect.Warning(String misdeed)) {
-                tally.count("misdeed: " + misdeed);
+                tally.count("ZooKeeper bug: " + misdeed);
             }
         }
     }
@@ -168,8 +172,8 @@ public final class Steadfast implements Witness {
         own.ordered.tailMap(end, false).clear();
     }
 
-    /// Whoever follows and serves has the tree that its leader says it should have. Who was right
-    /// where they differ, nobody knows: if it is elected itself it goes on with what it has.
+    /// A serving follower's digest must match the digest in the leader's txn. It is unknown which of two
+    /// different trees is correct, so a server that becomes leader keeps its own.
     private static void checkTree(ServerView server, Own own) {
         if (!server.status().serving() || server.status().state() != ServerState.FOLLOWING) {
             return;
@@ -179,7 +183,7 @@ public final class Steadfast implements Witness {
         if (said != null && said.version() == TxnDigest.VERSION && !said.equals(tree.digest())) {
             throw new Violation(
                     "I-DIGEST",
-                    "server %s serves a tree that adds up to 0x%x after %s, which says 0x%x",
+                    "server %s serves a tree with digest 0x%x after %s, whose txn has digest 0x%x",
                     server.id(),
                     tree.digest().treeDigest(),
                     tree.zxid(),
@@ -195,14 +199,14 @@ public final class Steadfast implements Witness {
                 continue;
             }
             if (!server.isUp() || !server.status().serving()) {
-                throw new Violation("I-LIVENESS", "server %s does not serve in the end", server.id());
+                throw new Violation("I-LIVENESS", "server %s is not serving at the end of the run", server.id());
             }
             Tree tree = server.tree();
             if (first != null
                     && (!first.zxid().equals(tree.zxid()) || !first.digest().equals(tree.digest()))) {
                 throw new Violation(
                         "I-DIGEST",
-                        "in the end server %s has %s, which adds up to 0x%x, and another one %s, 0x%x",
+                        "at the end, server %s is at %s with digest 0x%x, but another server is at %s with 0x%x",
                         server.id(),
                         tree.zxid(),
                         tree.digest().treeDigest(),

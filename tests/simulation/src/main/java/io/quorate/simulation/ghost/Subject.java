@@ -5,7 +5,7 @@ import io.quorate.protocol.peer.ServerState;
 import io.quorate.zab.quorum.EnsembleConfig;
 import org.jspecify.annotations.Nullable;
 
-/// What is known of one server, across its crashes and restarts.
+/// The checker's record of one server, across crashes and restarts.
 final class Subject {
     private static final String BROADCAST = " - broadcast";
 
@@ -38,12 +38,11 @@ final class Subject {
         return id;
     }
 
-    /// What its disk holds, and what is on its way there.
     Shelf shelf() {
         return shelf;
     }
 
-    /// What it has applied since it began to serve.
+    /// The txns that the server has applied since it began to serve.
     Sequence sequence() {
         return sequence;
     }
@@ -52,14 +51,13 @@ final class Subject {
         return contact;
     }
 
-    /// The configurations that it goes by.
     Papers papers() {
         return papers;
     }
 
-    // ---- its life
+    // ---- lifecycle
 
-    /// It may apply what is committed before its own disk holds it.
+    /// Sets whether the server may apply committed txns before they are on its own disk.
     void appliesAhead(boolean does) {
         appliesAhead = does;
     }
@@ -89,8 +87,7 @@ final class Subject {
         contact.forget();
     }
 
-    /// Whether its disk has suffered since it last took over a leader's whole history: nobody may count
-    /// on it.
+    /// Whether the disk was damaged since the server last synchronized with a leader.
     boolean isDamaged() {
         return lost != null;
     }
@@ -106,19 +103,19 @@ final class Subject {
         lost = null;
     }
 
-    /// Whether its disk holds `past`, or held it until it was damaged; what it said of that may
-    /// still be under way.
+    /// Whether the disk holds `past`, or held it before it was damaged. An ACK from before the damage may still
+    /// be in flight.
     boolean hasHeld(Past past) {
         return shelf.history().contains(past) || (lost != null && lost.contains(past));
     }
 
-    // ---- its role
+    // ---- role
 
     ServerState state() {
         return state;
     }
 
-    /// Role and phase, as it reports them.
+    /// The role and phase, as the server reports them.
     String detail() {
         return detail;
     }
@@ -136,17 +133,17 @@ final class Subject {
         return isBroadcast(detail);
     }
 
-    /// Whether it leads an established epoch, as far as it knows.
+    /// Whether the server considers itself the leader of an established epoch.
     boolean isEstablished() {
         return state == ServerState.LEADING && isBroadcasting();
     }
 
-    /// The epoch that its disk says it is in.
+    /// The currentEpoch on the server's disk.
     long epoch() {
         return shelf.currentEpoch();
     }
 
-    /// The highest epoch that it has told a leader it will follow; -1 if none.
+    /// The highest epoch for which the server has sent ACKEPOCH; -1 if none.
     long promised() {
         return promised;
     }
@@ -155,7 +152,7 @@ final class Subject {
         promised = epoch;
     }
 
-    /// What it has to do with the leader that it follows, or tries to; null if there is none.
+    /// The checker of the server's link to its leader; null if there is no link.
     @Nullable
     LearnerTalk talk() {
         return talk;
@@ -165,9 +162,9 @@ final class Subject {
         talk = begun;
     }
 
-    // ---- its state
+    // ---- state
 
-    /// The history that its tree stands for.
+    /// The history that the server's tree corresponds to.
     Past applied() {
         return applied;
     }
@@ -176,7 +173,7 @@ final class Subject {
         applied = past;
     }
 
-    /// Its own time, as it last learned of it.
+    /// The time of the server's last tick, on its own clock.
     long nowNanos() {
         return nowNanos;
     }

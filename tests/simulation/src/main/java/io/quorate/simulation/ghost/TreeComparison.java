@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Compares a server's tree with what it should be: every znode with data, ACL and stored stat, the sessions, who
-/// owns what, what is counted, and the digest, added up anew.
+/// Compares a server's tree with the reference: each znode's data, ACL and stat, the sessions, the ephemeral
+/// owners, the counters, and the recomputed digest.
 ///
-/// What each server writes by itself, the content of the configuration's znode, is left out.
+/// Skips the content of `/zookeeper/config`, which each server writes locally.
 final class TreeComparison {
     private static final String LOCAL = "/zookeeper/config";
 
@@ -37,7 +37,7 @@ final class TreeComparison {
         this.state = state;
     }
 
-    /// The first difference, as a sentence with both values; null if there is none.
+    /// Describes the first difference, with both values; null if there is none.
     static @Nullable String difference(Tree tree, State state) {
         TreeComparison comparison = new TreeComparison(tree, state);
         String difference = comparison.znodes();
@@ -57,7 +57,7 @@ final class TreeComparison {
             String path = image.path().isEmpty() ? ZnodePath.ROOT : image.path();
             Entry entry = state.find(path);
             if (entry == null) {
-                return "%s is there and should not be".formatted(path);
+                return "%s exists but should not".formatted(path);
             }
             String difference = path.equals(LOCAL) ? null : znode(path, image, entry);
             if (difference != null) {
@@ -82,7 +82,7 @@ final class TreeComparison {
     private String missing() {
         for (String path : state.paths()) {
             if (tree.find(path) == null) {
-                return "%s should be there and is not".formatted(path);
+                return "%s is missing".formatted(path);
             }
         }
         return "it has %d znodes and should have %d".formatted(znodes, expectedZnodes);
@@ -90,7 +90,7 @@ final class TreeComparison {
 
     private static @Nullable String znode(String path, ZnodeImage image, Entry entry) {
         if (!Arrays.equals(image.data(), entry.data())) {
-            return "the data of %s are %s and should be %s"
+            return "the data of %s is %s and should be %s"
                     .formatted(path, Arrays.toString(image.data()), Arrays.toString(entry.data()));
         }
         List<Acl> acl = image.acl() == null ? Acl.OPEN : image.acl();
@@ -151,7 +151,7 @@ final class TreeComparison {
                     .formatted(tree.containers().keyList(), state.containers());
         }
         if (tree.ttls().size() != ttls || !tree.ttls().keyList().equals(state.ttls())) {
-            return "its znodes with a time to live are %s and should be %s"
+            return "its TTL znodes are %s and should be %s"
                     .formatted(tree.ttls().keyList(), state.ttls());
         }
         return null;

@@ -6,18 +6,18 @@ import io.quorate.model.ZnodePath;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.Txn;
-import io.quorate.simulation.Violation;
 import io.quorate.simulation.reference.State;
+import io.quorate.simulation.report.Violation;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// I-VERSION, I-EPHEMERAL-EXCLUSIVE: a committed txn fits the state that it meets. Each version is the one after the
-/// version before, a created znode is new and has a parent that may have children, a deleted one has none; and a
-/// conditional write was carried out if and only if its version was the present one.
+/// I-VERSION, I-EPHEMERAL-EXCLUSIVE: a committed txn is valid in the preceding state. Versions increase by one.
+/// A created znode is new and its parent is not ephemeral. A deleted znode has no children. A conditional write
+/// succeeds if and only if its version matches.
 final class VersionWitness {
     private static final int ANY = -1;
 
-    /// A version of a znode, and the operation that has one.
+    /// The version that a conditional operation expects.
     private record Condition(String path, int expected, boolean ofAcl) {
         static @Nullable Condition of(@Nullable Request request) {
             if (request instanceof Request.SetData(String path, var _, int version)) {
@@ -40,7 +40,7 @@ final class VersionWitness {
         }
     }
 
-    /// @param before the state that the txn meets
+    /// @param before the state before the txn
     void commit(LoggedTxn txn, List<Requests.Act> acts, State before) {
         Outlook outlook = new Outlook(before);
         boolean carriedOut = acts.stream().noneMatch(act -> act.txn() instanceof Txn.Failed);
@@ -68,9 +68,9 @@ final class VersionWitness {
         if ((succeeded && !holds) || (refused && (holds || facts == null))) {
             throw new Violation(
                     "I-VERSION",
-                    "%s %s a condition that %s has version %s, which meets %s",
+                    "%s %s the condition that %s has version %s; actual: %s",
                     txn,
-                    succeeded ? "ignores" : "refuses",
+                    succeeded ? "rejects" : "refuses",
                     condition.path(),
                     expected,
                     facts == null ? "no znode" : versionOf(facts, condition));
@@ -89,24 +89,25 @@ final class VersionWitness {
                 check(children == 0, txn, "deletes %s, which has %s children", path, children);
             }
             case Txn.SetData(OpCode type, String _, var _, int version)
-            when type == OpCode.RECONFIG -> check(version == ANY, txn, "gives the configuration version %s", version);
+            when type == OpCode.RECONFIG ->
+                check(version == ANY, txn, "sets the version of the configuration znode to %s", version);
             case Txn.SetData(var _, String path, var _, int version) -> {
                 int before = existing(txn, path, outlook).version();
-                check(version == after(before), txn, "makes version %s of %s, after %s", version, path, before);
+                check(version == after(before), txn, "sets version %s for %s, which had %s", version, path, before);
             }
             case Txn.SetAcl(String path, var _, int version) -> {
                 int before = existing(txn, path, outlook).aversion();
-                check(version == after(before), txn, "makes ACL version %s of %s, after %s", version, path, before);
+                check(version == after(before), txn, "sets ACL version %s for %s, which had %s", version, path, before);
             }
             case Txn.Check _, Txn.Multi _, Txn.CreateSession _, Txn.CloseSession _, Txn.Failed _ -> {
-                // Of no znode in particular, or of one that was looked at with its condition.
+                // These change no single znode. The version of a check was verified as its condition.
             }
         }
     }
 
     private static void checkCreation(LoggedTxn txn, Txn.Create create, Outlook outlook) {
         String path = create.path();
-        check(outlook.find(path) == null, txn, "creates %s, which is there", path);
+        check(outlook.find(path) == null, txn, "creates %s, which already exists", path);
         Outlook.Facts parent = existing(txn, ZnodePath.parent(path), outlook);
         if (parent.ephemeral()) {
             throw new Violation("I-EPHEMERAL-EXCLUSIVE", "%s creates %s below an ephemeral", txn, path);
@@ -114,7 +115,7 @@ final class VersionWitness {
         check(
                 create.parentCversion() == parent.cversion() + 1,
                 txn,
-                "creates %s and makes the counter of its parent %s, after %s",
+                "creates %s and sets its parent's cversion to %s, which was %s",
                 path,
                 create.parentCversion(),
                 parent.cversion());
@@ -123,7 +124,7 @@ final class VersionWitness {
     private static Outlook.Facts existing(LoggedTxn txn, String path, Outlook outlook) {
         Outlook.Facts facts = outlook.find(path);
         if (facts == null) {
-            throw new Violation("I-VERSION", "%s needs %s, which is not there", txn, path);
+            throw new Violation("I-VERSION", "%s needs %s, which does not exist", txn, path);
         }
         return facts;
     }
@@ -134,7 +135,7 @@ final class VersionWitness {
         }
     }
 
-    /// -1 is left out: in a condition it means any version.
+    /// Skips -1, which means any version in a condition.
     private static int after(int version) {
         return version == -2 ? 0 : version + 1;
     }

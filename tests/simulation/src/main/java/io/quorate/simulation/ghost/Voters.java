@@ -8,8 +8,8 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// Whose word counts, and when it is enough. The only place that knows what a quorum is; it counts by itself, so that
-/// it notices when servers do not count as they should.
+/// The checker's quorum rule. It is implemented independently of the product, so that it detects counting
+/// errors in the servers.
 final class Voters {
     private final EnsembleConfig config;
     private final int count;
@@ -23,7 +23,7 @@ final class Voters {
         return config;
     }
 
-    /// Whether the voters among the servers that `belongs` accepts are a quorum.
+    /// Whether the voters that match the predicate form a quorum.
     boolean isQuorum(Iterable<Subject> servers, Predicate<Subject> belongs) {
         Set<ServerId> agreeing = new HashSet<>();
         for (Subject server : servers) {
@@ -35,7 +35,8 @@ final class Voters {
         return groups == null ? 2 * agreeing.size() > count : isQuorum(groups, agreeing);
     }
 
-    /// More than half of the groups that weigh anything, each by more than half of its weight.
+    /// Requires more than half of the weight in more than half of the groups. Groups with weight 0 do not
+    /// count.
     private static boolean isQuorum(WeightedGroups groups, Set<ServerId> agreeing) {
         int majority = 0;
         for (Set<ServerId> group : groups.groups().values()) {
@@ -58,7 +59,7 @@ final class Voters {
         return member != null && member.votes();
     }
 
-    /// Whether one server decides alone.
+    /// Whether there is only one voter.
     boolean isOne() {
         return count == 1;
     }

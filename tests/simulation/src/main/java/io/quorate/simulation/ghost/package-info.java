@@ -1,9 +1,9 @@
-/// What must never be: the record of everything that was proposed, committed, stored and said, outside
-/// of all servers, and the invariants over it, checked after every step.
+/// The invariant checkers. They record all proposals, commits, disk writes and messages outside of the servers,
+/// and check the invariants after every step.
 ///
-/// Relies on {@link io.quorate.simulation.world.Witness}. Promises to throw a {@link
-/// io.quorate.simulation.Violation} at the first step that breaks one. What a newcomer gets wrong: a
-/// ghost never trusts what a server says of itself where it can know better.
+/// A checker is a {@link io.quorate.simulation.world.Witness}, and throws a
+/// {@link io.quorate.simulation.report.Violation} at the first step that breaks an invariant. It never trusts a
+/// server's own report if it can derive the fact itself.
 @NullMarked
 package io.quorate.simulation.ghost;
 

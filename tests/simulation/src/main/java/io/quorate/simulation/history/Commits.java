@@ -7,15 +7,15 @@ import io.quorate.simulation.reference.Change;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The txns that are known to be committed, in their order.
+/// The txns that are known to be committed, in zxid order.
 final class Commits {
-    /// One txn, with what a watcher could hear of it.
+    /// A txn and its changes that can trigger watches.
     record Commit(TxnHeader header, Txn txn, List<Change> changes) {
         Zxid zxid() {
             return header.zxid();
         }
 
-        /// Whether it did what was asked; a multi with a failed member did nothing.
+        /// Whether the txn succeeded. A multi fails if any of its operations fails.
         boolean succeeded() {
             return switch (txn) {
                 case Txn.Failed _ -> false;
@@ -36,7 +36,7 @@ final class Commits {
 
     void add(Commit commit) {
         if (!commit.zxid().isAfter(last)) {
-            throw new IllegalArgumentException(commit.zxid() + " is told after " + last);
+            throw new IllegalArgumentException(commit.zxid() + " was added after " + last);
         }
         commits.add(commit);
         last = commit.zxid();
@@ -46,7 +46,7 @@ final class Commits {
         return last;
     }
 
-    /// Whether a txn with this zxid is among them.
+    /// Whether a txn with this zxid is committed.
     boolean contain(Zxid zxid) {
         int count = countUpTo(zxid);
         return count > 0 && commits.get(count - 1).zxid().equals(zxid);
@@ -60,9 +60,9 @@ final class Commits {
         return commits.get(index);
     }
 
-    /// How many are at most `zxid`.
+    /// The number of txns up to and including `zxid`.
     int countUpTo(Zxid zxid) {
-        // Nearly all questions are about now.
+        // Fast path: most queries are about the latest state.
         if (last.isAtMost(zxid)) {
             return commits.size();
         }

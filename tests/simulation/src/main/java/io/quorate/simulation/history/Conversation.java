@@ -9,20 +9,20 @@ import io.quorate.protocol.client.ConnectRequest;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.ServerMessage.Notification;
 import io.quorate.protocol.client.ServerMessage.Reply;
-import io.quorate.simulation.Violation;
+import io.quorate.simulation.report.Violation;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// One connection: what was asked on it and what was said. Checks what can be told from that alone; what needs the
-/// txns is handed on as {@link Told}.
+/// The requests and replies of one connection. Checks their order at once. Checks that need the committed txns
+/// are queued as {@link Told}.
 final class Conversation {
     private static final int AUTH_XID = -4;
 
-    /// Something the client was told, to be judged when the state that it speaks of is known.
+    /// A message that the client received. It is checked once the state that it refers to is known.
     sealed interface Told {
-        /// The newest txn that must be known.
+        /// The newest txn that the check needs.
         Zxid zxid();
 
         record Answer(Operation operation, Reply reply) implements Told {
@@ -39,7 +39,7 @@ final class Conversation {
             }
         }
 
-        /// The connection is known as one more.
+        /// An auth request succeeded, so the connection has another identity.
         record Proved(@Nullable Identity identity) implements Told {
             @Override
             public Zxid zxid() {
@@ -63,8 +63,8 @@ final class Conversation {
     private int writesCommitted;
     private boolean hasFailed;
 
-    /// @param linearizableReads whether reads must be as fresh as those behind a sync
-    /// @param seen the state that it must not go back behind
+    /// @param linearizableReads whether every read must be as fresh as a read after a sync
+    /// @param seen the last zxid that the client has seen; replies must not be older
     Conversation(Entry.Connecting beginning, boolean linearizableReads, Zxid seen) {
         this.beginning = beginning;
         this.linearizableReads = linearizableReads;
@@ -75,7 +75,7 @@ final class Conversation {
         return beginning;
     }
 
-    // ---- who talks
+    // ---- session
 
     void opened(SessionId id, SessionHistory history) {
         if (session != null) {
@@ -86,7 +86,7 @@ final class Conversation {
         ordinal = history.connected();
     }
 
-    /// The session that it wants to go on with.
+    /// The session that the client wants to resume.
     SessionId asked() {
         return beginning.request().session();
     }
@@ -107,7 +107,7 @@ final class Conversation {
         return session;
     }
 
-    /// Its place among the connections of its session.
+    /// The index of this connection among the connections of its session.
     int ordinal() {
         return ordinal;
     }
@@ -120,7 +120,7 @@ final class Conversation {
         writesCommitted++;
     }
 
-    // ---- what is asked
+    // ---- requests
 
     void asked(Entry.Invoked invoked, Zxid floor) {
         if (invoked.request() instanceof Request.Auth auth) {
@@ -136,11 +136,11 @@ final class Conversation {
         }
     }
 
-    // ---- what is told
+    // ---- replies and watch events
 
     void told(Reply reply) {
         if (hasFailed) {
-            throw new Violation("I-REPLY-ONCE", "%s was told %s after it had been given up", this, reply);
+            throw new Violation("I-REPLY-ONCE", "%s received %s after a reply that closes the connection", this, reply);
         }
         if (reply.xid() == AUTH_XID) {
             proved(reply);
@@ -148,19 +148,15 @@ final class Conversation {
         }
         Operation operation = outstanding.poll();
         if (operation == null) {
-            throw new Violation("I-REPLY-ONCE", "%s was told %s, and had asked for nothing more", this, reply);
+            throw new Violation("I-REPLY-ONCE", "%s received %s without an outstanding request", this, reply);
         }
         if (operation.xid() != reply.xid()) {
             boolean asked = outstanding.stream().anyMatch(other -> other.xid() == reply.xid());
             throw new Violation(
-                    asked ? "I-FIFO" : "I-REPLY-ONCE",
-                    "%s was told %s before the answer to %s",
-                    this,
-                    reply,
-                    operation);
+                    asked ? "I-FIFO" : "I-REPLY-ONCE", "%s received %s before the reply to %s", this, reply, operation);
         }
         if (operation.request() instanceof Request.Unknown) {
-            // Says nothing of any state.
+            // The reply to an unknown operation refers to no state.
             hasFailed = true;
             return;
         }
@@ -168,7 +164,7 @@ final class Conversation {
         if (mustBeFresh(operation, reply) && operation.floor().isAfter(reply.zxid())) {
             throw new Violation(
                     operation.request().op() == OpCode.SYNC ? "I-SYNC" : "I-READ-LIN",
-                    "%s was answered at %s, but somebody had been told of %s before it was asked",
+                    "%s was answered at %s, but a client had seen %s before the request was sent",
                     operation,
                     reply.zxid(),
                     operation.floor());
@@ -186,7 +182,7 @@ final class Conversation {
     private void proved(Reply reply) {
         Request.Auth proof = proofs.poll();
         if (proof == null) {
-            throw new Violation("I-REPLY-ONCE", "%s was told %s, and had proved nothing more", this, reply);
+            throw new Violation("I-REPLY-ONCE", "%s received %s without an outstanding auth request", this, reply);
         }
         if (reply.error() == ErrorCode.OK) {
             unjudged.add(new Told.Proved(Identities.of(proof)));
@@ -198,10 +194,10 @@ final class Conversation {
     private void shows(Reply reply) {
         Zxid zxid = reply.zxid();
         if (shown.isAfter(zxid)) {
-            throw new Violation("I-MONOTONIC", "%s was told %s after it had seen %s", this, reply, shown);
+            throw new Violation("I-MONOTONIC", "%s received %s after it had seen %s", this, reply, shown);
         }
         if (lastEvent.isAfter(zxid)) {
-            throw new Violation("I-MONOTONIC", "%s was told %s after an event of %s", this, reply, lastEvent);
+            throw new Violation("I-MONOTONIC", "%s received %s after a watch event of %s", this, reply, lastEvent);
         }
         shown = zxid;
     }
@@ -210,18 +206,18 @@ final class Conversation {
         Zxid zxid = notification.zxid();
         if (!zxid.equals(Zxid.UNKNOWN)) {
             if (zxid.isAtMost(shown)) {
-                throw new Violation("I-WATCH-ORDER", "%s was told %s after it had seen %s", this, notification, shown);
+                throw new Violation("I-WATCH-ORDER", "%s received %s after it had seen %s", this, notification, shown);
             }
             if (lastEvent.isAfter(zxid)) {
                 throw new Violation(
-                        "I-WATCH-ORDER", "%s was told %s after an event of %s", this, notification, lastEvent);
+                        "I-WATCH-ORDER", "%s received %s after a watch event of %s", this, notification, lastEvent);
             }
             lastEvent = zxid;
         }
         unjudged.add(new Told.Event(notification));
     }
 
-    /// What has been told and not been judged, oldest first; whoever judges takes it away.
+    /// The received messages that are not checked yet, oldest first. The caller removes those that it checks.
     ArrayDeque<Told> unjudged() {
         return unjudged;
     }

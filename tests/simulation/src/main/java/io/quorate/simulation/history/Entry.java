@@ -6,31 +6,29 @@ import io.quorate.protocol.client.ConnectResponse;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.ServerMessage;
 
-/// One thing that a client did or was told, on one connection. Connections are numbered by whoever records, each
-/// number once in a history. `atNanos` is of one clock for all clients: what is done is recorded before it is done,
-/// what is told after it has been told.
+/// One event on a client connection. The recorder gives each connection a unique number. `atNanos` comes from
+/// one clock for all clients. Requests are recorded before they are sent, and replies after they are received.
 public sealed interface Entry {
     long connection();
 
     long atNanos();
 
-    /// A connection begins with its first frame.
+    /// The client sends its connect request.
     ///
-    /// @param client who connects; it has one connection in use, and perhaps older ones that it has left open
+    /// @param client the client's number; a client uses one connection, but may have left older ones open
     record Connecting(long connection, long atNanos, int client, ServerId server, ConnectRequest request)
             implements Entry {}
 
-    /// The answer to it, which may be that the session is over.
+    /// The connect response, which may say that the session has expired.
     record Handshaken(long connection, long atNanos, ConnectResponse response) implements Entry {}
 
-    /// A request is sent. In one session no two writes have the same xid, on whatever connections.
+    /// The client sends a request. The writes of a session have distinct xids, across all its connections.
     record Invoked(long connection, long atNanos, int xid, Request request) implements Entry {}
 
     record Answered(long connection, long atNanos, ServerMessage.Reply reply) implements Entry {}
 
     record Notified(long connection, long atNanos, ServerMessage.Notification notification) implements Entry {}
 
-    /// Nothing more will be heard: the connection broke, or the client closed it. What has not been answered may have
-    /// happened or not.
+    /// The connection broke, or the client closed it. Outstanding requests may or may not have taken effect.
     record Lost(long connection, long atNanos) implements Entry {}
 }

@@ -8,15 +8,15 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.ServerMessage.Notification;
 import io.quorate.protocol.client.ServerMessage.Reply;
-import io.quorate.simulation.Violation;
 import io.quorate.simulation.reference.Asker;
+import io.quorate.simulation.report.Violation;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Judges what was said on one connection by the committed txns, in the order in which it was said. Each answer says
-/// which state it speaks of; so whatever the server knew of this connection then (its watches, its identities) can be
-/// followed.
+/// Checks the replies and watch events of one connection against the committed txns, in the order of their
+/// arrival. Each reply carries a zxid, so the checker can track the connection's watches and identities as the
+/// server had them.
 final class Hearing {
     private final Conversation conversation;
     private final Truth truth;
@@ -24,10 +24,11 @@ final class Hearing {
     private final WatchRequests watchRequests;
     private final List<Notification> catchUps = new ArrayList<>();
 
-    /// What has been proved by now.
+    /// The identities that are authenticated now.
     private List<Identity> identities = List.of();
 
-    /// What had been proved when the last state was shown: an event since then may have been before the proof.
+    /// The identities at the last message with a zxid. A later watch event may have been filtered before a
+    /// newer authentication.
     private List<Identity> surely = List.of();
 
     Hearing(Conversation conversation, Commits commits, Truth truth) {
@@ -67,7 +68,7 @@ final class Hearing {
         return Identities.mayRead(acl, surely);
     }
 
-    /// What a connection is told on taking up its watches again comes right before the answer to that.
+    /// Events for changes missed while disconnected arrive right before the reply to setWatches.
     private void catchUps(Operation operation, Reply reply) {
         List<List<Notification>> expected =
                 operation.request() instanceof Request.SetWatches again && reply.error() == ErrorCode.OK
@@ -76,7 +77,7 @@ final class Hearing {
         if (!expected.contains(catchUps)) {
             throw new Violation(
                     "I-WATCH",
-                    "%s was answered at %s after %s, not one of %s",
+                    "%s was answered at %s after the events %s, expected one of %s",
                     operation,
                     reply.zxid(),
                     catchUps,
@@ -107,7 +108,7 @@ final class Hearing {
                     ? watchRequests.objection(operation.request(), reply)
                     : objectionToRead(operation.request(), reply);
             if (objection != null) {
-                throw new Violation("I-READ-VALID", "%s was told %s: %s", operation, reply, objection);
+                throw new Violation("I-READ-VALID", "%s received %s: %s", operation, reply, objection);
             }
             watchRequests.leaveWatch(operation.request(), reply);
         }
@@ -119,19 +120,19 @@ final class Hearing {
             return;
         }
         if (commit == null) {
-            throw new Violation("I-ACKED", "%s was told %s, but no such txn is committed", operation, reply);
+            throw new Violation("I-ACKED", "%s received %s, but no such txn is committed", operation, reply);
         }
         if (!commit.zxid().equals(reply.zxid())) {
-            throw new Violation("I-ACKED", "%s was told %s, but it is txn %s", operation, reply, commit.zxid());
+            throw new Violation("I-ACKED", "%s received %s, but its txn is %s", operation, reply, commit.zxid());
         }
         String objection = truth.objectionToAnswer(operation.request(), reply.error(), reply.body(), commit);
         if (objection != null) {
             throw new Violation(
-                    "I-WRITES-LIN", "%s became %s and was told %s: %s", operation, commit, reply, objection);
+                    "I-WRITES-LIN", "%s became %s and received %s: %s", operation, commit, reply, objection);
         }
     }
 
-    /// It stays between the client and its server.
+    /// Closing a local session creates no txn.
     private boolean isEndOfLocalSession(Operation operation, Reply reply) {
         return operation.request().op() == OpCode.CLOSE_SESSION
                 && reply.error() == ErrorCode.OK
@@ -140,10 +141,12 @@ final class Hearing {
 
     private @Nullable String objectionToRead(Request request, Reply reply) {
         if (request instanceof Request.Malformed) {
-            return reply.error() == ErrorCode.MARSHALLING_ERROR ? null : "nobody can know what was asked";
+            return reply.error() == ErrorCode.MARSHALLING_ERROR
+                    ? null
+                    : "a malformed request must fail with MARSHALLING_ERROR";
         }
         if (request.op() == OpCode.PING || request.op() == OpCode.SYNC) {
-            return reply.error() == ErrorCode.OK ? null : "it cannot fail";
+            return reply.error() == ErrorCode.OK ? null : "this request cannot fail";
         }
         Truth.Asking asking = new Truth.Asking(request, new Asker(conversation.sessionId(), identities));
         return truth.objectionToRead(asking, reply.error(), reply.body(), reply.zxid());

@@ -5,10 +5,10 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.client.ConnectResponse;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnHeader;
-import io.quorate.simulation.Violation;
 import io.quorate.simulation.reference.Asker;
 import io.quorate.simulation.reference.Reference;
 import io.quorate.simulation.reference.State;
+import io.quorate.simulation.report.Violation;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,12 +19,13 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Judges what clients were told, and what became of what they asked. Hears of clients through {@link #record} and of
-/// txns through {@link #committed}; whatever speaks of a txn that is not known yet waits for it.
+/// Checks the clients' requests and replies against the committed txns. Receives client events through
+/// {@link #record} and txns through {@link #committed}. A reply that refers to an unknown txn waits for that
+/// txn.
 ///
-/// Either all at once, while it happens: then a txn must be told as soon as the first server commits it, and it is a
-/// violation to tell a client of one that is not committed. Or afterwards: first all that clients recorded, then all
-/// txns, then {@link #ended}.
+/// In live mode, each txn must be passed as soon as the first server commits it, and a reply with an
+/// uncommitted zxid is a violation. In offline mode, pass all client events, then all txns, then call
+/// {@link #ended}.
 public final class Histories implements Recorder {
     private record Waiting(Zxid zxid, long order, Judged judged) implements Comparable<Waiting> {
         @Override
@@ -42,12 +43,12 @@ public final class Histories implements Recorder {
     private final Function<Zxid, @Nullable State> states;
     private final Commits commits = new Commits();
 
-    // Only ever asked by key: their order would be nobody's.
+    // Never iterated, so hash order cannot affect a run.
     private final Map<Long, Judged> connections = new HashMap<>();
     private final Map<Long, Leaderless> leaderless = new HashMap<>();
     private final Map<SessionId, SessionHistory> sessions = new HashMap<>();
 
-    /// Sessions that clients were given, and those that txns began.
+    /// The sessions that clients were granted, and the sessions that txns created.
     private final Set<SessionId> given = new LinkedHashSet<>();
     private final Set<SessionId> begun = new HashSet<>();
 
@@ -65,27 +66,28 @@ public final class Histories implements Recorder {
         this.states = states;
     }
 
-    /// While it happens. The caller goes on telling the reference of txns, each before {@link #committed}.
+    /// Live mode. The caller applies each txn to the reference before it calls {@link #committed}.
     public static Histories live(Reference reference) {
         return live(reference, false, reference::at);
     }
 
-    /// The same.
+    /// Live mode.
     ///
-    /// @param linearizableReads whether every read must show what anybody had been shown before it was
-    /// asked for, as one behind a sync must
-    /// @param states what a server may have that has no leader, committed or not; null for what was never proposed
+    /// @param linearizableReads whether every read must reflect all that any client had seen before the read
+    ///     was sent
+    /// @param states the state at a zxid, committed or not, for read-only servers; null if the zxid was never
+    ///     proposed
     public static Histories live(
             Reference reference, boolean linearizableReads, Function<Zxid, @Nullable State> states) {
         return new Histories(reference, true, linearizableReads, states);
     }
 
-    /// Of a past that has been recorded.
+    /// Offline mode, for a recorded history.
     public static Histories afterwards(Reference reference) {
         return new Histories(reference, false, false, reference::at);
     }
 
-    /// How many answers have been judged or wait for it.
+    /// The number of replies that were checked or are waiting for their check.
     public long answers() {
         return answers;
     }
@@ -159,13 +161,13 @@ public final class Histories implements Recorder {
         return judged;
     }
 
-    /// What the client may not be taken back behind. Who is content to read may have seen what was taken back itself.
+    /// The oldest zxid that replies may have. A read-only client may have seen a txn that was truncated later.
     private Zxid seen(Entry.Connecting connecting) {
         Zxid seen = connecting.request().lastZxidSeen();
         return connecting.request().readOnly() && !commits.contain(seen) ? Zxid.ZERO : seen;
     }
 
-    /// Without a leader nobody knows whether a session is over that others may know.
+    /// A read-only server cannot know whether a global session has expired.
     private void handshakenWithoutLeader(Conversation conversation, ConnectResponse response) {
         if (response.timeoutMillis() > 0) {
             long connection = conversation.beginning().connection();
@@ -173,18 +175,21 @@ public final class Histories implements Recorder {
             leaderless.put(connection, new Leaderless(conversation.beginning(), response.session(), states));
         } else if (conversation.knowsPassword() && !truth.hasLocalSessions()) {
             throw new Violation(
-                    "I-READ-ONLY", "%s was told without a leader that %s is over", conversation, conversation.asked());
+                    "I-READ-ONLY",
+                    "%s was told by a read-only server that %s has expired",
+                    conversation,
+                    conversation.asked());
         }
     }
 
-    /// A session that begins must be a new one; one that goes on, the one that was asked for.
+    /// A new session must have an unused id. A resumed session must have the requested id.
     private void handshaken(Conversation conversation, ConnectResponse response) {
         if (response.timeoutMillis() <= 0) {
             return;
         }
         SessionId asked = conversation.asked();
         if (!asked.equals(SessionId.NONE) && !conversation.knowsPassword()) {
-            throw new Violation("I-SESSION-ID", "%s was let in with a wrong password", conversation);
+            throw new Violation("I-SESSION-ID", "%s was accepted with a wrong password", conversation);
         }
         SessionId session = response.session();
         SessionHistory known = sessions.get(session);
@@ -213,7 +218,7 @@ public final class Histories implements Recorder {
         if (!given.isEmpty() && !truth.hasLocalSessions()) {
             throw new Violation(
                     "I-ACKED",
-                    "a client was given session %s, which no txn began",
+                    "a client was granted session %s, which no txn has created",
                     given.iterator().next());
         }
     }
@@ -225,7 +230,7 @@ public final class Histories implements Recorder {
         if (live && zxid.isAfter(commits.last())) {
             throw new Violation(
                     "I-ACKED",
-                    "%s was told %s, but nothing after %s is committed",
+                    "%s received %s, but the last committed zxid is %s",
                     judged.conversation(),
                     told,
                     commits.last());
@@ -235,7 +240,7 @@ public final class Histories implements Recorder {
         }
     }
 
-    /// As far as the txns are known.
+    /// Checks the queued messages whose txns are known.
     private void judge(Judged judged) {
         ArrayDeque<Conversation.Told> unjudged = judged.conversation().unjudged();
         while (!unjudged.isEmpty() && unjudged.getFirst().zxid().isAtMost(commits.last())) {
@@ -248,7 +253,7 @@ public final class Histories implements Recorder {
 
     // ---- the txns
 
-    /// A txn is committed, later than those told before; the reference has it already.
+    /// Called for each committed txn, in order, after the reference has applied it.
     public void committed(TxnHeader header, Txn txn) {
         Commits.Commit commit = new Commits.Commit(header, txn, truth.changesOf(header.zxid()));
         commits.add(commit);
@@ -265,7 +270,7 @@ public final class Histories implements Recorder {
         }
     }
 
-    /// Whoever asked for it may never hear of it; it must be right all the same.
+    /// The txn must be correct even if the client never receives the reply.
     private void check(Operation write, Commits.Commit commit) {
         Asker asker = new Asker(write.conversation().sessionId(), write.identities());
         String objection = truth.objectionToTxn(new Truth.Asking(write.request(), asker), commit);
@@ -274,14 +279,14 @@ public final class Histories implements Recorder {
         }
     }
 
-    /// There are no more txns.
+    /// Called after the last txn.
     public void ended() {
         checkBegun();
         @Nullable Waiting first = waiting.peek();
         if (first != null) {
             throw new Violation(
                     "I-ACKED",
-                    "%s was told %s, but nothing after %s is committed",
+                    "%s received %s, but the last committed zxid is %s",
                     first.judged().conversation(),
                     first.judged().conversation().unjudged().peek(),
                     commits.last());

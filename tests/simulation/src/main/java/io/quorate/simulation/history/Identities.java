@@ -12,13 +12,13 @@ import java.util.Base64;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// As whom a connection is known, from what it has proved.
+/// Derives a connection's identities from its auth requests.
 final class Identities {
     private static final String DIGEST = "digest";
 
     private Identities() {}
 
-    /// Whom a client becomes once this has been accepted; null for what cannot be told from the request.
+    /// The identity that a successful auth request adds; null if the request alone does not determine it.
     static @Nullable Identity of(Request.Auth auth) {
         byte[] credentials = auth.credentials();
         if (!DIGEST.equals(auth.scheme()) || credentials == null) {
@@ -50,7 +50,7 @@ final class Identities {
         return List.copyOf(more);
     }
 
-    /// Whether somebody known as all of these may read what has this ACL.
+    /// Whether the ACL grants READ to any of these identities.
     static boolean mayRead(List<Acl> acl, List<Identity> identities) {
         if (acl.isEmpty()) {
             return true;

@@ -7,18 +7,18 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.protocol.client.ServerMessage.Reply;
-import io.quorate.simulation.Violation;
 import io.quorate.simulation.reference.Answer;
 import io.quorate.simulation.reference.Asker;
 import io.quorate.simulation.reference.Reference;
 import io.quorate.simulation.reference.State;
+import io.quorate.simulation.report.Violation;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// One connection to a server that has no leader. Such a server shows the one state that it has,
-/// even one that is taken back later, and nothing else happens there. I-READ-ONLY.
+/// I-READ-ONLY: checks one connection to a read-only server. The server's state never changes and may contain
+/// txns that are truncated later. All writes are rejected.
 final class Leaderless {
     private final Entry.Connecting beginning;
     private final SessionId session;
@@ -26,13 +26,13 @@ final class Leaderless {
     private final ArrayDeque<Entry.Invoked> outstanding = new ArrayDeque<>();
     private @Nullable Zxid shown;
 
-    /// @param states what servers may have, committed or not
+    /// @param states the state at a zxid, committed or not
     Leaderless(Entry.Connecting beginning, SessionId session, Function<Zxid, @Nullable State> states) {
         this.beginning = beginning;
         this.session = session;
         this.states = states;
         if (!beginning.request().readOnly()) {
-            throw violation("was let in, but is not content to read");
+            throw violation("was accepted, but does not allow read-only mode");
         }
     }
 
@@ -43,39 +43,39 @@ final class Leaderless {
     void told(Reply reply) {
         Entry.Invoked asked = outstanding.poll();
         if (asked == null || asked.xid() != reply.xid()) {
-            throw violation("was told %s, but had asked for %s", reply, String.valueOf(asked));
+            throw violation("received %s, but the outstanding request is %s", reply, String.valueOf(asked));
         }
         if (shown != null && !shown.equals(reply.zxid())) {
-            throw violation("was told %s after the state at %s, and there is no leader to go on with", reply, shown);
+            throw violation("received %s after a reply at %s, but the state cannot change", reply, shown);
         }
         shown = reply.zxid();
         String objection = objection(asked.request(), reply);
         if (objection != null) {
-            throw violation("asked for %s and was told %s: %s", asked.request(), reply, objection);
+            throw violation("sent %s and received %s: %s", asked.request(), reply, objection);
         }
     }
 
-    /// What has happened before the connection began may be told on it.
+    /// Only events for changes from before the connection are allowed.
     void told(ServerMessage.Notification notification) {
         if (!notification.zxid().equals(Zxid.UNKNOWN)) {
-            throw violation("was told %s, but nothing can have changed", notification);
+            throw violation("received %s, but the state cannot change", notification);
         }
     }
 
     private @Nullable String objection(Request request, Reply reply) {
         OpCode op = request.op();
         if (op == OpCode.PING || op == OpCode.CLOSE_SESSION) {
-            return reply.error() == ErrorCode.OK ? null : "it cannot fail";
+            return reply.error() == ErrorCode.OK ? null : "this request cannot fail";
         }
         if (op.kind() != OpCode.Kind.READ) {
-            return reply.error() == ErrorCode.NOT_READ_ONLY ? null : "only a leader can do that";
+            return reply.error() == ErrorCode.NOT_READ_ONLY ? null : "this request needs a leader";
         }
         State state = states.apply(reply.zxid());
         if (state == null) {
             return "no server ever had such a state";
         }
         Answer due = Reference.read(request, new Asker(session, List.of()), state);
-        return due.permits(reply.error(), reply.body()) ? null : "it had to be " + due;
+        return due.permits(reply.error(), reply.body()) ? null : "expected " + due;
     }
 
     private Violation violation(String what, Object... things) {

@@ -7,7 +7,7 @@ import io.quorate.protocol.client.Request;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// One request of a client, and what became of it as far as that is known.
+/// One client request, and its txn if that is known.
 final class Operation {
     private final Conversation conversation;
     private final int xid;
@@ -17,9 +17,10 @@ final class Operation {
     private final List<Identity> identities;
     private Commits.@Nullable Commit commit;
 
-    /// @param floor the newest state that anybody had been told of when this was asked
-    /// @param writeNumber the place among the writes of its connection, from 0; -1 for what becomes no txn
-    /// @param identities what the connection had asked to be known as before this
+    /// @param floor the newest zxid that any client had seen when the request was sent
+    /// @param writeNumber the index among the writes of its connection, from 0; -1 if the request creates no
+    ///     txn
+    /// @param identities the identities from the connection's earlier auth requests
     Operation(
             Conversation conversation, Entry.Invoked invoked, Zxid floor, int writeNumber, List<Identity> identities) {
         this.conversation = conversation;
@@ -30,7 +31,7 @@ final class Operation {
         this.identities = identities;
     }
 
-    /// Whether a server makes a txn of it, be it one that says why it failed.
+    /// Whether the request creates a txn, which may be an error txn.
     static boolean becomesTxn(Request request) {
         boolean mayBeRefusedAtOnce = request instanceof Request.Malformed && request.op() != OpCode.MULTI;
         return request.op().kind() == OpCode.Kind.WRITE && !mayBeRefusedAtOnce;
@@ -64,7 +65,7 @@ final class Operation {
         return identities;
     }
 
-    /// Its txn; null as long as none is known.
+    /// The request's txn; null until it is known.
     Commits.@Nullable Commit commit() {
         return commit;
     }

@@ -1,7 +1,7 @@
 package io.quorate.simulation.history;
 
-/// Takes down what clients do and are told, in the order of time.
+/// Records client events in the order of time.
 public interface Recorder {
-    /// @throws io.quorate.simulation.Violation if this entry cannot be explained
+    /// @throws io.quorate.simulation.report.Violation if the entry violates an invariant
     void record(Entry entry);
 }

@@ -14,7 +14,7 @@ import io.quorate.simulation.reference.WatchEvent;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The truth as the reference knows it.
+/// Takes the expected results from the reference implementation.
 record ReferenceTruth(Reference reference) implements Truth {
     @Override
     public boolean hasLocalSessions() {
@@ -40,10 +40,10 @@ record ReferenceTruth(Reference reference) implements Truth {
     public @Nullable String objectionToRead(Asking asking, ErrorCode error, Response response, Zxid at) {
         Response comparable = response instanceof Response.Identities(var shown) ? withoutAddress(shown) : response;
         Answer due = reference.read(asking.request(), asking.asker(), at);
-        return due.permits(error, comparable) ? null : "it had to be " + due;
+        return due.permits(error, comparable) ? null : "expected " + due;
     }
 
-    /// What address a client comes from is not for the client to know.
+    /// Removes the `ip` identity, because the checker does not know the client's address.
     private static Response withoutAddress(List<Identity> shown) {
         return new Response.Identities(shown.stream()
                 .filter(identity -> !identity.scheme().equals("ip"))
@@ -59,6 +59,6 @@ record ReferenceTruth(Reference reference) implements Truth {
     public @Nullable String objectionToAnswer(
             Request request, ErrorCode error, Response response, Commits.Commit commit) {
         Answer due = reference.answerTo(request, commit.header(), commit.txn());
-        return due.permits(error, response) ? null : "it had to be " + due;
+        return due.permits(error, response) ? null : "expected " + due;
     }
 }

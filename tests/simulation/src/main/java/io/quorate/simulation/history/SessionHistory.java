@@ -5,16 +5,16 @@ import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.Txn;
-import io.quorate.simulation.Violation;
+import io.quorate.simulation.report.Violation;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// What is known of one session: its writes, whatever connection they were asked on, and the txns that they became.
+/// The writes of one session, across all its connections, and their txns.
 final class SessionHistory {
     private final SessionId id;
 
-    // Only ever asked by key: its order would be nobody's.
+    // Never iterated, so hash order cannot affect a run.
     private final Map<Integer, Operation> writes = new HashMap<>();
     private int connections;
     private int movedTo;
@@ -25,14 +25,14 @@ final class SessionHistory {
         this.id = id;
     }
 
-    /// The session goes on, on another connection.
+    /// Called when the session gets a new connection.
     ///
-    /// @return the number of that connection among those of the session
+    /// @return the number of that connection within the session
     int connected() {
         return ++connections;
     }
 
-    /// The txn from which on all servers know the session; later than all if there is none.
+    /// The zxid of the createSession txn; the maximum zxid if there is none.
     Zxid begunBy() {
         return begunBy;
     }
@@ -41,7 +41,7 @@ final class SessionHistory {
         begunBy = zxid;
     }
 
-    /// The txn after which no server knows the session; later than all if there is none.
+    /// The zxid of the closeSession txn; the maximum zxid if there is none.
     Zxid closedBy() {
         return closedBy;
     }
@@ -53,9 +53,9 @@ final class SessionHistory {
         }
     }
 
-    /// One of its requests has become a txn, or the ensemble began or ended the session.
+    /// Called for each committed txn of this session.
     ///
-    /// @return the request, if it was one
+    /// @return the client's request; null if the ensemble itself created or closed the session
     @Nullable
     Operation committed(Commits.Commit commit) {
         if (commit.txn() instanceof Txn.CloseSession) {
@@ -70,15 +70,15 @@ final class SessionHistory {
         Operation write = writes.get(cxid);
         if (write == null) {
             throw new Violation(
-                    "I-AMBIGUOUS", "nobody asked for %s of session %s, xid %s: %s", commit.zxid(), id, cxid, commit);
+                    "I-AMBIGUOUS", "no client requested %s of session %s, xid %s: %s", commit.zxid(), id, cxid, commit);
         }
         Commits.Commit former = write.commit();
         if (former != null) {
-            throw new Violation("I-AMBIGUOUS", "%s was done twice, by %s and %s", write, former, commit);
+            throw new Violation("I-AMBIGUOUS", "%s was executed twice, as %s and %s", write, former, commit);
         }
         write.committed(commit);
         if (!commit.zxid().isAfter(closedBy)) {
-            // Behind the session's end nothing takes effect, and some of it may have been left out.
+            // After the session is closed, writes have no effect and some may be skipped.
             inOrder(write, commit);
         }
         isAfterWhatWasKnown(write, commit);
@@ -91,7 +91,7 @@ final class SessionHistory {
         if (write.writeNumber() != expected) {
             throw new Violation(
                     "I-FIFO",
-                    "%s became txn %s as write %s of its connection, after %s others only",
+                    "%s became txn %s as write %s of its connection, but only %s earlier writes are committed",
                     write,
                     commit.zxid(),
                     write.writeNumber() + 1,
@@ -104,21 +104,21 @@ final class SessionHistory {
         if (!commit.zxid().isAfter(write.floor())) {
             throw new Violation(
                     "I-WRITES-LIN",
-                    "%s became txn %s, but somebody had been told of %s before it was asked",
+                    "%s became txn %s, but a client had seen %s before the request was sent",
                     write,
                     commit.zxid(),
                     write.floor());
         }
     }
 
-    /// Once a write through a later connection has been taken, those that come through an earlier
-    /// one are refused. The end of the session may come from anywhere.
+    /// Once a write on a newer connection is accepted, writes on older connections must be rejected. Only
+    /// closeSession is accepted on any connection.
     private void hasNotMoved(Operation write, Commits.Commit commit) {
         int through = write.conversation().ordinal();
         if (through < movedTo && commit.succeeded() && write.request().op() != OpCode.CLOSE_SESSION) {
             throw new Violation(
                     "I-MOVED",
-                    "%s was done by txn %s although connection %s of the session is in use",
+                    "%s succeeded as txn %s although the session has moved to its connection %s",
                     write,
                     commit.zxid(),
                     movedTo);

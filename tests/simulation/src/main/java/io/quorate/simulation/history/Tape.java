@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/// Keeps what is recorded, by clients in any threads, to be judged afterwards.
+/// Stores client events for an offline check. Thread-safe.
 public final class Tape implements Recorder {
     private final List<Entry> entries = new ArrayList<>();
 
@@ -13,7 +13,7 @@ public final class Tape implements Recorder {
         entries.add(entry);
     }
 
-    /// Everything so far in the order of time; of one time in the order in which it was recorded.
+    /// All entries so far, sorted by time. Entries with the same time keep their recording order.
     public synchronized List<Entry> entries() {
         List<Entry> sorted = new ArrayList<>(entries);
         sorted.sort(Comparator.comparingLong(Entry::atNanos));

@@ -11,9 +11,9 @@ import io.quorate.simulation.reference.WatchEvent;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What the committed txns say.
+/// The expected results, derived from the committed txns.
 interface Truth {
-    /// Whether there may be sessions that no txn has begun.
+    /// Whether sessions without a createSession txn are allowed.
     boolean hasLocalSessions();
 
     List<Change> changesOf(Zxid zxid);
@@ -21,21 +21,21 @@ interface Truth {
     @Nullable
     Entry find(String path, Zxid at);
 
-    /// What persistent watches that are taken up again can be told from the znodes alone.
+    /// The events for restored persistent watches that can be derived from the watched znodes' stats alone.
     List<WatchEvent> lastSeenBy(Request.SetWatches again, Zxid at);
 
-    /// Why this cannot be the answer to a read; null if it can.
+    /// Why this reply to a read is wrong; null if it is correct.
     @Nullable
     String objectionToRead(Asking asking, ErrorCode error, Response response, Zxid at);
 
-    /// Why this txn cannot be what became of a write; null if it can.
+    /// Why this txn is wrong for the write; null if it is correct.
     @Nullable
     String objectionToTxn(Asking asking, Commits.Commit commit);
 
-    /// Why this cannot be the answer to the write that became a txn; null if it can.
+    /// Why this reply to a committed write is wrong; null if it is correct.
     @Nullable
     String objectionToAnswer(Request request, ErrorCode error, Response response, Commits.Commit commit);
 
-    /// @param asker as whom the connection was known, but for its address
+    /// @param asker the session and the connection's identities, without the `ip` identity
     record Asking(Request request, Asker asker) {}
 }

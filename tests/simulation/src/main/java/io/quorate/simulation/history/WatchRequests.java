@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The requests that leave, look for, take away or take up watches, and what has to be answered to them.
+/// Checks the requests that set, check, remove or restore watches, and tracks their effects.
 final class WatchRequests {
     private final Watching watching;
     private final Truth truth;
@@ -24,7 +24,7 @@ final class WatchRequests {
         this.truth = truth;
     }
 
-    /// Whether the answer depends on the watches alone.
+    /// Whether the reply depends only on the watches.
     boolean isAbout(Request request) {
         return request instanceof Request.WatchSelection || request instanceof Request.SetWatches;
     }
@@ -32,7 +32,7 @@ final class WatchRequests {
     @Nullable
     String objection(Request request, Reply reply) {
         ErrorCode expected = request instanceof Request.WatchSelection selection ? expected(selection) : ErrorCode.OK;
-        return reply.error() == expected ? null : "it must be answered with " + expected;
+        return reply.error() == expected ? null : "expected " + expected;
     }
 
     private ErrorCode expected(Request.WatchSelection request) {
@@ -50,7 +50,7 @@ final class WatchRequests {
         };
     }
 
-    /// No path at all is watched like an empty one.
+    /// A null path is treated as the empty path.
     private static String named(@Nullable String path) {
         return path == null ? "" : path;
     }
@@ -65,9 +65,9 @@ final class WatchRequests {
         };
     }
 
-    // ---- what they change
+    // ---- changes to the watches
 
-    /// What the server registered or forgot when it gave this answer.
+    /// Adds or removes the watches that the server added or removed when it sent this reply.
     void leaveWatch(Request request, Reply reply) {
         boolean ok = reply.error() == ErrorCode.OK;
         switch (request) {
@@ -77,7 +77,7 @@ final class WatchRequests {
                     case EXISTS -> add(path, Watching.DATA, ok || reply.error() == ErrorCode.NO_NODE);
                     case GET_DATA -> add(path, Watching.DATA, ok);
                     case GET_CHILDREN, GET_CHILDREN2 -> add(path, Watching.CHILD, ok);
-                    default -> throw new IllegalArgumentException("leaves no watch: " + request);
+                    default -> throw new IllegalArgumentException("this request sets no watch: " + request);
                 }
             }
             case Request.FilteredList list
@@ -89,13 +89,13 @@ final class WatchRequests {
                     case ADD_WATCH -> watching.add(path, selector == 0 ? Watching.PERSISTENT : Watching.RECURSIVE);
                     case REMOVE_WATCHES -> watching.remove(path, modeOf(selector));
                     default -> {
-                        // Looked for only.
+                        // checkWatches changes nothing.
                     }
                 }
             }
             case Request.SetWatches again when ok -> takeUp(again, reply.zxid());
             default -> {
-                // Has nothing to do with watches.
+                // Not a watch request.
             }
         }
     }
@@ -119,7 +119,7 @@ final class WatchRequests {
         watching.takeUpPersistent(again);
     }
 
-    // ---- what was missed
+    // ---- missed events
 
     private enum Missable {
         DATA,
@@ -127,8 +127,9 @@ final class WatchRequests {
         CHILD
     }
 
-    /// What may be told before the answer, one of these: first what one-shot watches have missed, then what persistent
-    /// watches have, either event for event or, by a server that does not know so far back, what can still be seen.
+    /// The two allowed event lists before the reply to setWatches. Both start with the events of one-shot
+    /// watches. Persistent watches then get either every missed event or, if the server's history is too short,
+    /// the events that the znodes' stats imply.
     List<List<Notification>> catchUps(Request.SetWatches again, Zxid at, Predicate<List<Acl>> mayRead) {
         List<Notification> oneShot = oneShot(again, at, mayRead);
         return List.of(
@@ -168,7 +169,7 @@ final class WatchRequests {
         }
     }
 
-    /// What happened to a watched znode since then; null if nothing did.
+    /// The event that a one-shot watch missed since the client's last zxid; null if there is none.
     private @Nullable EventType missed(Missable kind, String path, Request.SetWatches again, Zxid at) {
         Entry znode = truth.find(path, at);
         long since = again.relativeZxid();

@@ -6,18 +6,18 @@ import io.quorate.model.ZnodePath;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.ServerMessage.Notification;
-import io.quorate.simulation.Violation;
 import io.quorate.simulation.reference.Change;
+import io.quorate.simulation.report.Violation;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/// The watches that one connection holds, and what it must be told because of them.
+/// The watches of one connection, and the events that the connection must receive.
 ///
-/// It goes through the same txns as the server, one state after the other. So it knows at each answer what must have
-/// been said before, and of each notification whether it is the next one.
+/// It processes the same txns as the server, in order. So it knows which events must precede each reply, and
+/// which event comes next.
 final class Watching {
     static final int DATA = 1;
     static final int CHILD = 1 << 1;
@@ -27,7 +27,7 @@ final class Watching {
     private static final int IN_DATA_TABLE = DATA | PERSISTENT | RECURSIVE;
     private static final int IN_CHILD_TABLE = CHILD | PERSISTENT;
 
-    /// @param acl who may hear of it
+    /// @param acl the ACL that decides whether a client may receive the event
     private record Due(EventType type, String path, Zxid zxid, List<Acl> acl) {
         boolean is(Notification notification) {
             return type == notification.type() && path.equals(notification.path()) && zxid.equals(notification.zxid());
@@ -37,7 +37,7 @@ final class Watching {
     private final Conversation conversation;
     private final Commits commits;
 
-    // Only ever asked by key: its order would be nobody's.
+    // Never iterated, so hash order cannot affect a run.
     private final Map<String, Integer> modes = new HashMap<>();
     private final ArrayDeque<Due> due = new ArrayDeque<>();
     private int recursive;
@@ -76,9 +76,9 @@ final class Watching {
         recursive += Integer.signum(after & RECURSIVE) - Integer.signum((before == null ? 0 : before) & RECURSIVE);
     }
 
-    // ---- what must be told
+    // ---- expected events
 
-    /// The server has applied everything up to `zxid`.
+    /// Queues the events of all txns up to `zxid`.
     void advance(Zxid zxid) {
         int end = commits.countUpTo(zxid);
         if (modes.isEmpty()) {
@@ -101,7 +101,7 @@ final class Watching {
                 childrenChanged(change, zxid);
             }
             case DELETED -> {
-                // Whoever watches both data and children hears of it once.
+                // A connection with both a data watch and a child watch gets one event.
                 fire(EventType.DELETED, path, zxid, change.acl(), isDataWatched(path) || has(path, IN_CHILD_TABLE));
                 remove(path, DATA | CHILD);
                 childrenChanged(change, zxid);
@@ -110,7 +110,8 @@ final class Watching {
                 fire(EventType.DATA_CHANGED, path, zxid, change.acl(), isDataWatched(path));
                 remove(path, DATA);
             }
-            case CHILDREN_CHANGED -> throw new IllegalArgumentException("no change of its own: " + change);
+            case CHILDREN_CHANGED ->
+                throw new IllegalArgumentException("CHILDREN_CHANGED is derived, not a change: " + change);
         }
     }
 
@@ -140,7 +141,7 @@ final class Watching {
         }
     }
 
-    /// What the persistent watches that are taken up again would have been told meanwhile, had they been here.
+    /// The events that the restored persistent watches missed while the client was disconnected.
     List<Notification> missed(Request.SetWatches again, Zxid at, Predicate<List<Acl>> mayRead) {
         Watching there = new Watching(conversation, commits);
         there.reached = commits.countUpTo(new Zxid(again.relativeZxid()));
@@ -152,10 +153,10 @@ final class Watching {
                 .toList();
     }
 
-    /// The client has been told something of a txn.
+    /// Checks a watch event that the client received.
     ///
-    /// @param maybe whether somebody whom an ACL names might have been allowed to hear of it
-    /// @param surely whether he certainly was
+    /// @param maybe whether the client may have had READ permission under an ACL
+    /// @param surely whether the client certainly had READ permission under an ACL
     void told(Notification notification, Predicate<List<Acl>> maybe, Predicate<List<Acl>> surely) {
         advance(notification.zxid());
         while (!due.isEmpty() && !due.getFirst().is(notification)) {
@@ -163,28 +164,28 @@ final class Watching {
         }
         Due next = due.poll();
         if (next == null) {
-            throw new Violation(
-                    "I-WATCH", "%s was told %s, for which it had no watch left", conversation, notification);
+            throw new Violation("I-WATCH", "%s received %s without a matching watch", conversation, notification);
         }
         if (!maybe.test(next.acl())) {
             throw new Violation(
-                    "I-WATCH", "%s was told %s, but may not read what has %s", conversation, notification, next.acl());
+                    "I-WATCH", "%s received %s without READ permission in %s", conversation, notification, next.acl());
         }
     }
 
-    /// Everything that was due has been told, as an answer that shows a later state is here.
+    /// Called for a reply: all events up to its zxid must have arrived.
     void settle(Predicate<List<Acl>> surely, Object told) {
         while (!due.isEmpty()) {
             require(due.removeFirst(), surely, told);
         }
     }
 
-    /// Whoever may not read a znode does not hear of it, and has used up the watch.
+    /// An event may be missing only if the client may have lacked READ permission. The watch is consumed
+    /// anyway.
     private void require(Due missing, Predicate<List<Acl>> surely, Object told) {
         if (surely.test(missing.acl())) {
             throw new Violation(
                     "I-WATCH",
-                    "%s was told %s without having been told %s of %s in txn %s",
+                    "%s received %s, but missed the event %s for %s in txn %s",
                     conversation,
                     told,
                     missing.type(),

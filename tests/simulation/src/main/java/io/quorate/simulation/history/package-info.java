@@ -1,8 +1,7 @@
-/// What clients asked and were told, and whether one history of the service explains it all.
+/// Records the clients' requests and replies, and checks that one committed history explains all of them.
 ///
-/// Relies on {@code reference}; knows nothing of the simulated world, so that histories of real servers
-/// are judged alike. What a newcomer gets wrong: an operation whose answer was lost may have happened,
-/// once, or not at all.
+/// Depends on {@code reference} but not on the simulated world, so it also checks histories of real servers. An
+/// operation whose reply was lost may have taken effect once or not at all.
 @NullMarked
 package io.quorate.simulation.history;
 

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Something that happens `atMillis` after the beginning of a run.
+/// An action that is performed `atMillis` after the start of a run.
 public record Action(long atMillis, Deed deed, List<Long> arguments) {
     public Action {
         if (!deed.takes(arguments.size())) {
@@ -26,11 +26,11 @@ public record Action(long atMillis, Deed deed, List<Long> arguments) {
         return Math.toIntExact(arguments.get(index));
     }
 
-    /// @throws IllegalArgumentException if it is not `millis word number...`
+    /// @throws IllegalArgumentException if the line is not of the form `millis action number...`
     static Action parse(String line) {
         String[] words = line.strip().split("\\s+");
         if (words.length < 2) {
-            throw new IllegalArgumentException("'" + line + "' is no action, expected 'millis deed arguments'");
+            throw new IllegalArgumentException("'" + line + "' is not an action, expected 'millis action arguments'");
         }
         List<Long> arguments = Arrays.stream(words).skip(2).map(Long::parseLong).toList();
         return new Action(Long.parseLong(words[0]), Deed.of(words[1]), arguments);

@@ -3,22 +3,21 @@ package io.quorate.simulation.plan;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
-/// What can happen at a time of a plan. Arguments are numbers: servers and clients by their number,
-/// times in milliseconds. Server 0 is whoever leads at that time; to start or repair it means
-/// everybody.
+/// The types of action in a plan. All arguments are numbers: server ids, client numbers, or milliseconds.
+/// Server 0 means the current leader, except for `start` and `repair-disk`, where it means all servers.
 public enum Deed {
     START("start", "server"),
     KILL("kill", "server"),
     POWER("power", "server"),
-    /// Of a server that is down: counted from its next start.
+    /// A power failure during the n-th disk operation. For a stopped server, counted from its next start.
     POWER_INSIDE("power-inside", "server operation"),
-    /// The same, and the machine goes on.
+    /// Like `power-inside`, but only the process is killed.
     KILL_INSIDE("kill-inside", "server operation"),
-    /// The point is the number of a {@link io.quorate.simulation.world.CrashPoint}; moment: 0 right
-    /// before it, 1 right after it, above that the power fails inside a disk operation, the first one
-    /// after it being 2.
+    /// `point` is the number of a {@link io.quorate.simulation.world.CrashPoint}. `moment` is 0 for right
+    /// before it and 1 for right after it. 2 or more is a power failure during a later disk operation, where 2
+    /// is the first.
     CRASH_AT("crash-at", "server point moment"),
-    /// At such a point nothing gets from the server to the others any more, or back.
+    /// Isolates the server from the others when it reaches the crash point.
     CUT_OFF_AT("cut-off-at", "server point"),
     POWER_ALL("power-all", ""),
     FREEZE("freeze", "server millis"),
@@ -37,23 +36,23 @@ public enum Deed {
     REPAIR_DISK("repair-disk", "server"),
     FLIP("flip", "server"),
     WIPE("wipe", "server"),
-    /// If the server would not start from it.
+    /// Applies only if the server has refused to start from its disk.
     REPLACE_DISK("replace-disk", "server"),
-    /// A machine that stood by becomes a server; it knows the others.
+    /// Installs and starts a server on a spare machine.
     INSTALL("install", "server"),
     ADD_OBSERVER("add-observer", "server"),
     ADD_VOTER("add-voter", "server"),
     REMOVE("remove", "server"),
-    /// To another address.
+    /// Gives the server a new address.
     MOVE("move", "server"),
-    /// Other ports where they are, for all of these at once.
+    /// Gives these servers new ports, in one reconfiguration.
     PORTS("ports", "server..."),
-    /// The whole list, with 100 added to those who observe; in how many groups the others vote, 0
-    /// for plain majorities.
+    /// Replaces the member list. Add 100 to the id of an observer. `groups` is the number of voting groups, or
+    /// 0 for a simple majority.
     MEMBERS("members", "groups server..."),
     PURGE("purge", "server snapshots"),
     OPERATE("operate", "client choice"),
-    /// A client asks for the newest state.
+    /// The client sends a sync and a read.
     SYNC("sync", "client");
 
     private final String word;
@@ -64,12 +63,12 @@ public enum Deed {
         this.arguments = arguments;
     }
 
-    /// As it is written in a plan.
+    /// The keyword in the text form of a plan.
     public String word() {
         return word;
     }
 
-    /// Whether it can do with so many arguments.
+    /// Whether the action accepts this number of arguments.
     boolean takes(int count) {
         int named = arguments.isEmpty() ? 0 : arguments.split(" ").length;
         return arguments.endsWith("...") ? count >= named : count == named;
@@ -79,12 +78,12 @@ public enum Deed {
         return (word + " " + arguments).strip();
     }
 
-    /// @throws IllegalArgumentException if there is no such deed
+    /// @throws IllegalArgumentException if the keyword is unknown
     static Deed of(String word) {
         return Arrays.stream(values())
                 .filter(deed -> deed.word.equals(word))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("'" + word + "' is no deed, expected one of "
+                .orElseThrow(() -> new IllegalArgumentException("'" + word + "' is not an action, expected one of "
                         + Arrays.stream(values()).map(Deed::word).collect(Collectors.joining(", "))));
     }
 }

@@ -1,16 +1,16 @@
 package io.quorate.simulation.plan;
 
-/// What happens to disks, and to what is on them.
+/// Adds disk faults to a plan.
 final class DiskFaults {
-    /// What a start takes, about.
+    /// The approximate duration of a server start.
     private static final long BOOT_MILLIS = 1500;
 
-    /// So many times slower that no flush ends before the disk is repaired.
+    /// A slowdown factor with which no flush completes before the disk is repaired.
     private static final int HANGING = 1_000_000;
 
     private DiskFaults() {}
 
-    /// A third of them hang.
+    /// A third of the slow disks stall completely.
     static void slowDisk(Draft draft, long at) {
         int server = draft.anyone();
         int times = 3 + draft.random().nextInt(100);
@@ -42,8 +42,8 @@ final class DiskFaults {
         damage(draft, at, Deed.WIPE);
     }
 
-    /// A start that is refused is answered with an empty disk; one that is not is followed by a
-    /// purge, before which whatever is damaged had better not count.
+    /// If the server refuses to start, it gets an empty disk. If it starts, a purge follows, which must not
+    /// count a damaged snapshot as retained.
     private static void damage(Draft draft, long at, Deed deed) {
         int server = draft.someServer();
         draft.add(at, Deed.POWER, server);

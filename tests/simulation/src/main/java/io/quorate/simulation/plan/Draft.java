@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// A plan that is being drawn.
+/// A plan under construction.
 final class Draft {
     private final RandomGenerator random;
     private final Setting setting;
@@ -33,7 +33,7 @@ final class Draft {
         return clients;
     }
 
-    /// How long it takes.
+    /// The duration of the storm.
     long millis() {
         return millis;
     }
@@ -42,14 +42,14 @@ final class Draft {
         actions.add(Action.at(atMillis, deed, arguments));
     }
 
-    /// All that was added, by time.
+    /// All actions, sorted by time.
     List<Action> actions() {
         return actions.stream()
                 .sorted(Comparator.comparingLong(Action::atMillis))
                 .toList();
     }
 
-    /// A server, or 0 for whoever leads at that time.
+    /// A random server id, or 0 for the current leader.
     int anyone() {
         return random.nextInt(5) == 0 ? 0 : someServer();
     }
@@ -68,12 +68,12 @@ final class Draft {
         return 1 + random.nextInt(clients);
     }
 
-    /// Up to so many ticks.
+    /// A random duration of up to `ticks` ticks.
     long millis(int ticks) {
         return random.nextLong((long) ticks * setting.tickMillis());
     }
 
-    /// How long something stays as it is: mostly for a few ticks, at times for very long.
+    /// A random duration for a fault: usually a few ticks, sometimes much longer.
     long aWhile() {
         return random.nextInt(4) == 0 ? millis(80) : millis(8);
     }

@@ -2,7 +2,7 @@ package io.quorate.simulation.plan;
 
 import io.quorate.simulation.world.CrashPoint;
 
-/// What happens to servers and their machines.
+/// Adds process, power and clock faults to a plan.
 final class MachineFaults {
     private MachineFaults() {}
 
@@ -30,7 +30,7 @@ final class MachineFaults {
         draft.add(back + 1, Deed.START, server);
     }
 
-    /// Inside what a start does, or the election and the synchronisation after it.
+    /// A power failure during startup, or during the following election or synchronization.
     static void powerInsideStart(Draft draft, long at) {
         int server = draft.anyone();
         draft.add(at, draft.random().nextBoolean() ? Deed.KILL : Deed.POWER, server);
@@ -42,8 +42,8 @@ final class MachineFaults {
         draft.add(back + 1, Deed.START, server);
     }
 
-    /// What was written and not synced is still there when the next process starts; then the power may
-    /// fail.
+    /// A kill during a disk operation: the next process still sees the unsynced data. A power failure may
+    /// follow.
     static void killInside(Draft draft, long at) {
         int server = draft.anyone();
         draft.add(
@@ -61,7 +61,7 @@ final class MachineFaults {
         }
     }
 
-    /// The point may come much later; until the server is back it is tried several times.
+    /// The server may reach the crash point much later, so several restarts are scheduled.
     static void crashAt(Draft draft, long at) {
         int server = draft.anyone();
         crashAt(draft, at, server, draft.random().nextInt(CrashPoint.COUNT));
@@ -72,7 +72,7 @@ final class MachineFaults {
         }
     }
 
-    /// In half of all cases inside one of the next operations on its disk.
+    /// Half of the crashes happen during one of the disk operations that follow the point.
     static void crashAt(Draft draft, long at, int server, int point) {
         draft.add(
                 at,
@@ -95,7 +95,7 @@ final class MachineFaults {
         draft.add(at, Deed.FREEZE, draft.anyone(), draft.aWhile());
     }
 
-    /// Clocks that are wrong, and people who set them, at times before they start the server again.
+    /// Clock drift, a clock jump, or a backward jump followed by a restart.
     static void clocks(Draft draft, long at) {
         int server = draft.someServer();
         switch (draft.random().nextInt(3)) {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
 
-/// What operators do to the ensemble, and what goes wrong meanwhile.
+/// Adds reconfigurations, and faults during them, to a plan.
 final class MembershipChanges {
     private static final int MOST_VOTERS = 5;
     private static final long OBSERVED = 100;
@@ -29,7 +29,7 @@ final class MembershipChanges {
 
     private MembershipChanges() {}
 
-    /// A machine that stood by joins, perhaps only to observe at first.
+    /// A spare machine joins, sometimes as an observer first.
     static void join(Draft draft, long at) {
         Membership membership = draft.setting().membership();
         if (membership.spares() == 0) {
@@ -47,7 +47,7 @@ final class MembershipChanges {
         draft.add(later, Deed.ADD_VOTER, server);
     }
 
-    /// Mostly the server goes on for a while; at times it is to come back.
+    /// A server is removed. It usually keeps running for a while, and is sometimes added again.
     static void leave(Draft draft, long at) {
         int server = draft.random().nextInt(3) == 0 ? 0 : draft.someServer();
         draft.add(at, Deed.REMOVE, server);
@@ -69,8 +69,8 @@ final class MembershipChanges {
         }
     }
 
-    /// A server moves: first the others are told, then it is started again. Its files learn of it
-    /// before, or do not.
+    /// A server gets a new address: first the reconfiguration, then a restart. The server may restart before it
+    /// has saved the new configuration.
     static void move(Draft draft, long at) {
         if (draft.random().nextBoolean()) {
             changePorts(draft, at);
@@ -83,7 +83,7 @@ final class MembershipChanges {
         draft.add(restart + draft.millis(3), Deed.START, server);
     }
 
-    /// All servers get other ports, or some; one of them may miss it.
+    /// Some or all servers get new ports. One server may be down and miss the change.
     private static void changePorts(Draft draft, long at) {
         RandomGenerator random = draft.random();
         int servers = draft.setting().servers();
@@ -98,7 +98,7 @@ final class MembershipChanges {
         draft.add(at + 1, Deed.PORTS, some.length == 0 ? new long[] {0} : some);
     }
 
-    /// A whole new list, with others than before.
+    /// Replaces the whole member list.
     static void replace(Draft draft, long at) {
         RandomGenerator random = draft.random();
         int machines = draft.setting().machines();
@@ -118,7 +118,7 @@ final class MembershipChanges {
                 list.stream().mapToLong(Long::longValue).toArray());
     }
 
-    /// Somebody ends while the configuration changes.
+    /// A server crashes during a reconfiguration.
     static void interrupted(Draft draft, long at) {
         RandomGenerator random = draft.random();
         int server = random.nextInt(2) == 0 ? 0 : draft.someServer();
@@ -132,7 +132,7 @@ final class MembershipChanges {
         }
     }
 
-    /// The leader proposes a change, and nobody else hears of it, or some do.
+    /// The leader proposes a reconfiguration that reaches few servers or none.
     static void orphaned(Draft draft, long at) {
         if (draft.random().nextBoolean()) {
             draft.add(at, Deed.PARTITION, 0, draft.someServer());
@@ -152,7 +152,7 @@ final class MembershipChanges {
         draft.add(end + draft.aWhile(), Deed.START, 0);
     }
 
-    /// Who has only observed so far gets a vote.
+    /// An observer becomes a voter.
     private static void promote(Draft draft, long at) {
         int observers = draft.setting().membership().observers();
         int server = observers == 0
@@ -161,7 +161,7 @@ final class MembershipChanges {
         draft.add(at, Deed.ADD_VOTER, server);
     }
 
-    /// A server hears of a change only when it is back, and ends before it has taken it in.
+    /// A server misses a reconfiguration, and crashes again while it catches up.
     static void missed(Draft draft, long at) {
         int server = draft.someServer();
         draft.add(at, Deed.KILL, server);
@@ -178,8 +178,8 @@ final class MembershipChanges {
         }
     }
 
-    /// Some disks are slow when the ensemble changes, and the power fails everywhere: who is about
-    /// to join or to leave may hold more than those who decide.
+    /// Some disks are slow during a reconfiguration, then all servers lose power. A joining or leaving server
+    /// may then have more txns than the voters.
     static void halfWritten(Draft draft, long at) {
         RandomGenerator random = draft.random();
         int machines = draft.setting().machines();
@@ -197,8 +197,8 @@ final class MembershipChanges {
         MachineFaults.powerAll(draft, at + millis);
     }
 
-    /// One server decides alone, and its disk is slow. It ends while another one gets a vote, or
-    /// its place: that one may hold more.
+    /// The only voter has a slow disk, and crashes while another server is added or replaces it. The other
+    /// server may then have more txns.
     static void fromOne(Draft draft, long at) {
         RandomGenerator random = draft.random();
         int only = draft.someServer();
@@ -229,7 +229,7 @@ final class MembershipChanges {
         }
     }
 
-    /// One change after the other.
+    /// Several reconfigurations in quick succession.
     static void burst(Draft draft, long at) {
         long time = at;
         for (int i = 2 + draft.random().nextInt(5); i > 0; i--) {
@@ -238,7 +238,7 @@ final class MembershipChanges {
         }
     }
 
-    /// Those who observe are far away, and the way there is cut.
+    /// The observers are partitioned from the voters.
     static void farAway(Draft draft, long at) {
         Membership membership = draft.setting().membership();
         if (membership.observers() == 0) {

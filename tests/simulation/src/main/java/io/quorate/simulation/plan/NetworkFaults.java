@@ -1,6 +1,6 @@
 package io.quorate.simulation.plan;
 
-/// What happens to the ways between servers, and to those of clients.
+/// Adds network faults to a plan, between servers and between clients and servers.
 final class NetworkFaults {
     private NetworkFaults() {}
 

@@ -3,13 +3,12 @@ package io.quorate.simulation.plan;
 import io.quorate.simulation.world.Setting;
 import java.util.List;
 
-/// All that a run depends on.
+/// The complete input of a run.
 ///
-/// @param seed where everything comes from that the plan leaves to chance: delays, what a crash leaves
-/// of a disk
-/// @param clients how many use the service
-/// @param calmAtMillis when all faults end, and everything is put right
-/// @param actions in the order of time
+/// @param seed the seed for all remaining randomness, such as delays and the data lost in a crash
+/// @param clients the number of clients
+/// @param calmAtMillis when all faults end and the quiet period begins
+/// @param actions sorted by time
 public record Plan(long seed, Setting setting, int clients, long calmAtMillis, List<Action> actions) {
     public Plan {
         actions = List.copyOf(actions);

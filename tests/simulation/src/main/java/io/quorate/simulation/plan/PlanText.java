@@ -12,7 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// A plan as text: `key number` lines, an empty line, then one action a line. `#` begins a comment.
+/// The text form of a plan: `key number` lines, an empty line, then one action per line. `#` starts a comment.
 public final class PlanText {
     private PlanText() {}
 
@@ -66,7 +66,7 @@ public final class PlanText {
         return settings;
     }
 
-    /// @throws IllegalArgumentException if a line cannot be understood, naming it
+    /// @throws IllegalArgumentException if a line is invalid; the message quotes the line
     public static Plan read(String text) {
         Map<String, Long> settings = new LinkedHashMap<>();
         List<Action> actions = new ArrayList<>();
@@ -82,7 +82,7 @@ public final class PlanText {
                             Long.parseLong(content.substring(blank + 1).strip()));
                 }
             } catch (IllegalArgumentException e) {
-                throw new IllegalArgumentException("cannot understand '" + line + "': " + e.getMessage(), e);
+                throw new IllegalArgumentException("invalid line '" + line + "': " + e.getMessage(), e);
             }
         }
         return plan(settings, actions);
@@ -133,7 +133,7 @@ public final class PlanText {
                 take(settings, "calmAtMillis"),
                 actions);
         if (!settings.isEmpty()) {
-            throw new IllegalArgumentException("a plan has no " + settings.keySet());
+            throw new IllegalArgumentException("the plan has unknown keys: " + settings.keySet());
         }
         return plan;
     }
@@ -148,7 +148,7 @@ public final class PlanText {
     private static long get(Map<String, Long> settings, String key) {
         Long value = settings.get(key);
         if (value == null) {
-            throw new IllegalArgumentException("the plan does not say " + key);
+            throw new IllegalArgumentException("the plan lacks the key " + key);
         }
         return value;
     }

@@ -3,9 +3,9 @@ package io.quorate.simulation.plan;
 import io.quorate.simulation.world.CrashPoint;
 import java.util.List;
 
-/// Several things in a row that do harm only together.
+/// Adds sequences of faults to a plan that are harmful only in combination.
 final class Schedules {
-    /// What an election takes, about.
+    /// The approximate duration of an election.
     private static final long ELECTION_MILLIS = 250;
 
     private static final List<CrashPoint> CUT =
@@ -13,7 +13,7 @@ final class Schedules {
 
     private Schedules() {}
 
-    /// A server never gets beyond a certain point, while another one is away.
+    /// A server crashes repeatedly at the same point while another server is down.
     static void crashLoop(Draft draft, long at) {
         int server = draft.anyone();
         int point = draft.random().nextInt(CrashPoint.COUNT);
@@ -30,8 +30,8 @@ final class Schedules {
         draft.add(time + draft.millis(8), Deed.START, server);
     }
 
-    /// A server is away while the others go on and forget what it needs. Its return is disturbed, or
-    /// everybody's turn to lead may come.
+    /// A server is down while the others restart and lose their cached txns. Then either its synchronization is
+    /// disturbed, or a rolling restart gives every server a chance to lead.
     static void leftBehind(Draft draft, long at) {
         int server = draft.someServer();
         draft.add(at, Deed.KILL, server);
@@ -51,7 +51,8 @@ final class Schedules {
         }
     }
 
-    /// Its disk is slow, and before it has what the leader sends it loses the leader again.
+    /// The server's disk is slow, and the server loses the leader again before it has stored the synchronized
+    /// data.
     private static void disturbReturn(Draft draft, long at, int server) {
         draft.add(at, Deed.SLOW_DISK, server, 50 + draft.random().nextInt(300));
         long time = at + 1;
@@ -67,9 +68,9 @@ final class Schedules {
         draft.add(time + draft.aWhile(), Deed.REPAIR_DISK, server);
     }
 
-    /// The others notice at once that they have lost a server; it goes on as if nothing had happened.
-    /// One client changes things with the help of the others, and all look whether they can see it: as
-    /// soon as there can be another leader, or until the server must have given up.
+    /// The others notice at once that they have lost a server, but that server does not notice. One client
+    /// writes, and random clients sync and read. The requests are sent either right after a new leader can
+    /// exist, or spread over `syncLimit`.
     static void deposed(Draft draft, long at) {
         int server = draft.random().nextBoolean() ? 0 : draft.someServer();
         for (int other = 1; other <= draft.setting().machines(); other++) {
@@ -95,8 +96,8 @@ final class Schedules {
                 : draft.millis(draft.setting().syncLimitTicks());
     }
 
-    /// A server has to itself what its clients ask for, and goes. When it is back the others have not
-    /// done anything, or have gone on with something else.
+    /// An isolated server receives client requests and then crashes, so a leader is left with uncommitted txns.
+    /// The others may or may not commit new txns before it restarts.
     static void orphans(Draft draft, long at) {
         int server = draft.random().nextBoolean() ? 0 : draft.someServer();
         draft.add(at, Deed.PARTITION, server);
@@ -128,7 +129,7 @@ final class Schedules {
         crashInCut(draft, back);
     }
 
-    /// Whoever is told to cut its log, now or later, does not get through with it.
+    /// Arms every server to crash at a step of its next truncation.
     private static void crashInCut(Draft draft, long at) {
         int point = CUT.get(draft.random().nextInt(CUT.size())).number();
         for (int server = 1; server <= draft.setting().machines(); server++) {
@@ -145,7 +146,7 @@ final class Schedules {
         }
     }
 
-    /// One after the other is alone.
+    /// Isolates random servers, one after the other.
     static void isolateOneByOne(Draft draft, long at) {
         long time = at;
         for (int i = 0; i < draft.setting().machines(); i++) {
@@ -156,8 +157,8 @@ final class Schedules {
         }
     }
 
-    /// The leader is alone with its clients until another has been elected; then it returns, perhaps
-    /// without its process.
+    /// The leader is isolated with its clients until another leader is elected. Then the partition heals; the
+    /// old leader may have been killed meanwhile.
     static void deposeLeader(Draft draft, long at) {
         int syncLimitMillis = draft.setting().syncLimitTicks() * draft.setting().tickMillis();
         draft.add(at, Deed.PARTITION, 0);
@@ -169,8 +170,8 @@ final class Schedules {
         draft.add(healed + draft.millis(3), Deed.START, 0);
     }
 
-    /// Who is elected whenever it can be promises one epoch after the other to nobody but itself. The
-    /// others get on without it, in an epoch before the last of these; then it returns.
+    /// The server with the highest id is elected repeatedly, and crashes each time after it has accepted a new
+    /// epoch alone. The others continue in a lower epoch; then the server returns.
     static void lonePromises(Draft draft, long at) {
         int highest = draft.setting().machines();
         int away = (highest - 1) / 2;

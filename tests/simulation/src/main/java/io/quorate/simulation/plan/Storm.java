@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/// Draws a plan from a seed. Each storm has only some of the faults, and those often: what many kinds
-/// in a row would hide, few bring to light.
+/// Generates a random plan from a seed. Each storm uses only a few kinds of fault, but often, because many
+/// kinds together would mask each other's effects.
 public final class Storm {
-    /// A fault and what ends it.
+    /// Adds a fault and its repair to a plan.
     private interface Fault {
         void strike(Draft draft, long atMillis);
     }
@@ -72,10 +72,10 @@ public final class Storm {
             MembershipChanges::burst,
             MembershipChanges::farAway);
 
-    /// What an ensemble holds after a while where clients write large znodes.
+    /// The typical size of the state when clients write large znodes.
     private static final long LARGE_STATE_BYTES = 160_000;
 
-    /// Small messages must get through in time.
+    /// The minimum bandwidth, so that small messages still arrive in time.
     private static final long LEAST_BYTES_PER_SECOND = 8_000;
 
     private Storm() {}
@@ -98,7 +98,7 @@ public final class Storm {
         return new Plan(seed, mixed, plan.clients(), plan.calmAtMillis(), plan.actions());
     }
 
-    /// One or two: more would hide one another.
+    /// One or two bugs; more would mask each other.
     private static Set<Misdeed> misdeeds(RandomGenerator random) {
         Misdeed[] all = Misdeed.values();
         Set<Misdeed> some = EnumSet.of(all[random.nextInt(all.length)]);
@@ -126,7 +126,7 @@ public final class Storm {
         return new Plan(seed, draft.setting(), draft.clients(), draft.millis(), draft.actions());
     }
 
-    /// A whole state needs a few times as long as `initLimit`, or a part of it.
+    /// Chooses the bandwidth so that a snapshot takes between half of `initLimit` and ten times `initLimit`.
     private static Setting narrowed(Setting setting, RandomGenerator random) {
         int initLimitTicks = pick(random, 2, 3, 5, 10);
         long initLimitMillis = (long) initLimitTicks * setting.tickMillis();
@@ -140,13 +140,12 @@ public final class Storm {
         boolean linearizableReads = chance.stream("reads").nextInt(4) == 0;
         int watchHistoryBytes = pick(chance.stream("watches"), 300, 5000, 1 << 20);
         boolean readOnlyMode = chance.stream("read-only").nextInt(3) == 0;
-        // Whoever is alone has nobody to keep a session from.
+        // Local sessions make no sense with a single server.
         NewSessions newSessions = servers == 1 ? NewSessions.GLOBAL : newSessions(chance);
         return new ServiceSettings(true, linearizableReads, watchHistoryBytes, newSessions, readOnlyMode);
     }
 
-    /// A quarter of the storms are over ensembles that change, some others over such with observers, groups and
-    /// weights.
+    /// A quarter of the storms have reconfigurations. Some of the others have observers or weighted groups.
     private static Membership membership(RandomGenerator random, int servers, boolean operators) {
         boolean reconfigurable = random.nextInt(4) == 0 || operators;
         boolean grouped = random.nextInt(4) == 0;
@@ -185,7 +184,7 @@ public final class Storm {
                 false);
         int latencyMicros = pick(random, 50, 300, 300, 2000, 30_000);
         int flushMicros = pick(random, 100, 2000, 2000, 10_000, 100_000);
-        // A session must not be over before its first answer can be there.
+        // With a slow network or disk, use long ticks so that a session does not expire before its first reply.
         boolean quick = latencyMicros + flushMicros < 10_000;
         return new Setting(
                 servers,
@@ -226,7 +225,7 @@ public final class Storm {
         operations(draft, climate.busy());
     }
 
-    /// Some clients are busy all the time, some in bursts.
+    /// Schedules client operations at random times, some of them in bursts.
     private static void operations(Draft draft, int busy) {
         RandomGenerator random = draft.random();
         int count = busy * (50 + random.nextInt(800));

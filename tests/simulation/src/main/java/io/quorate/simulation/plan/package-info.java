@@ -1,7 +1,6 @@
-/// What happens in a run, and when: settings and actions, drawn from a seed or read from a text.
+/// Plans: the settings and timed actions of a run, generated from a seed or parsed from text.
 ///
-/// What a newcomer gets wrong: a plan holds all that a run depends on, so that a run can be made
-/// shorter by leaving actions out.
+/// A plan is the complete input of a run. That allows shortening a failing run by removing actions.
 @NullMarked
 package io.quorate.simulation.plan;
 

@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// IP addresses and networks (`address/bits`) as text, by way of strings of zeros and ones.
+/// Matches IP addresses against networks (`address/bits`) by converting both to strings of binary digits.
 final class Addresses {
     private static final Pattern NETWORK = Pattern.compile("([^/]*)(?:/([0-9]{1,3}))?");
     private static final Pattern IPV4 = Pattern.compile("([0-9]{1,3})\\.([0-9]{1,3})\\.([0-9]{1,3})\\.([0-9]{1,3})");

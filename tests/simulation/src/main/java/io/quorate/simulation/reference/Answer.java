@@ -3,11 +3,11 @@ package io.quorate.simulation.reference;
 import io.quorate.model.ErrorCode;
 import io.quorate.protocol.client.Response;
 
-/// What a client must hear.
+/// The expected reply.
 ///
 /// @param response empty if `error` is not OK
-/// @param local whether servers keep the body each for itself, so that nobody can say what it must be:
-///     usage under quotas, and the znode of the configuration
+/// @param local whether each server computes the body locally, so that it cannot be checked; true for quota
+///     usage and `/zookeeper/config`
 public record Answer(ErrorCode error, Response response, boolean local) {
     static Answer of(Response response) {
         return new Answer(ErrorCode.OK, response, false);
@@ -17,7 +17,7 @@ public record Answer(ErrorCode error, Response response, boolean local) {
         return new Answer(error, new Response.Empty(), false);
     }
 
-    /// Whether a client that hears this hears the right thing. Lists of names are in no order.
+    /// Whether the actual reply matches. The order of names is ignored.
     public boolean permits(ErrorCode heard, Response body) {
         return error == heard && (local || error != ErrorCode.OK || Sameness.of(response, body));
     }

@@ -11,8 +11,8 @@ import io.quorate.protocol.txn.TxnHeader;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What the client of a write hears when its txn has been applied. Each operation of a multi shows the
-/// znode as that operation left it, whatever the later ones did to it.
+/// Computes the reply to a write from its txn. Each result of a multi shows the znode as that operation left
+/// it, regardless of later operations.
 final class Answers {
     private final Draft draft;
     private final Application application;
@@ -22,13 +22,13 @@ final class Answers {
         this.application = new Application(draft, header);
     }
 
-    /// @param request what the txn was made of
+    /// @param request the request that created the txn
     Answer to(Request request, Txn txn) {
         if (request.op().isExtension() && !(txn instanceof Txn.Failed)) {
             return Answer.of(extension(request, txn instanceof Txn.Multi(List<Txn> parts) ? parts : List.of(txn)));
         }
         if (request instanceof Request.Reconfig && txn instanceof Txn.SetData) {
-            // Each server tells what is in force there by then.
+            // Each server returns its own active configuration.
             return new Answer(ErrorCode.OK, new Response.Empty(), true);
         }
         boolean extended = request instanceof Request.Multi(OpCode _, List<Request> operations)
@@ -44,7 +44,7 @@ final class Answers {
         };
     }
 
-    /// What became of an operation that ZooKeeper does not have.
+    /// The result of an extension operation.
     private Response extension(Request request, List<Txn> parts) {
         parts.forEach(application::apply);
         if (!(request instanceof Request.Create create)) {
@@ -53,7 +53,7 @@ final class Answers {
         return new Response.Path(parts.getFirst() instanceof Txn.Create made ? made.path() : create.path());
     }
 
-    /// The removal of a subtree is a txn for each of its znodes and one more.
+    /// A recursive removal consists of one txn per znode and a final check.
     private List<Response.Result> results(List<Request> operations, List<Txn> txns) {
         if (txns.stream().anyMatch(Txn.Failed.class::isInstance)) {
             return results(txns);
@@ -116,7 +116,7 @@ final class Answers {
         };
     }
 
-    /// Also the usage of a quota is shown as it was sent, not as it was counted then.
+    /// For a quota usage znode, too, the stat reflects the data as sent, not the recounted usage.
     private Stat statOf(Txn.Create create) {
         return entry(create.path()).withBareData(create.data()).shown();
     }
@@ -128,7 +128,7 @@ final class Answers {
     private Entry entry(String path) {
         Entry entry = draft.find(path);
         if (entry == null) {
-            throw new IllegalStateException(path + " is gone right after it was written");
+            throw new IllegalStateException(path + " is missing right after it was written");
         }
         return entry;
     }

@@ -9,8 +9,8 @@ import io.quorate.protocol.txn.TxnHeader;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What a txn does. A txn that was prepared as the rules say always fits; for one that does not there is an
-/// exception, since some leader must have made a mistake.
+/// Applies a txn. A correctly prepared txn is always valid, so an invalid txn means a bug in a leader and
+/// throws.
 final class Application {
     private static final int UNKNOWN_CVERSION = -1;
 
@@ -24,7 +24,7 @@ final class Application {
         this.zxid = header.zxid().value();
     }
 
-    /// @throws IllegalStateException if the txn does not fit the state
+    /// @throws IllegalStateException if the txn is invalid in this state
     void apply(Txn txn) {
         switch (txn) {
             case Txn.Create create -> create(create);
@@ -46,7 +46,7 @@ final class Application {
     private void create(Txn.Create create) {
         String path = create.path();
         if (znodes.find(path) != null) {
-            throw unfit(create, path + " is already there");
+            throw unfit(create, path + " already exists");
         }
         Entry parent = existing(ZnodePath.parent(path), create);
         long owner = Txn.ownerOf(create, header.session());
@@ -57,7 +57,7 @@ final class Application {
         int stored = parent.stat().cversion();
         int counted = create.parentCversion() == UNKNOWN_CVERSION ? stored + 1 : create.parentCversion();
         if (counted <= stored) {
-            throw unfit(create, "the counter of its parent is at " + stored + " already");
+            throw unfit(create, "the cversion of its parent is at " + stored + " already");
         }
         znodes.put(parent.path(), parent.withChild(ZnodePath.name(path), counted, zxid));
         Quotas.refresh(path, znodes);
@@ -86,7 +86,7 @@ final class Application {
         Entry after = before.withData(setData.data(), setData.version(), zxid, header.timeMillis());
         znodes.put(setData.path(), after);
         Quotas.refresh(setData.path(), znodes);
-        // Nobody is told of a parent here.
+        // A data change triggers no watch on the parent.
         znodes.changed(new Change(EventType.DATA_CHANGED, setData.path(), before.acl(), List.of()));
     }
 
@@ -110,7 +110,7 @@ final class Application {
     private Entry existing(String path, Txn txn) {
         Entry found = znodes.find(path);
         if (found == null) {
-            throw unfit(txn, path + " is not there");
+            throw unfit(txn, path + " does not exist");
         }
         return found;
     }

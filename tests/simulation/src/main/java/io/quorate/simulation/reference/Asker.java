@@ -4,5 +4,5 @@ import io.quorate.model.Identity;
 import io.quorate.model.SessionId;
 import java.util.List;
 
-/// Who makes a request, and as whom the connection was known when it was read.
+/// The session of a request, and the connection's identities when the server read the request.
 public record Asker(SessionId session, List<Identity> identities) {}

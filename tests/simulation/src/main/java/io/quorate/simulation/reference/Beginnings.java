@@ -16,15 +16,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// What a history begins with: the znodes that no txn makes, or what a snapshot holds.
+/// Creates the initial state: the system znodes, or the content of a snapshot.
 final class Beginnings {
-    /// The znode of the configuration is not counted like others: it says -1 until somebody changes it.
+    /// Unlike other znodes, `/zookeeper/config` has version -1.
     private static final int CONFIG_VERSION = -1;
 
     private Beginnings() {}
 
-    /// A server without a past. With a configuration of its ensemble, the znode of the configuration is
-    /// stamped with its version, which is the zxid that set it.
+    /// The state of a new server. If there is a configuration, its version becomes the mzxid of
+    /// `/zookeeper/config`.
     static Ledger fresh(byte @Nullable [] config, long configVersion) {
         byte[] nothing = new byte[0];
         StoredStat configStat =

@@ -4,9 +4,9 @@ import io.quorate.model.Acl;
 import io.quorate.model.EventType;
 import java.util.List;
 
-/// Something that a txn did to a znode and that a watcher could hear of.
+/// A change of a znode that can trigger watches.
 ///
 /// @param type created, deleted or data changed
-/// @param acl of the znode: after it was created or changed, the last one of one that is gone
-/// @param parentAcl of its parent then, which guards the news of the parent's children
+/// @param acl the znode's ACL after the change, or its last ACL if it was deleted
+/// @param parentAcl the parent's ACL, which guards the parent's child event
 public record Change(EventType type, String path, List<Acl> acl, List<Acl> parentAcl) {}

@@ -9,8 +9,8 @@ import io.quorate.protocol.txn.Txn;
 import java.util.List;
 import java.util.Locale;
 
-/// create, create2, createContainer and createTTL, where extended types are enabled and quotas enforced. Which mistake
-/// is named first is part of the protocol.
+/// Prepares create, create2, createContainer and createTTL, with extended types enabled and quotas enforced.
+/// The order of the checks is part of the protocol.
 final class Creation {
     private static final int SEQUENTIAL = 2;
     private static final int EPHEMERAL = 1;
@@ -76,7 +76,7 @@ final class Creation {
         return isUsual(create) && (create.flags() & EPHEMERAL) != 0;
     }
 
-    /// In a multi only the flags count, except those of a container.
+    /// In a multi, the flags determine the type. Only createContainer keeps its type regardless of the flags.
     static Request.Create inMulti(Request.Create create) {
         int flags = create.flags();
         boolean usual = 0 <= flags && flags <= (SEQUENTIAL | EPHEMERAL);
@@ -90,7 +90,7 @@ final class Creation {
         return new Request.Create(op, create.path(), create.data(), create.acl(), flags, ttl);
     }
 
-    /// It has 40 bits.
+    /// A TTL is positive and has at most 40 bits.
     private static boolean isTtl(long millis) {
         return millis > 0 && millis >>> 40 == 0;
     }

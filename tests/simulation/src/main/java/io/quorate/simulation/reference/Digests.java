@@ -8,13 +8,13 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
-/// What a znode adds to the digest of its tree: the CRC-32 of its path, its data and
+/// A znode's contribution to the tree digest: the CRC-32 of its path, its data and
 ///
 /// ```
 /// long czxid, mzxid, pzxid, ctime, mtime; int version, cversion, aversion; long ephemeralOwner
 /// ```
 ///
-/// The root's path counts as empty, and nothing below `/zookeeper` counts.
+/// The root's path counts as empty. Znodes below `/zookeeper` are excluded.
 final class Digests {
     private static final String SYSTEM = "/zookeeper/";
     private static final int STAT_BYTES = 60;

@@ -6,11 +6,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// A state with changes that are only considered: what the later operations of a multi see of the earlier
-/// ones.
+/// A state with tentative changes, so that the operations of a multi see the earlier ones.
 final class Draft implements Znodes {
     private final State state;
-    // A key with no value is a znode that is gone.
+    // A null value marks a deleted znode.
     private final Map<String, @Nullable Entry> changed = new HashMap<>();
 
     Draft(State state) {

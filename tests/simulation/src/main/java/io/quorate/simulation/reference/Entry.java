@@ -8,7 +8,7 @@ import io.quorate.protocol.txn.Txn;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A znode between two of its changes. Nobody may write to `data`.
+/// One immutable version of a znode. Callers must not modify `data`.
 public final class Entry {
     private final String path;
     private final byte @Nullable [] data;
@@ -42,12 +42,12 @@ public final class Entry {
         return stat;
     }
 
-    /// The names of the children, without the path of this znode, in the order of the alphabet.
+    /// The sorted names of the children.
     public List<String> children() {
         return children.sorted();
     }
 
-    /// What it adds to the digest of the tree.
+    /// The znode's contribution to the tree digest.
     public long digest() {
         return digest;
     }
@@ -64,7 +64,7 @@ public final class Entry {
         return stat.ephemeralOwner() != 0 && !isContainer() && !hasTtl();
     }
 
-    /// As clients see it.
+    /// The stat as clients see it.
     public Stat shown() {
         return new Stat(
                 stat.czxid(),
@@ -80,7 +80,7 @@ public final class Entry {
                 stat.pzxid());
     }
 
-    /// With other data that nobody is said to have changed.
+    /// A copy with other data and an unchanged stat.
     Entry withBareData(byte @Nullable [] newData) {
         return new Entry(path, newData, acl, stat, children);
     }

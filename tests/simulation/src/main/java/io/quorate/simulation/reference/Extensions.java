@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What the operations of ClickHouse Keeper become: checks, which change nothing, creations and deletions.
+/// Translates the operations of ClickHouse Keeper into check, create and delete txns.
 final class Extensions {
     private static final int ANY = -1;
     private static final Txn NOT_EMPTY = new Txn.Failed(ErrorCode.NOT_EMPTY);
@@ -25,7 +25,7 @@ final class Extensions {
         this.asker = asker;
     }
 
-    /// Whether a write is about the znodes that servers make up.
+    /// Whether a write targets the virtual znodes under `/keeper`.
     static boolean isAboutFeatures(Request request) {
         String path = pathOf(request);
         return path != null && (path.equals("/keeper") || path.startsWith("/keeper/"));
@@ -33,7 +33,7 @@ final class Extensions {
 
     private static @Nullable String pathOf(Request request) {
         return switch (request) {
-            // What is to get a number has another name in the end.
+            // The final name of a sequential znode is not known yet, so use its parent.
             case Request.Create create
             when create.path() != null && isNumbered(create.flags()) -> ZnodePath.parent(create.path());
             case Request.Create create -> create.path();
@@ -53,7 +53,7 @@ final class Extensions {
         return flags == 2 || flags == 3 || flags == 6;
     }
 
-    /// The txns of an operation; a single failure if it fails.
+    /// The txns of an operation; a single error txn if it fails.
     List<Txn> decide(Request request) {
         return switch (request) {
             case Request.CheckNotExists(String path, int version) -> List.of(checkNotExists(path, version));
@@ -186,7 +186,7 @@ final class Extensions {
         return TxnBytes.areTooMany(new Txn.Multi(txns)) ? List.of(NOT_EMPTY) : txns;
     }
 
-    /// Whether everybody on the way grants it.
+    /// Adds the deletes for a subtree, children first. Returns whether all parents grant DELETE.
     private boolean removal(String path, List<Txn> txns) {
         Entry entry = draft.find(path);
         if (entry == null) {

@@ -7,7 +7,7 @@ import io.quorate.model.StoredStat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The znodes that each server makes up, by which clients learn of extension operations: where the leader has them.
+/// The virtual znodes under `/keeper`, from which clients learn which extension operations the leader supports.
 final class Features {
     private static final StoredStat TOP = new StoredStat(0, 0, 0, 0, 0, 3, 0, 0, 0);
     private static final Names CHILDREN = new Names(List.of("api_version", "feature_flags", "max_request_size"));
@@ -24,7 +24,7 @@ final class Features {
         };
     }
 
-    /// How many are below one of them.
+    /// The number of descendants of a virtual znode.
     static int below(String path) {
         return path.equals("/keeper") ? CHILDREN.size() : 0;
     }

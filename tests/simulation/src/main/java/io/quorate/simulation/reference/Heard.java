@@ -3,5 +3,5 @@ package io.quorate.simulation.reference;
 import io.quorate.model.ErrorCode;
 import io.quorate.protocol.client.Response;
 
-/// What a client was answered.
+/// The reply that a client received.
 public record Heard(ErrorCode error, Response response) {}

@@ -14,12 +14,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Everything that ever was: each znode, the sessions and who owns what, by the txn from which on it was so.
+/// Stores every version of the znodes, sessions and ephemeral owners, by zxid.
 final class Ledger implements Znodes {
-    /// What one txn did.
+    /// The effects of one txn.
     record Step(List<Change> changes, List<String> touched) {}
 
-    // Only ever asked by key: its order would be nobody's.
+    // Never iterated, so hash order cannot affect a run.
     private final Map<String, Versions<Entry>> znodes = new HashMap<>();
     private final Map<SessionId, Versions<Names>> ephemerals = new HashMap<>();
     private final Map<SessionId, Long> ends = new HashMap<>();
@@ -34,7 +34,7 @@ final class Ledger implements Znodes {
     private long zxid;
     private long digest;
 
-    /// What is so from the beginning.
+    /// Creates the initial state at `zxid`.
     Ledger(long zxid, Iterable<Entry> entries, SortedMap<SessionId, Integer> sessionTimeouts) {
         this.zxid = zxid;
         entries.forEach(entry -> put(entry.path(), entry));
@@ -76,7 +76,7 @@ final class Ledger implements Znodes {
         }
     }
 
-    /// Who owns a znode never changes while it lives.
+    /// The owner of a znode never changes.
     private void index(Entry entry, boolean there) {
         if (entry.isContainer()) {
             index(containers, entry.path(), there);

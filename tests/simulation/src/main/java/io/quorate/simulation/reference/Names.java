@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 
-/// A sorted set of strings that never changes; a change makes a new one.
+/// An immutable sorted set of strings.
 record Names(List<String> sorted) {
     static final Names NONE = new Names(List.of());
 

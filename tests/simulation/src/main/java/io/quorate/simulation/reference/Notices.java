@@ -2,8 +2,8 @@ package io.quorate.simulation.reference;
 
 import java.util.List;
 
-/// What somebody with several watches is told of one txn.
+/// The result of matching one txn against a connection's watches.
 ///
-/// @param events what is due, in order, before asking who may read what
-/// @param left the watches that are still there afterwards, in the order in which they were given
+/// @param events the triggered events, in order, before ACL checks
+/// @param left the remaining watches, in their original order
 public record Notices(List<WatchEvent> events, List<Watch> left) {}

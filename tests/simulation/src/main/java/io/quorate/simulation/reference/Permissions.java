@@ -7,7 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Who may do what, and which lists may be stored.
+/// Checks permissions and validates ACLs.
 final class Permissions {
     private static final String SUPER = "super";
     private static final String AUTH = "auth";
@@ -17,7 +17,7 @@ final class Permissions {
 
     private Permissions() {}
 
-    /// Whether any of the `wanted` bits is granted to somebody with these identities.
+    /// Whether the ACL grants any of the `wanted` bits to these identities.
     static boolean allow(List<Acl> acl, int wanted, List<Identity> identities) {
         if (acl.isEmpty()) {
             return true;
@@ -55,7 +55,7 @@ final class Permissions {
         };
     }
 
-    /// The list to store for a list that was asked for; null if it is no valid one.
+    /// Resolves a requested ACL into the ACL to store; null if it is invalid.
     static @Nullable List<Acl> toStore(@Nullable List<@Nullable Acl> asked, List<Identity> identities) {
         if (asked == null || asked.isEmpty()) {
             return null;
@@ -69,7 +69,8 @@ final class Permissions {
             if (named.scheme().equals(AUTH)) {
                 int before = stored.size();
                 for (Identity mine : identities) {
-                    // An address proves nothing, and nobody can name those whose scheme has no provider.
+                    // `auth` expands only to digest identities: `ip` does not authenticate, and `super` has no
+                    // provider.
                     if (mine.scheme().equals(DIGEST)) {
                         stored.add(new Acl(entry.permissions(), mine));
                     }
@@ -95,7 +96,7 @@ final class Permissions {
         };
     }
 
-    /// The list as it is shown to somebody who may read the znode only: without hashes.
+    /// The ACL as shown to a client without ADMIN permission: without password hashes.
     static List<Acl> shownToReader(List<Acl> acl) {
         List<Acl> shown = new ArrayList<>();
         for (Acl entry : acl) {
@@ -106,7 +107,7 @@ final class Permissions {
         return shown;
     }
 
-    /// What people should read for an identity.
+    /// The user name that whoAmI reports for an identity.
     static String userName(Identity identity) {
         return switch (identity.scheme()) {
             case DIGEST -> userOf(identity);

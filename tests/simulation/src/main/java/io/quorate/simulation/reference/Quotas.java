@@ -10,9 +10,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Quotas, counted anew whenever something changes or is asked. That is what they are as long as none is inside
-/// another, limits and usage come and go together, and no client writes into a usage; nobody in a simulation does
-/// otherwise.
+/// Computes quota usage by a full recount. This matches the servers as long as quotas are not nested, limits
+/// and usage are created and deleted together, and no client writes a usage znode. Simulated clients follow
+/// these rules.
 final class Quotas {
     private static final String SYSTEM = "/zookeeper/quota";
     private static final String LIMITS = "/zookeeper_limits";
@@ -20,7 +20,7 @@ final class Quotas {
 
     private Quotas() {}
 
-    /// What is there below a znode, itself included.
+    /// The size of a subtree, including its root.
     private record Usage(long count, long bytes) {
         static Usage of(String top, Znodes znodes) {
             long count = 0;
@@ -39,14 +39,15 @@ final class Quotas {
         }
     }
 
-    /// No server may have limits without a subtree that they are for; spaces are no name.
+    /// Whether the path is a limits znode without a subtree, which servers must reject. A name of spaces counts
+    /// as empty.
     static boolean areLimitsOfNothing(String path) {
         return path.matches("/zookeeper(/quota)?[/ ]*/zookeeper_limits");
     }
 
-    /// Whether a write may not be because of a hard limit.
+    /// Returns QUOTA_EXCEEDED if a write exceeds a hard limit, otherwise OK.
     static ErrorCode objection(String path, int more, byte @Nullable [] before, byte @Nullable [] after, Draft draft) {
-        // What a multi has done before does not stand in the way.
+        // In a multi, the write must exceed the limit both with and without the earlier operations.
         boolean tooMuch = exceeds(path, more, before, after, draft)
                 && exceeds(path, more, before, after, new Draft(draft.state()));
         return tooMuch ? ErrorCode.QUOTA_EXCEEDED : ErrorCode.OK;
@@ -76,7 +77,7 @@ final class Quotas {
         return found.find() ? Long.parseLong(found.group(1)) : -1;
     }
 
-    /// Something has happened to the znode at `path`: who counts it counts again.
+    /// Recounts the usage of the quota that covers the changed znode at `path`.
     static void refresh(String path, Znodes znodes) {
         boolean isUsage = path.startsWith(SYSTEM + "/") && path.endsWith(USAGE);
         String top = isUsage ? path.substring(SYSTEM.length(), path.length() - USAGE.length()) : quotaOf(path, znodes);

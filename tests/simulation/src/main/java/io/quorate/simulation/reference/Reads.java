@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What reads are answered.
+/// Computes the replies to reads.
 final class Reads {
     private static final String CONFIG = "/zookeeper/config";
     private static final String QUOTA = "/zookeeper/quota/";
@@ -130,8 +130,8 @@ final class Reads {
         return Answer.of(new Response.Names(all.subList(0, (int) most)));
     }
 
-    /// The children of a parent behind one of them, where no znode is at the path that asks for them.
-    /// All that there are fit into one answer here.
+    /// The reply to a request for a page of children; null if `path` is not a page path. In the simulation, all
+    /// children fit into one page.
     private @Nullable Answer page(OpCode op, String path, boolean watch) {
         String mark = "/zookeeper_children";
         boolean first = path.endsWith(mark);
@@ -254,7 +254,7 @@ final class Reads {
             if (!legal) {
                 return Answer.failed(ErrorCode.MARSHALLING_ERROR);
             }
-            // Whatever they say of watches.
+            // A multiRead ignores the watch flags.
             Answer answer = watchable(operation.op(), ((Request.Watchable) operation).path(), false);
             local |= answer.local();
             results.add(

@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// What a change of the ensemble may become. Whether a quorum is there, and whether another change
-/// is under way, only the leader knows.
+/// Checks the txn of a reconfiguration. Errors that depend on the leader's state, such as a missing quorum or a
+/// reconfiguration in progress, are always accepted.
 final class Reconfigurations {
     static final String CONFIG = "/zookeeper/config";
 
@@ -30,7 +30,7 @@ final class Reconfigurations {
 
     private Reconfigurations() {}
 
-    /// Of two texts the one with the higher version.
+    /// Returns the configuration with the higher version.
     static String newer(String one, String other) {
         return version(lines(one)) >= version(lines(other)) ? one : other;
     }
@@ -39,7 +39,7 @@ final class Reconfigurations {
         return Long.parseLong(lines.getOrDefault(VERSION, "0"), 16);
     }
 
-    /// @param known the configuration in force
+    /// @param known the active configuration
     static @Nullable String problemWith(Request.Reconfig asked, Asker asker, String known, TxnHeader header, Txn txn) {
         return switch (txn) {
             case Txn.Failed(ErrorCode error) ->
@@ -59,7 +59,7 @@ final class Reconfigurations {
                 || (error == ErrorCode.NO_AUTH && !mayDoEverything(asker));
     }
 
-    /// The super user, as it is called here.
+    /// Whether the caller is the simulation's super user.
     private static boolean mayDoEverything(Asker asker) {
         return asker.identities().stream()
                 .anyMatch(identity -> identity.scheme().equals("super")
@@ -83,7 +83,7 @@ final class Reconfigurations {
         return wanted.equals(made) ? null : asked + " became " + made + " instead of " + wanted;
     }
 
-    /// The first epoch gives a version to what no txn has brought.
+    /// The first leader changes the initial configuration's version from 0 to the start of its epoch.
     private static boolean isFor(long asked, long known) {
         return asked == -1 || asked == known || (known == 0 && new Zxid(asked).isEpochStart());
     }

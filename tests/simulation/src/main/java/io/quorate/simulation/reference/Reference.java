@@ -12,9 +12,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The service as it must be: told of every committed txn in order, it knows the tree and the sessions
-/// after each of them, what watchers hear of it, what a request has to become, and what the answer has to
-/// be.
+/// The reference implementation of the service. Receives every committed txn in order, and provides the tree
+/// and the sessions after each txn, the watch events, and the expected txn and reply for a request.
 public final class Reference {
     private static final int ANY = Integer.MAX_VALUE;
 
@@ -24,31 +23,31 @@ public final class Reference {
     private final int levels;
     private Zxid last;
 
-    /// The newest configuration that has come into force without its txn.
+    /// The newest configuration that a new leader has activated, possibly without its txn.
     private String completed = "";
 
-    /// Begins with what a server without a past has, except for the configuration of its ensemble.
+    /// Starts with the state of a new server, with an empty `/zookeeper/config`.
     public Reference() {
         this(Beginnings.fresh(null, 0), Zxid.ZERO, false, ANY);
     }
 
-    /// Begins with what a server without a past has.
+    /// Starts with the state of a new server.
     ///
-    /// @param config what the znode of the configuration holds
-    /// @param configVersion the zxid that the configuration dates from
+    /// @param config the content of `/zookeeper/config`
+    /// @param configVersion the version of the configuration
     public Reference(byte[] config, long configVersion) {
         this(config, configVersion, false, ANY);
     }
 
-    /// The same.
+    /// Starts with the state of a new server.
     ///
-    /// @param localSessions whether sessions may ask for something although no txn has begun them
-    /// @param levels how deep a tree may become
+    /// @param localSessions whether sessions without a createSession txn may send requests
+    /// @param levels the maximum tree depth
     public Reference(byte[] config, long configVersion, boolean localSessions, int levels) {
         this(Beginnings.fresh(config, configVersion), Zxid.ZERO, localSessions, levels);
     }
 
-    /// Begins with a snapshot; nothing is known of what was before.
+    /// Starts with a snapshot. Earlier states are unknown.
     public Reference(SnapshotSource snapshot) {
         this(Beginnings.of(snapshot), snapshot.zxid(), false, ANY);
     }
@@ -61,9 +60,9 @@ public final class Reference {
         this.last = first;
     }
 
-    /// The next txn has been committed.
+    /// Applies the next committed txn.
     ///
-    /// @throws IllegalStateException if it is not after the last one, or does not fit the state
+    /// @throws IllegalStateException if the txn is out of order, or invalid in the current state
     public void commit(TxnHeader header, Txn txn) {
         if (!header.zxid().isAfter(last)) {
             throw new IllegalStateException(header + " was committed after " + last);
@@ -72,12 +71,12 @@ public final class Reference {
         last = header.zxid();
     }
 
-    /// A new leader has ended a change of the ensemble that another had begun, and whose txn may be lost.
+    /// Called when a new leader completes a pending reconfiguration, whose txn may be lost.
     public void configured(String text) {
         completed = text;
     }
 
-    /// Whether there may be sessions that no txn has begun.
+    /// Whether sessions without a createSession txn are allowed.
     public boolean hasLocalSessions() {
         return localSessions;
     }
@@ -92,9 +91,9 @@ public final class Reference {
         return ledger.step(zxid.value()) != null;
     }
 
-    /// The state after a txn, or after the last one before that zxid if there is none with it.
+    /// The state after all txns up to and including `zxid`.
     ///
-    /// @throws IllegalStateException if that is not known yet, or not any more
+    /// @throws IllegalStateException if `zxid` is outside the known range
     public State at(Zxid zxid) {
         if (first.isAfter(zxid) || (zxid.isAfter(last) && !zxid.isEpochStart())) {
             throw new IllegalStateException(
@@ -103,55 +102,55 @@ public final class Reference {
         return new State(ledger, zxid);
     }
 
-    /// What a txn did that watchers could hear of, in order; empty if there is no such txn.
+    /// The changes of a txn that can trigger watches, in order; empty if there is no such txn.
     public List<Change> changesOf(Zxid zxid) {
         Ledger.Step step = ledger.step(zxid.value());
         return step == null ? List.of() : step.changes();
     }
 
-    /// The paths of all znodes that are no longer what they were before a txn, parents included; with a
-    /// multi, also such that came and went.
+    /// The paths of all znodes that a txn changed, including parents, and znodes that a multi created and
+    /// deleted again.
     public List<String> touchedBy(Zxid zxid) {
         Ledger.Step step = ledger.step(zxid.value());
         return step == null ? List.of() : step.touched();
     }
 
-    /// What a connection with a single watch is to be told of a txn, in order, if it may read.
+    /// The events that a txn triggers for a single watch, in order, before ACL checks.
     public List<WatchEvent> eventsFor(WatchKind kind, String path, Zxid zxid) {
         return noticesFor(List.of(new Watch(kind, path)), zxid).events();
     }
 
-    /// What a connection with these watches is to be told of a txn, and which of them it has left then.
+    /// The events that a txn triggers for a connection's watches, and the watches that remain.
     public Notices noticesFor(Collection<Watch> watches, Zxid zxid) {
         return Watching.of(watches, changesOf(zxid));
     }
 
-    /// What becomes of a write, if everything up to `before` and nothing else precedes it. Only the leader
-    /// knows where a session is connected, so that SESSION_MOVED is never foreseen.
+    /// The expected txn for a write that directly follows `before`. Never predicts SESSION_MOVED, because only
+    /// the leader knows where a session is connected.
     public Verdict judge(Request request, Asker asker, Zxid before) {
         return Verdict.of(new Writes(at(before), asker, Long.MAX_VALUE, localSessions, levels).decide(request));
     }
 
-    /// What a read is answered, from the state at `zxid`. Watches and what they tell are not looked at.
+    /// The expected reply to a read in the state at `zxid`. Ignores watches.
     public Answer read(Request request, Asker asker, Zxid zxid) {
         return read(request, asker, at(zxid));
     }
 
-    /// The same from a state that may never have been committed.
+    /// The expected reply to a read in a state that may be uncommitted.
     public static Answer read(Request request, Asker asker, State state) {
         return new Reads(state, asker).answer(request);
     }
 
-    /// What the client of a write hears once its txn has been applied.
+    /// The expected reply to a write after its txn is applied.
     public Answer answerTo(Request request, TxnHeader header, Txn txn) {
         return new Answers(before(header.zxid()), header).to(request, txn);
     }
 
-    /// Whether a txn is what a request had to become at its place in history, and whether the client was
-    /// answered rightly.
+    /// Checks that a txn is correct for its request at its position in the history, and that the reply is
+    /// correct.
     ///
-    /// @param heard what the client was answered; null if that is not known
-    /// @return what is wrong, as a sentence; null if nothing is
+    /// @param heard the reply that the client received; null if unknown
+    /// @return a description of the error; null if there is none
     public @Nullable String problemWith(
             Request request, Asker asker, TxnHeader header, Txn txn, @Nullable Heard heard) {
         if (request instanceof Request.Reconfig reconfig) {
@@ -164,14 +163,13 @@ public final class Reference {
             Txn expected = new Writes(before(header.zxid()), asker, header.timeMillis(), localSessions, levels)
                     .decide(request);
             if (!Sameness.of(expected, txn)) {
-                return sentence("%s of %s became %s at %s; it had to become %s", request, asker, txn, header, expected);
+                return sentence("%s of %s became %s at %s; expected %s", request, asker, txn, header, expected);
             }
         }
         Answer due = answerTo(request, header, txn);
         return heard == null || due.permits(heard.error(), heard.response())
                 ? null
-                : sentence(
-                        "%s of %s at %s was answered %s; the answer had to be %s", request, asker, header, heard, due);
+                : sentence("%s of %s at %s was answered with %s; expected %s", request, asker, header, heard, due);
     }
 
     private String inForce(@Nullable Entry known) {

@@ -8,14 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What requests do to the watches of a connection.
+/// Computes how requests change the watches of a connection.
 public final class Registration {
     private static final int PERSISTENT = 0;
 
     private Registration() {}
 
-    /// The watches that a request has left, as its answer tells; of setWatches see {@link #catchUp}. The
-    /// reads of a multiRead leave none, whatever they ask for: so it is in ZooKeeper.
+    /// The watches that a request sets, given its result. For setWatches, see {@link #catchUp}. As in
+    /// ZooKeeper, a multiRead sets no watches.
     public static List<Watch> leftBy(Request request, ErrorCode error) {
         return switch (request) {
             case Request.Watchable(OpCode op, String path, boolean watch)
@@ -45,8 +45,8 @@ public final class Registration {
         };
     }
 
-    /// Whether a watch is one of those that checkWatches and removeWatches mean by a number: 1 children, 2
-    /// data, 3 any, 4 persistent, 5 persistent recursive.
+    /// Whether a watch matches the watcher type of checkWatches or removeWatches: 1 children, 2 data, 3 any, 4
+    /// persistent, 5 persistent recursive.
     public static boolean selects(int selector, WatchKind kind) {
         return switch (selector) {
             case 1 -> kind == WatchKind.CHILD;
@@ -58,8 +58,8 @@ public final class Registration {
         };
     }
 
-    /// What a client that asks for its watches again is told at once, in order and without a zxid, and
-    /// which of them it has then: what one-shot watches have missed.
+    /// The result of setWatches: the events that one-shot watches have missed, in order and without a zxid, and
+    /// the watches that remain.
     public static Notices catchUp(Request.SetWatches request, State state) {
         List<WatchEvent> events = new ArrayList<>();
         List<Watch> left = new ArrayList<>();
@@ -97,8 +97,8 @@ public final class Registration {
         return new Notices(events, left);
     }
 
-    /// What persistent watches that are asked for again can be told from the watched znodes themselves, in order and
-    /// without a zxid, by a server that does not know each change since then.
+    /// The events for restored persistent watches if the server's history is too short. They are derived from
+    /// the watched znodes' stats, and have no zxid.
     public static List<WatchEvent> lastSeenBy(Request.SetWatches request, State state) {
         List<WatchEvent> events = new ArrayList<>();
         for (String path : request.persistent()) {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// When two answers, or two txns, say the same: bytes count by what they are, names not by their order.
+/// Compares replies and txns. Byte arrays are compared by content, and the order of names is ignored.
 final class Sameness {
     private Sameness() {}
 
@@ -41,7 +41,7 @@ final class Sameness {
         };
     }
 
-    /// Each child with what was said of it, in the order of the names.
+    /// Compares the children with their stats and data, in order.
     private static boolean sameListing(Response.Listing a, Response.Listing b) {
         boolean same = a.names().equals(b.names())
                 && a.stat().equals(b.stat())
@@ -53,7 +53,7 @@ final class Sameness {
         return same;
     }
 
-    /// In whatever words; null if there are none.
+    /// The results of a multi or a multiRead; null for any other response.
     private static @Nullable List<Response.Result> resultsOf(Response response) {
         return switch (response) {
             case Response.Multi(var results) -> results;
@@ -62,7 +62,7 @@ final class Sameness {
         };
     }
 
-    /// How a part says that it has failed depends on what the client has read before.
+    /// For a failed operation only the error code is compared; the rest depends on the client's earlier reads.
     private static boolean sameResults(List<Response.Result> a, @Nullable List<Response.Result> b) {
         boolean same = b != null && a.size() == b.size();
         for (int i = 0; same && b != null && i < a.size(); i++) {

@@ -10,8 +10,7 @@ import java.util.List;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
-/// The tree and the sessions as they are after a txn. Costs nothing to make and stays right whatever is
-/// committed later.
+/// A view of the tree and the sessions after one txn. Cheap to create, and not affected by later commits.
 public final class State {
     private final Ledger ledger;
     private final Zxid zxid;
@@ -29,9 +28,9 @@ public final class State {
         return ledger.find(path, zxid.value());
     }
 
-    /// What clients see at a path: beside the tree, the znodes that servers make up.
+    /// The znode that clients see at a path, including the virtual znodes under `/keeper`.
     public @Nullable Entry shown(String path) {
-        // No text is another name of the root.
+        // The empty path is an alias of the root.
         Entry entry = find(path.isEmpty() ? ZnodePath.ROOT : path);
         return entry == null ? Features.find(path) : entry;
     }
@@ -41,7 +40,7 @@ public final class State {
         return ledger.sessionsAt(zxid.value());
     }
 
-    /// Whether a txn has ended the session.
+    /// Whether a txn has closed the session.
     boolean hasEnded(SessionId session) {
         return ledger.hasEnded(session, zxid.value());
     }
@@ -56,12 +55,12 @@ public final class State {
         return ledger.containersAt(zxid.value());
     }
 
-    /// The paths of all znodes with a time to live, sorted.
+    /// The paths of all TTL znodes, sorted.
     public List<String> ttls() {
         return ledger.ttlsAt(zxid.value());
     }
 
-    /// What a `TxnDigest` of this state holds.
+    /// The tree digest, as in a `TxnDigest`.
     public long digest() {
         return ledger.digestAt(zxid.value());
     }

@@ -10,8 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/// How large a txn may be: what the log and the peers can read with the default limits, twice
-/// `jute.maxbuffer`.
+/// The size limit of a txn: twice the default `jute.maxbuffer`, which is the most that the log and the peers
+/// can read.
 final class TxnBytes {
     private static final int LIMIT = 2 * 0xFFFFF;
     private static final TxnHeader ANY_HEADER = new TxnHeader(SessionId.NONE, 0, Zxid.ZERO, 0);
@@ -23,8 +23,8 @@ final class TxnBytes {
         return isLarge(txn) && TxnCodec.encode(ANY_HEADER, txn, ANY_DIGEST).length > LIMIT;
     }
 
-    /// The end of a session that owns `paths`: it lists them in their order, as far as there is room. What it does not
-    /// list goes all the same.
+    /// The closeSession txn for a session that owns `paths`. It lists as many sorted paths as fit. Unlisted
+    /// ephemerals are deleted too.
     static Txn closing(List<String> paths) {
         int room = LIMIT - TxnCodec.encode(ANY_HEADER, new Txn.CloseSession(List.of()), ANY_DIGEST).length;
         List<String> listed = new ArrayList<>();
@@ -38,7 +38,7 @@ final class TxnBytes {
         return new Txn.CloseSession(listed);
     }
 
-    /// Spares nearly all txns the encoding.
+    /// A cheap filter that avoids encoding most txns.
     private static boolean isLarge(Txn txn) {
         return switch (txn) {
             case Txn.Multi(List<Txn> txns) -> txns.size() > 8 || txns.stream().anyMatch(TxnBytes::isLarge);

@@ -5,12 +5,12 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Something that changes with txns, with all it ever was. Null stands for "is not there".
+/// All versions of a value, by zxid. Null means that the value does not exist.
 final class Versions<T> {
     private long[] zxids = new long[2];
     private final List<@Nullable T> values = new ArrayList<>(2);
 
-    /// What it is from `zxid` on; a second time with the same zxid, as in a multi, replaces the first.
+    /// Sets the value from `zxid` on. A second call with the same zxid, as in a multi, replaces the first.
     void set(long zxid, @Nullable T value) {
         int size = values.size();
         if (size > 0 && zxids[size - 1] == zxid) {
@@ -24,11 +24,11 @@ final class Versions<T> {
         values.add(value);
     }
 
-    /// What it was after `zxid`.
+    /// The value after `zxid`.
     @Nullable
     T at(long zxid) {
         int size = values.size();
-        // Nearly all questions are about now.
+        // Fast path: most queries are about the latest state.
         if (size > 0 && zxids[size - 1] <= zxid) {
             return values.get(size - 1);
         }
@@ -37,7 +37,7 @@ final class Versions<T> {
         return floor < 0 ? null : values.get(floor);
     }
 
-    /// What `zxid` itself made of it; null if it did nothing.
+    /// The value that exactly this txn set; null if it set none.
     @Nullable
     T exactly(long zxid) {
         int found = Arrays.binarySearch(zxids, 0, values.size(), zxid);

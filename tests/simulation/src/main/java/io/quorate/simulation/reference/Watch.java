@@ -1,13 +1,13 @@
 package io.quorate.simulation.reference;
 
-/// A watch of somebody at a path.
+/// A watch on a path.
 public record Watch(WatchKind kind, String path) {
-    /// Whether a change of the znode at `changed` is news for this watch.
+    /// Whether a change of the znode at `changed` triggers this watch.
     boolean hearsOf(String changed) {
         return kind.hearsOfZnode() && (path.equals(changed) || isAbove(changed));
     }
 
-    /// Whether it is news that a child of `parent` has come or gone.
+    /// Whether creating or deleting a child of `parent` triggers this watch.
     boolean hearsOfChildrenOf(String parent) {
         return kind.hearsOfChildren() && path.equals(parent);
     }

@@ -5,12 +5,12 @@ import io.quorate.model.EventType;
 import io.quorate.model.Identity;
 import java.util.List;
 
-/// What a watcher is to be told of a txn, if it may read.
+/// A triggered watch event, before the ACL check.
 ///
-/// @param acl who may hear of it
+/// @param acl the ACL that decides whether a client may receive the event
 public record WatchEvent(EventType type, String path, List<Acl> acl) {
-    /// Whether somebody with these identities is told. Those who are not lose their one-shot watch all the
-    /// same.
+    /// Whether a client with these identities receives the event. If not, its one-shot watch is consumed
+    /// anyway.
     public boolean reaches(List<Identity> identities) {
         return Permissions.allow(acl, Acl.READ, identities);
     }

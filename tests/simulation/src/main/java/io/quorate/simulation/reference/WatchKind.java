@@ -1,20 +1,20 @@
 package io.quorate.simulation.reference;
 
-/// What somebody waits for at a path.
+/// The types of watch.
 public enum WatchKind {
-    /// Left by getData: the znode changes or goes. Fires once.
+    /// Set by getData. Fires once, when the znode is changed or deleted.
     DATA,
-    /// Left by exists: the znode comes, changes or goes. Fires once. On the server it is the same as {@link
-    /// #DATA}.
+    /// Set by exists. Fires once, when the znode is created, changed or deleted. The server treats it as
+    /// {@link #DATA}.
     EXIST,
-    /// Left by getChildren: the set of children changes, or the znode goes. Fires once.
+    /// Set by getChildren. Fires once, when the children change or the znode is deleted.
     CHILD,
-    /// All of the above, each time.
+    /// Fires for all of the above, every time.
     PERSISTENT,
-    /// The znode or any below it comes, changes or goes, each time; never the set of children.
+    /// Fires every time the znode or a descendant is created, changed or deleted. Gets no child events.
     PERSISTENT_RECURSIVE;
 
-    /// Whether the watch is gone after its first event.
+    /// Whether the watch is removed after its first event.
     public boolean isOneShot() {
         return switch (this) {
             case DATA, EXIST, CHILD -> true;
@@ -22,12 +22,12 @@ public enum WatchKind {
         };
     }
 
-    /// Whether it hears of changes of the znode itself.
+    /// Whether changes of the znode itself trigger the watch.
     boolean hearsOfZnode() {
         return this != CHILD;
     }
 
-    /// Whether it hears of the coming and going of children.
+    /// Whether creating or deleting a child triggers the watch.
     boolean hearsOfChildren() {
         return this == CHILD || this == PERSISTENT;
     }

@@ -9,9 +9,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// Who hears of what. A server has two tables: one of watches on znodes, one of watches on their children.
-/// A change is looked up in one, then in the other, and each look finds a connection once, however many of
-/// its watches match.
+/// Matches changes against one connection's watches. A server has two tables: data watches and child watches. A
+/// change is looked up in both, and each lookup yields at most one event, however many watches match.
 final class Watching {
     private final Set<Watch> watches;
     private final List<WatchEvent> events = new ArrayList<>();
@@ -31,7 +30,7 @@ final class Watching {
         WatchEvent ofZnode = new WatchEvent(change.type(), path, change.acl());
         boolean told = look(watch -> watch.hearsOf(path));
         if (change.type() == EventType.DELETED) {
-            // In the table of children the news is the same; nobody gets it twice.
+            // A deletion also triggers child watches, but the connection gets only one event.
             told |= look(watch -> watch.hearsOfChildrenOf(path));
         }
         if (told) {
@@ -45,7 +44,7 @@ final class Watching {
         }
     }
 
-    /// @return whether any watch matches; those that fire once are gone
+    /// @return whether any watch matches; matching one-shot watches are removed
     private boolean look(Predicate<Watch> matches) {
         boolean found = watches.stream().anyMatch(matches);
         if (found) {

@@ -7,8 +7,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Requests, txns and answers as text that is the same in every run: with the content of their data, not
-/// its address.
+/// Formats requests, txns and replies deterministically: byte arrays appear with their content, not their
+/// identity.
 public final class Wording {
     private static final int SHOWN_BYTES = 24;
 
@@ -27,7 +27,7 @@ public final class Wording {
         };
     }
 
-    /// The records of other packages are values with a text of their own.
+    /// Records of other packages have a suitable `toString`.
     private static boolean holdsData(Record message) {
         String name = message.getClass().getPackageName();
         return name.startsWith("io.quorate.protocol") || name.equals(Wording.class.getPackageName());

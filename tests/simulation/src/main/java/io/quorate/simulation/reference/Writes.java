@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What writes become, where extension operations are enabled.
+/// Computes the txns of writes, with extension operations enabled.
 final class Writes {
     private static final int ANY_VERSION = -1;
 
@@ -22,10 +22,9 @@ final class Writes {
     private final boolean localSessions;
     private final int levels;
 
-    /// @param timeMillis the clock of whoever decides; only the age of a znode with a time to live depends
-    ///     on it
-    /// @param localSessions whether a session that no txn has begun may ask all the same
-    /// @param levels how deep the tree may become
+    /// @param timeMillis the leader's wall clock; only the expiry of TTL znodes depends on it
+    /// @param localSessions whether sessions without a createSession txn may write
+    /// @param levels the maximum tree depth
     Writes(State before, Asker asker, long timeMillis, boolean localSessions, int levels) {
         this.draft = new Draft(before);
         this.asker = asker;
@@ -50,7 +49,7 @@ final class Writes {
         return TxnBytes.areTooMany(txn) ? new Txn.Failed(ErrorCode.MARSHALLING_ERROR) : txn;
     }
 
-    /// A session that only its server knows ends without a txn.
+    /// A local session may write, but its closeSession creates no txn.
     private boolean mayAsk(Request request) {
         SessionId session = asker.session();
         boolean mayBeLocal = localSessions
@@ -59,7 +58,7 @@ final class Writes {
         return draft.hasSession(session) || mayBeLocal;
     }
 
-    /// A check does not stand alone.
+    /// A single check txn is wrapped in a multi.
     private static Txn alone(List<Txn> parts) {
         boolean bare = parts.size() == 1 && !(parts.getFirst() instanceof Txn.Check);
         return bare ? parts.getFirst() : new Txn.Multi(parts);
@@ -85,7 +84,7 @@ final class Writes {
             case Request.Delete(String path, int version) -> delete(path, version);
             case Request.SetData setData -> setData(setData);
             case Request.SetAcl setAcl -> setAcl(setAcl);
-            // Only in a multi; alone it is no request that a client may make.
+            // Valid only inside a multi.
             case Request.Check(String path, int version) -> check(path, version);
             case Request.CreateSession(int timeoutMillis) -> new Txn.CreateSession(timeoutMillis);
             case Request.DeleteContainer(String path) -> deleteContainer(path);
@@ -105,7 +104,7 @@ final class Writes {
         }
         List<List<Txn>> members = new ArrayList<>();
         boolean failed = false;
-        // Nobody can ask for what it will be.
+        // The zxid here is a placeholder: no operation can depend on it.
         Application application = new Application(
                 draft, new TxnHeader(asker.session(), 0, draft.state().zxid().next(), timeMillis));
         for (Request operation : multi.operations()) {
@@ -215,7 +214,7 @@ final class Writes {
                 : new Txn.SetAcl(znode.path(), acl, after(aversion));
     }
 
-    /// Whoever asks for it has seen the znode some time ago, so everything is looked at again.
+    /// The cleaner chose the znode some time ago, so all conditions are checked again.
     private Txn deleteContainer(String path) {
         if (ZnodePath.isReserved(path)) {
             return new Txn.Failed(ErrorCode.BAD_ARGUMENTS);
@@ -251,7 +250,7 @@ final class Writes {
         return asked != ANY_VERSION && asked != version;
     }
 
-    /// A version that wraps around never becomes the one that means "any".
+    /// After an overflow, a version skips -1, which means any version.
     private static int after(int version) {
         return version + 1 == ANY_VERSION ? 0 : version + 1;
     }

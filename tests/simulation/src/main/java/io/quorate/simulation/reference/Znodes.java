@@ -4,23 +4,23 @@ import io.quorate.model.SessionId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What a txn can be applied to.
+/// A mutable state that txns can be applied to.
 sealed interface Znodes permits Ledger, Draft {
     @Nullable
     Entry find(String path);
 
-    /// Puts a znode in the place of what was there; null takes it away.
+    /// Replaces the znode at `path`; null deletes it.
     void put(String path, @Nullable Entry entry);
 
     /// The paths a session owns, sorted.
     List<String> ephemeralsOf(SessionId session);
 
-    /// Whether every server knows the session.
+    /// Whether the session is a live global session.
     boolean hasSession(SessionId session);
 
-    /// Null ends the session.
+    /// A null timeout closes the session.
     void putSession(SessionId session, @Nullable Integer timeoutMillis);
 
-    /// Watchers could hear of it.
+    /// Records a change that can trigger watches.
     void changed(Change change);
 }

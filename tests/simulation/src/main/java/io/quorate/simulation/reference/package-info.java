@@ -1,9 +1,8 @@
-/// The tree and the sessions again, as simply as can be, written from the rules and not from the
-/// product.
+/// A second implementation of the tree and the sessions. It is as simple as possible, and written from the
+/// specification, not from the product. It keeps the state after every txn.
 ///
-/// Imports {@code model} and {@code protocol} only. Promises the state after every txn, at any later
-/// time. What a newcomer gets wrong: it must not call {@code tree} or {@code operation}, or it would
-/// agree with their mistakes.
+/// Imports only {@code model} and {@code protocol}. It must not call {@code tree} or {@code operation}, or it
+/// would share their bugs.
 @NullMarked
 package io.quorate.simulation.reference;
 

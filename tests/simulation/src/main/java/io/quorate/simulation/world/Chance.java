@@ -3,9 +3,8 @@ package io.quorate.simulation.world;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
-/// Where everything random comes from: one seed, and a stream for each thing that has a name. A stream
-/// depends on the seed and its name only, so that one decision more or less in one place leaves the
-/// rest of the world as it was.
+/// The source of all randomness: one seed, and an independent stream per name. A stream depends only on the
+/// seed and its name, so an extra draw from one stream does not change the others.
 public record Chance(long seed) {
     public RandomGenerator stream(String name) {
         long mixed = seed;

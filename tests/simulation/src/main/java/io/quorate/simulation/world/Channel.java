@@ -3,32 +3,32 @@ package io.quorate.simulation.world;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
-/// One direction of a connection: what is sent arrives in order, later, unless the channel breaks before.
+/// One direction of a connection. Messages arrive in order after a delay, unless the channel breaks first.
 final class Channel {
-    /// Instead of a number of bytes: the far end does not read.
+    /// Returned instead of a byte count if the receiver is not reading.
     static final long UNREAD = -1;
 
-    /// What the system at the near end takes at once, whether the far end reads or not.
+    /// The size of the sender's socket buffer, which accepts bytes even if the receiver is not reading.
     private static final long TAKEN_BYTES = 16_000;
 
-    /// Who looks at a connection while long things are under way.
+    /// Connects the channel to its two endpoints during long transfers.
     interface Ends {
-        /// Whether there is a process at the far end.
+        /// Whether the receiving process exists.
         boolean isThere();
 
-        /// Whether it takes anything in.
+        /// Whether the receiving process is reading.
         boolean isRead();
 
-        /// The far end has made room for some of what waited at the near end.
+        /// Tells the sender that some of its queued bytes were transmitted.
         void taken();
 
-        /// A part of something has come in at the far end.
+        /// Tells the receiver that a part of a message has arrived.
         void begun();
     }
 
     private record Parcel(long arrivesAtNanos, Runnable delivery) {}
 
-    /// What has not been sent yet, where the way is narrow.
+    /// A message that is queued because the bandwidth is limited.
     private static final class Waiting {
         final Runnable delivery;
         long bytesLeft;
@@ -65,7 +65,7 @@ final class Channel {
         }
     }
 
-    /// Nothing more is sent; `ending` happens at the far end after all that was.
+    /// Closes the channel. `ending` runs at the receiver after all earlier messages have arrived.
     void finish(Runnable ending) {
         if (!finished && !broken) {
             finished = true;
@@ -73,7 +73,7 @@ final class Channel {
         }
     }
 
-    /// What is under way is lost.
+    /// Drops all queued and in-flight messages.
     void breakOff() {
         broken = true;
         waiting.clear();
@@ -98,14 +98,14 @@ final class Channel {
         await();
     }
 
-    // ---- on a narrow way
+    // ---- with limited bandwidth
 
-    /// Puts up to `most` bytes on the way.
+    /// Transmits queued bytes, up to the given limit.
     ///
-    /// @return how many, or {@link #UNREAD}
+    /// @return the number of bytes, or {@link #UNREAD}
     long load(long most) {
         if (ends != null && !ends.isThere()) {
-            // Sent and never confirmed.
+            // The bytes are sent but never acknowledged.
             breakOff();
         } else if (ends != null && !ends.isRead()) {
             return UNREAD;
@@ -123,7 +123,7 @@ final class Channel {
         return most - room;
     }
 
-    /// They have passed: what is complete arrives soon.
+    /// Ends a transmission: schedules the delivery of all messages that are complete.
     void unload() {
         while (!waiting.isEmpty() && waiting.getFirst().bytesLeft == 0) {
             dispatch(0, waiting.removeFirst().delivery);
@@ -142,7 +142,7 @@ final class Channel {
         return !waiting.isEmpty();
     }
 
-    // ----
+    // ---- delivery
 
     private void await() {
         if (!awaited && !underWay.isEmpty()) {

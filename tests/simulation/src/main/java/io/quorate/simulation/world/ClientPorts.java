@@ -5,24 +5,23 @@ import io.quorate.protocol.client.ConnectRequest;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.ServerMessage;
 
-/// How a simulated client reaches servers. What is said on one connection arrives in order, late, or
-/// not at all; then the connection is lost for both, though each may learn of it at another time.
+/// The network as a simulated client sees it. Messages on a connection arrive in order, with a delay. If a
+/// message is lost, the connection is lost too; the two sides may notice that at different times.
 public interface ClientPorts {
-    /// Connects to a server. There is no answer: a server that cannot be reached shows as {@link
-    /// Listener#lost}.
+    /// Connects to a server. An unreachable server is reported through {@link Listener#lost}.
     Connection connect(int client, ServerId server, Listener listener);
 
-    /// The client's end.
+    /// The client's end of a connection.
     interface Connection {
         void handshake(ConnectRequest request);
 
         void request(int xid, Request request);
 
-        /// Nothing is heard on it after this.
+        /// The listener is not called after this.
         void close();
     }
 
-    /// Who hears what arrives.
+    /// Receives the server's messages.
     interface Listener {
         void heard(ServerMessage message);
 

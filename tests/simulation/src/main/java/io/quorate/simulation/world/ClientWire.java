@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A connection between a client and a server.
 final class ClientWire implements ClientPorts.Connection {
-    /// What a message weighs, roughly.
+    /// The approximate size of a message.
     private static final int MESSAGE_BYTES = 100;
 
     private final Machine machine;
@@ -45,7 +45,7 @@ final class ClientWire implements ClientPorts.Connection {
     private void accept() {
         ServerProcess present = machine.process();
         if (present == null || machine.isForeign()) {
-            // Those of another make have their own clients.
+            // ZooKeeper models serve no clients.
             down.finish(this::lost);
         } else {
             process = present;
@@ -105,13 +105,13 @@ final class ClientWire implements ClientPorts.Connection {
         down.finish(this::lost);
     }
 
-    /// What is under way, either way, is lost.
+    /// Drops the messages in flight in both directions.
     void breakOff() {
         up.breakOff();
         down.breakOff();
     }
 
-    /// The client learns that there is no connection any more.
+    /// Notifies the client that the connection is lost.
     void lost() {
         if (!over) {
             over = true;
@@ -119,7 +119,7 @@ final class ClientWire implements ClientPorts.Connection {
         }
     }
 
-    /// A fault of the network: both learn of it.
+    /// Breaks the connection and notifies both sides.
     void cutInTheMiddle() {
         breakOff();
         gone();

@@ -1,9 +1,8 @@
 package io.quorate.simulation.world;
 
-/// A machine's clocks: a monotonic one that runs a little too fast or too slow, and a time of day that
-/// people set.
+/// A machine's two clocks: a monotonic clock that may drift, and a wall clock that may jump.
 final class Clock {
-    /// 2026-01-01, when every world begins.
+    /// 2026-01-01, the start of every run.
     private static final long EPOCH_MILLIS = 1_767_225_600_000L;
 
     private static final long MILLION = 1_000_000L;
@@ -12,13 +11,13 @@ final class Clock {
     private final long beganNanos;
     private long driftPpm;
 
-    /// Where the present rate began, on both scales.
+    /// When the drift last changed, in simulation time and in local time.
     private long rateSinceNanos;
 
     private long localSinceNanos;
     private long wallOffsetMillis;
 
-    /// @param beganNanos what the monotonic clock shows when the world begins
+    /// @param beganNanos the value of the monotonic clock at the start of the run
     Clock(Timeline timeline, long beganNanos) {
         this.timeline = timeline;
         this.beganNanos = beganNanos;
@@ -45,7 +44,7 @@ final class Clock {
         return EPOCH_MILLIS + (localNanos() - beganNanos) / MILLION + wallOffsetMillis;
     }
 
-    /// When in the world's time the monotonic clock will show `localNanos`, or a little later.
+    /// Converts local monotonic time to simulation time, rounding up slightly.
     long worldNanos(long localNanos) {
         long ahead = localNanos - localNanos();
         return timeline.nowNanos() + ahead - ahead / MILLION * driftPpm + MILLION;

@@ -4,7 +4,7 @@ import io.quorate.model.ServerId;
 import io.quorate.runtime.configuration.DynamicFiles;
 import io.quorate.runtime.configuration.InvalidConfigException;
 import io.quorate.runtime.disk.MembershipFiles;
-import io.quorate.simulation.Violation;
+import io.quorate.simulation.report.Violation;
 import io.quorate.storage.Disk;
 import io.quorate.storage.memory.FaultyDisk;
 import io.quorate.zab.quorum.Configurations;
@@ -16,8 +16,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/// What a machine's disk says of the ensemble: `zoo.cfg`, which its operator has written, and what the server keeps
-/// beside it.
+/// The configuration files on a machine's disk: the operator's `zoo.cfg`, and the server's dynamic files beside
+/// it.
 final class ConfigFiles {
     static final Path DIRECTORY = Path.of("/conf");
 
@@ -31,7 +31,7 @@ final class ConfigFiles {
         this.self = self;
     }
 
-    /// For the server's storage thread, at its start.
+    /// Opens the files for the storage thread of a starting server.
     MembershipFiles kept() {
         MembershipFiles files = new MembershipFiles(disk, self, FILE);
         if (exist()) {
@@ -44,12 +44,12 @@ final class ConfigFiles {
         return find(FILE) != null;
     }
 
-    /// By an operator, who puts away whatever else there was. If the power goes meanwhile, there is no file.
+    /// Replaces all configuration files, as an operator would. A power failure in between leaves no `zoo.cfg`.
     void write(EnsembleConfig config) {
         try {
             disk.createDirectories(DIRECTORY);
             if (exist()) {
-                // First, and for good: it may name one of the others.
+                // Delete `zoo.cfg` first and durably, because it may refer to one of the other files.
                 disk.delete(FILE);
                 disk.syncDirectory(DIRECTORY);
             }
@@ -69,7 +69,7 @@ final class ConfigFiles {
         }
     }
 
-    /// As a server reads them that starts.
+    /// Reads the files as a starting server does.
     Configurations read() {
         try {
             return DynamicFiles.read(FILE, this::find);

@@ -5,9 +5,8 @@ import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import java.util.List;
 
-/// A moment in the life of a server at which it may be made to end: when it orders or hears something of
-/// a kind, or when it sends or receives a message of that kind. These are the steps of an election's
-/// aftermath, a synchronisation and a broadcast; between any two of them a server may be gone.
+/// A point at which a server can be crashed: when it emits an effect, handles an event, or sends or receives a
+/// message of a given type. The points cover the steps of discovery, synchronization and broadcast.
 public enum CrashPoint {
     LEARNER_INFO(PeerMessage.LearnerInfo.class),
     LEADER_INFO(PeerMessage.LeaderInfo.class),
@@ -32,13 +31,13 @@ public enum CrashPoint {
     SNAPSHOT_ORDERED(Effect.TakeSnapshot.class),
     SNAPSHOT_TAKEN(Event.SnapshotTaken.class),
 
-    // Where the ensemble changes.
+    // Reached only during a reconfiguration.
     COMMIT_AND_ACTIVATE(PeerMessage.CommitAndActivate.class),
     CONFIGURATIONS_ORDERED(Effect.SaveConfigurations.class);
 
     private static final CrashPoint[] BY_NUMBER = values();
 
-    /// How many every ensemble comes to; they are the first.
+    /// The number of points that are reached without a reconfiguration. They come first.
     public static final int COUNT = List.of(BY_NUMBER).indexOf(COMMIT_AND_ACTIVATE);
 
     private final Class<?> kind;
@@ -47,12 +46,12 @@ public enum CrashPoint {
         this.kind = kind;
     }
 
-    /// The one with a number from 0.
+    /// The point with the given number, starting at 0.
     public static CrashPoint of(int number) {
         return BY_NUMBER[number];
     }
 
-    /// What {@link #of} knows it by.
+    /// The inverse of {@link #of}.
     public int number() {
         return List.of(BY_NUMBER).indexOf(this);
     }

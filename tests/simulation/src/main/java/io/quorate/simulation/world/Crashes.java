@@ -6,9 +6,9 @@ import io.quorate.replica.Event;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Ends processes at points of their lives, or cuts them off from the others, each once.
+/// Kills or isolates a server when it reaches a crash point. Each armed point triggers once.
 final class Crashes implements Gate {
-    /// A moment at which nothing ends.
+    /// A value for `moment`: isolate the server instead of killing it.
     static final int CUT_OFF = -1;
 
     private record Armed(CrashPoint point, int moment) {}
@@ -20,10 +20,10 @@ final class Crashes implements Gate {
         this.world = world;
     }
 
-    /// Takes the place of what was armed for the server before.
+    /// Replaces any point that was armed for the server before.
     ///
-    /// @param moment 0 right before the point, 1 right after it; if it is more, the power of the machine
-    /// fails inside a later operation of its disk
+    /// @param moment 0: right before the point; 1: right after it; higher: a power failure during a later disk
+    ///     operation
     void arm(ServerId server, CrashPoint point, int moment) {
         armed.put(server, new Armed(point, moment));
     }

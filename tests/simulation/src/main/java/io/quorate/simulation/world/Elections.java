@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// What servers tell one another in elections. A broken connection loses what was under way; once it
-/// stands again the last word is said again, so that it may be heard twice.
+/// The election connections between servers. A broken connection loses the notifications in flight. After a
+/// reconnect the last notification is resent, so it may arrive twice.
 final class Elections {
     private static final long RECONNECTION_NANOS = TimeUnit.MILLISECONDS.toNanos(1500);
 
@@ -30,13 +30,13 @@ final class Elections {
         return correspondences.computeIfAbsent(from.id() + ">" + to.id(), name -> new Correspondence(name, from, to));
     }
 
-    /// The connections between the two break in the middle of what they carry.
+    /// Breaks the connections between two servers.
     void disturb(Machine one, Machine other) {
         between(one, other).disconnect();
         between(other, one).disconnect();
     }
 
-    /// A process has ended, and with it its connections.
+    /// Closes the connections of a process that has ended.
     void ended(Machine machine) {
         for (Correspondence correspondence : correspondences.values()) {
             if (correspondence.from == machine) {
@@ -48,7 +48,7 @@ final class Elections {
         }
     }
 
-    /// Whether one can dial the other: a connection is there for both.
+    /// Whether either server can connect to the other. One connection serves both directions.
     static boolean areInTouch(Machine one, Machine other) {
         ServerProcess first = one.process();
         ServerProcess second = other.process();

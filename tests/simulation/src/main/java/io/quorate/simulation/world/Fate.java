@@ -4,27 +4,26 @@ import io.quorate.model.ServerId;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/// Everything that may befall a world. What makes no sense at the moment (to kill a server that is
-/// down) is left out.
+/// Injects faults into a world. Ignores a fault that does not apply, such as killing a server that is down.
 public final class Fate {
     private final World world;
     private final Crashes crashes;
 
-    /// Has the world's gate from now on.
+    /// Installs itself as the world's interceptor.
     public Fate(World world) {
         this.world = world;
         crashes = new Crashes(world);
         world.setGate(crashes);
     }
 
-    /// @param server 0 for whoever leads; the first server if nobody does
+    /// @param server 0 for the leader, or for the first server if there is no leader
     private Machine machine(int server) {
         return server == 0 ? world.leader() : world.machine(new ServerId(server));
     }
 
     // ---- processes and machines
 
-    /// @param server 0 for all of them
+    /// @param server 0 for all servers
     public void start(int server) {
         if (server == 0) {
             startAll();
@@ -49,39 +48,39 @@ public final class Fate {
         machine(server).powerOff("the power failed");
     }
 
-    /// The power fails inside the disk operation with this number from now, or from the next start of a
-    /// server that is down.
+    /// Cuts the power during the n-th disk operation from now. If the server is down, counts from its next
+    /// start.
     public void powerOffInOperation(int server, int operation) {
         world.count("fault: power inside a disk operation");
         machine(server).powerOffInOperation(operation);
     }
 
-    /// The process is killed inside the disk operation with this number from now, or from the next start.
+    /// Kills the process during the n-th disk operation from now. If the server is down, counts from its next
+    /// start.
     public void killInOperation(int server, int operation) {
         world.count("fault: kill inside a disk operation");
         machine(server).killInOperation(operation);
     }
 
-    /// The server ends when it next comes to a point of its life.
+    /// Crashes the server when it next reaches `point`.
     ///
-    /// @param moment 0 right before, 1 right after; 2 or more: the power fails inside the disk operation
-    /// with the number `moment` - 1 from there
+    /// @param moment 0: right before; 1: right after; higher: a power failure during disk operation number
+    ///     `moment` - 1 after the point
     public void crashAt(int server, CrashPoint point, int moment) {
         crashes.arm(machine(server).id(), point, moment);
     }
 
-    /// The server goes on, but is alone from the moment when it next comes to a point of its life.
+    /// Isolates the server from the others when it next reaches `point`.
     public void cutOffAt(int server, CrashPoint point) {
         crashes.arm(machine(server).id(), point, Crashes.CUT_OFF);
     }
 
     public void powerOffAll() {
-        world.count("fault: power of all");
+        world.count("fault: power of all machines");
         world.machines().forEach(machine -> machine.powerOff("the power failed everywhere"));
     }
 
-    /// As a bad garbage collection or a stopped virtual machine: nothing happens in the process, and it
-    /// does not know.
+    /// Pauses the process, as a long garbage collection or a suspended virtual machine does.
     public void freeze(int server, long millis) {
         ServerProcess process = machine(server).process();
         if (process != null) {
@@ -104,13 +103,13 @@ public final class Fate {
 
     // ---- the network between servers
 
-    /// Nothing gets from one server to the other; the way back is another matter.
+    /// Blocks traffic from one server to another. The opposite direction is not affected.
     public void cut(int from, int to) {
-        world.count("fault: one way cut");
+        world.count("fault: one-way partition");
         world.path(machine(from), machine(to)).cut();
     }
 
-    /// Only servers of the same side reach one another.
+    /// Blocks traffic between the given servers and all others.
     public void partition(List<Integer> servers) {
         world.count("fault: partition");
         List<Machine> side = servers.stream().map(this::machine).toList();
@@ -123,7 +122,7 @@ public final class Fate {
         }
     }
 
-    /// All ways are open and as fast as they should be.
+    /// Ends all partitions and slowdowns of the network.
     public void heal() {
         world.count("heal");
         world.paths().forEach(Path::heal);
@@ -134,15 +133,15 @@ public final class Fate {
         world.path(machine(from), machine(to)).slowDown(times);
     }
 
-    /// The next two snapshots break off in the middle. A fault at a random time would hardly ever hit one.
+    /// Breaks the next two snapshot transfers halfway. A fault at a random time would rarely hit a transfer.
     public void breakNextSnapshots() {
         world.links().breakSnapshots(2);
     }
 
-    /// The connections between two servers break in the middle of what they carry.
+    /// Breaks the connections between two servers and drops the messages in flight.
     ///
-    /// @param whoNotices 0 for both, else the one server that does; to the other it looks as if nothing
-    /// came any more
+    /// @param whoNotices 0 if both servers notice; otherwise the only server that notices, while the other sees
+    ///     silence
     public void breakLinks(int one, int other, int whoNotices) {
         ServerProcess process = machine(one).process();
         if (process == null || machine(one) == machine(other)) {
@@ -188,19 +187,19 @@ public final class Fate {
         machine(server).slowDisk(times);
     }
 
-    /// From the operation with this number on the disk fails, until {@link #repairDisk}.
+    /// Fails all disk operations from the n-th on, until {@link #repairDisk}.
     public void failDisk(int server, int operation) {
         world.count("fault: disk error");
         machine(server).failDisk(operation, Machine.NEVER);
     }
 
-    /// There is room for so many bytes more, until {@link #repairDisk}.
+    /// Limits the free disk space, until {@link #repairDisk}.
     public void fillDisk(int server, long bytesLeft) {
         world.count("fault: disk full");
         machine(server).failDisk(Machine.NEVER, bytesLeft);
     }
 
-    /// @param server 0 for all of them
+    /// @param server 0 for all servers
     public void repairDisk(int server) {
         if (server == 0) {
             world.machines().forEach(Machine::repairDisk);
@@ -209,29 +208,28 @@ public final class Fate {
         }
     }
 
-    /// A bit flips at rest; only while the server is down and the disks of all others are whole.
+    /// Flips a bit on disk. Applies only if the server is down and all other disks are intact.
     public void flip(int server) {
         if (machine(server).isDown() && othersAreWhole(server)) {
             machine(server).flip();
         }
     }
 
-    /// The disk is replaced by an empty one; only while the server is down and the disks of all others
-    /// are whole.
+    /// Replaces the disk with an empty one. Applies only if the server is down and all other disks are intact.
     public void wipe(int server) {
         if (machine(server).isDown() && othersAreWhole(server)) {
             machine(server).wipe();
         }
     }
 
-    /// The disk is replaced if the server would not start from it.
+    /// Replaces the disk if the server has refused to start from it.
     public void replaceDisk(int server) {
         if (machine(server).refusal() != null) {
             wipe(server);
         }
     }
 
-    /// Nothing can be promised to those who lose the disks of so many that the others are no quorum.
+    /// Durability is guaranteed only while the servers with intact disks form a quorum.
     private boolean othersAreWhole(int server) {
         List<ServerId> others = world.machines().stream()
                 .map(Machine::id)
@@ -244,7 +242,7 @@ public final class Fate {
 
     // ---- operators
 
-    /// A machine that stood by becomes a server, which finds the others.
+    /// Installs and starts a server on a spare machine.
     public void install(int server) {
         world.count("operator: server set up");
         machine(server).install();
@@ -258,7 +256,7 @@ public final class Fate {
         }
     }
 
-    /// Whatever is wrong is put right: networks, disks, clocks; everybody is awake and started.
+    /// Ends all network, disk and clock faults, resumes paused servers and starts stopped ones.
     public void calm() {
         heal();
         crashes.disarm();
@@ -267,7 +265,7 @@ public final class Fate {
         replaceDisks();
     }
 
-    /// Whoever is down is started, with an empty disk if its own is of no use.
+    /// Starts all stopped servers. A server whose disk is unusable gets an empty one.
     public void replaceDisks() {
         installMembers();
         for (Machine machine : world.machines()) {
@@ -280,7 +278,7 @@ public final class Fate {
         }
     }
 
-    /// Whoever is named by a configuration has to be there.
+    /// Installs a server on every machine that a configuration lists.
     private void installMembers() {
         for (Machine named : world.machines()) {
             boolean wanted = world.roster().newest().member(named.id()) != null

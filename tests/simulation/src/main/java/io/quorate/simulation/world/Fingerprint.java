@@ -5,13 +5,12 @@ import io.quorate.replica.Event;
 import io.quorate.replica.Recovered;
 import java.util.List;
 
-/// A number that stands for a whole run: if one thing happens in another order, at another time or with
-/// another result, it is another.
+/// A hash of a whole run. It changes if any event has a different order, time or result.
 public final class Fingerprint implements Witness {
     private long value = 1;
     private long steps;
 
-    /// Of everything so far.
+    /// The hash of all events so far.
     public long value() {
         return value;
     }

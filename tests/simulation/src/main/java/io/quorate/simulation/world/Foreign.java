@@ -10,37 +10,37 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// A server of another make, as far as its machine is concerned: what stays when a process ends,
-/// and how one begins. What is carried out is durable at once.
+/// A server that is not Quorate, as its machine sees it: persistent state and a way to start a process. Storage
+/// commands are durable as soon as they are executed.
 public interface Foreign {
-    /// A process begins.
+    /// Starts a process.
     ///
-    /// @param config what its file says of the ensemble
+    /// @param config the ensemble as listed in the server's configuration file
     ServerLogic boot(EnsembleConfig config);
 
-    /// What a process would find that began now.
+    /// The state that a process would recover if it started now.
     Recovered recovered();
 
-    /// @return false if the disk failed and the process has to end
+    /// @return false if the disk failed and the process must exit
     boolean carryOut(List<? extends Effect.StorageOrder> orders, Consumer<Event> done);
 
-    /// @return false if the disk failed and the process has to end
+    /// @return false if the disk failed and the process must exit
     boolean writeSnapshot(Tree tree);
 
-    /// From now on the disk takes nothing, or everything again.
+    /// Makes all writes fail, or succeed again.
     void setFailing(boolean fails);
 
     void wipe();
 
-    /// Before anything runs: it has this past.
+    /// Sets the initial state on disk, before the first start.
     void begin(Tree past);
 
-    /// Knows which servers are of another make.
+    /// Decides which servers are not Quorate.
     interface Settlement {
-        /// All servers are the product's.
+        /// All servers are Quorate.
         Settlement NONE = (_, _) -> null;
 
-        /// Null if the server is the product's.
+        /// Returns null for a Quorate server.
         @Nullable
         Foreign at(ServerId id, Setting setting);
     }

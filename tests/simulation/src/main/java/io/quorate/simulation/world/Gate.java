@@ -3,26 +3,25 @@ package io.quorate.simulation.world;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 
-/// Has a say in what a server does and hears: how a schedule is arranged that chance would rarely find.
+/// Intercepts a server's effects and events, to force schedules that random faults would rarely produce.
 public interface Gate {
-    /// What becomes of an effect or an event.
+    /// What to do with an effect or an event.
     enum Verdict {
         PASS,
-        /// It does not happen: a message is lost, an order forgotten. Only where a fault could do the
-        /// same.
+        /// Drop the message or command. Use this only where a real fault could do the same.
         LOSE,
-        /// The process is killed before.
+        /// Kill the process right before it.
         KILL_BEFORE,
-        /// The process is killed right after.
+        /// Kill the process right after it.
         KILL_AFTER
     }
 
-    /// About to be carried out.
+    /// Called before an effect is executed.
     default Verdict effect(ServerView server, Effect effect) {
         return Verdict.PASS;
     }
 
-    /// Has reached the server's inbox.
+    /// Called when an event reaches the server's inbox.
     default Verdict event(ServerView server, Event event) {
         return Verdict.PASS;
     }

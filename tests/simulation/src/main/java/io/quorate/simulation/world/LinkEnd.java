@@ -15,7 +15,7 @@ import java.io.IOException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// One end of a connection between a learner and a leader. What is said travels as the bytes of the wire.
+/// One end of a connection between a learner and a leader. Messages travel in their real wire format.
 final class LinkEnd {
     private final ServerProcess owner;
     private final LinkId id;
@@ -41,7 +41,7 @@ final class LinkEnd {
         other.out.watchedBy(other.new Course());
     }
 
-    /// What both ends notice of something long that this end sends.
+    /// Reports the progress of a long transfer from this end to both ends.
     private final class Course implements Channel.Ends {
         @Override
         public boolean isThere() {
@@ -116,7 +116,7 @@ final class LinkEnd {
         }
     }
 
-    /// Sends what the log holds, as long as the far end takes it in.
+    /// Streams txns from the log, as fast as the receiver reads them.
     void sendLog(World world, MissedTxns txns) {
         inTurn(() -> {
             transfer = new LogTransfer(
@@ -173,16 +173,16 @@ final class LinkEnd {
         owner.post(new Event.LinkLost(id));
     }
 
-    // ---- ends
+    // ---- closing
 
-    /// By its owner: the far end learns of it after everything that was sent before.
+    /// Closes this end. The other end notices after it has received all earlier messages.
     void close() {
         end();
         owner.wires().forget(id);
         out.finish(() -> far().lost());
     }
 
-    /// The owner learns that there is no connection any more.
+    /// Notifies the owner that the connection is lost.
     void lost() {
         if (!closed) {
             breakSilently();
@@ -190,7 +190,7 @@ final class LinkEnd {
         }
     }
 
-    /// What the owner has sent is lost; whether the far end learns of it is another matter.
+    /// Drops the owner's messages in flight, without notifying the other end.
     void breakOff() {
         out.breakOff();
     }
@@ -198,7 +198,7 @@ final class LinkEnd {
     private void end() {
         closed = true;
         if (incoming != null) {
-            // A snapshot travels as one piece here. Of one that breaks off, half has arrived.
+            // A snapshot is simulated as one message. If the link breaks, half of it has arrived.
             incoming.feed(snapshotInFlight, 0, snapshotInFlight.length / 2);
             incoming.interrupt();
             incoming = null;

@@ -10,20 +10,19 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/// How learners reach their leader: a server tries for as long as it is told to, as a leader may be
-/// elected a moment later than its follower.
+/// Connects learners to their leader. A learner retries until its timeout, because the leader may finish its
+/// election later than the learner.
 final class Links {
     private static final long BETWEEN_TRIES_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private record Wish(ServerProcess learner, LinkId link) {}
 
-    /// @param observes whether the learner wants to be let in where a follower serves observers
+    /// @param observes whether the learner connects to the observer master port of a follower
     private record Call(LinkId link, ServerId to, boolean observes, long untilNanos) {}
 
     private final World world;
 
-    /// Given up while they were being dialled. Only ever asked for one by one, so its order does not
-    /// matter.
+    /// Connection attempts that were cancelled. Never iterated, so hash order cannot affect a run.
     private final Set<Wish> cancelled = new HashSet<>();
 
     private int snapshotsToBreak;
@@ -36,13 +35,13 @@ final class Links {
         snapshotsToBreak = count;
     }
 
-    /// Whether the one that is sent now breaks off.
+    /// Whether to break the snapshot transfer that starts now.
     boolean breaksSnapshot() {
         if (snapshotsToBreak == 0) {
             return false;
         }
         snapshotsToBreak--;
-        world.count("fault: snapshot broken off");
+        world.count("fault: snapshot transfer broken");
         return true;
     }
 
@@ -61,7 +60,7 @@ final class Links {
     private void begin(ServerProcess learner, Call call) {
         Member leader = Invariant.present(
                 learner.configurations().member(call.to()),
-                "server %s is to be followed, but nobody knows where",
+                "cannot connect to server %s: its address is unknown",
                 call.to());
         attempt(learner, call, leader);
     }

@@ -6,12 +6,12 @@ import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// A part of the log on its way from one end of a link to the other, read piece by piece as the other end takes it in.
-/// What is sent later waits behind it. Anything may happen to the files meanwhile.
+/// Streams a part of the txn log over a link, reading the next piece when the previous one has arrived. Later
+/// messages are queued until the end. The log files may change during the transfer.
 final class LogTransfer {
     private static final long BETWEEN_PIECES_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /// How its end of the link sends a piece, and what follows when that has arrived.
+    /// Sends one piece, and runs the callback when the piece has arrived.
     interface Way {
         void send(byte[] piece, Runnable taken);
     }
@@ -25,7 +25,7 @@ final class LogTransfer {
     private final ArrayDeque<Runnable> behind = new ArrayDeque<>();
     private boolean over;
 
-    /// @param failed ends the link
+    /// @param failed closes the link
     LogTransfer(World world, ServerProcess sender, MissedTxns txns, Way way, Runnable sent, Runnable failed) {
         this.world = world;
         this.sender = sender;
@@ -39,7 +39,7 @@ final class LogTransfer {
         goOnLater();
     }
 
-    /// Its turn comes when all of the log has been sent.
+    /// Queues a message until the transfer is complete.
     void behind(Runnable message) {
         behind.add(message);
     }

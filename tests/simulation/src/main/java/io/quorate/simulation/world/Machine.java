@@ -5,7 +5,7 @@ import io.quorate.model.Zxid;
 import io.quorate.replica.Recovered;
 import io.quorate.replica.Status;
 import io.quorate.runtime.disk.StorageWork;
-import io.quorate.simulation.Violation;
+import io.quorate.simulation.report.Violation;
 import io.quorate.storage.DataDirectory;
 import io.quorate.storage.StorageFailure;
 import io.quorate.storage.memory.BitFlip;
@@ -23,12 +23,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// A computer with a disk, clocks, and a server process that comes and goes.
+/// A simulated machine: a disk, clocks, and at most one server process.
 public final class Machine implements ServerView {
     static final Path DATA = Path.of("/data");
     static final Path LOGS = Path.of("/logs");
 
-    /// An operation that no disk comes to, and more bytes than anybody has.
+    /// An operation number or byte count that is never reached.
     static final long NEVER = Long.MAX_VALUE / 2;
 
     private static final long BOOT_NANOS = TimeUnit.MILLISECONDS.toNanos(1500);
@@ -43,13 +43,13 @@ public final class Machine implements ServerView {
     private @Nullable ServerProcess process;
     private boolean starting;
 
-    /// Whether an operator has set up a server here.
+    /// Whether an operator has installed a server on this machine.
     private boolean installed;
 
-    /// Whether nobody looked for the last process where it was.
+    /// Whether the last process ran at an address at which the other servers did not expect it.
     private boolean misplaced;
 
-    /// A bit was flipped since the disk was new. Nobody may have noticed yet.
+    /// Whether a bit was flipped since the disk was new. The server may not have detected it yet.
     private boolean flipped;
 
     private boolean damaged;
@@ -59,7 +59,8 @@ public final class Machine implements ServerView {
     private boolean diskIsRepaired = true;
     private @Nullable StorageFailure refusal;
 
-    /// Inside which operation after the next start the power goes, or the process; 0 for none.
+    /// The disk operation after the next start during which the power fails or the process is killed; 0 for
+    /// none.
     private int powerOffInOperation;
 
     private int killInOperation;
@@ -99,7 +100,7 @@ public final class Machine implements ServerView {
         return foreign != null;
     }
 
-    /// What makes it a server of another make; null if it is none.
+    /// The ZooKeeper model on this machine; null for a Quorate server.
     public @Nullable Foreign foreign() {
         return foreign;
     }
@@ -109,7 +110,6 @@ public final class Machine implements ServerView {
         return clock.localNanos();
     }
 
-    /// The disk, to be damaged or looked at.
     public FaultyDisk disk() {
         return disk;
     }
@@ -123,8 +123,8 @@ public final class Machine implements ServerView {
         return running().configurations();
     }
 
-    /// Whether `servers` would decide by what its own files say, running or not, if a change that was
-    /// proposed comes into force. Files that are behind the configuration in force do not count.
+    /// Whether `servers` are a quorum of the newest configuration in this machine's files, even if that is only
+    /// proposed. Always true if the files are missing or older than the active configuration.
     boolean letsDecide(List<ServerId> servers) {
         ConfigFiles files = new ConfigFiles(disk.copy(), id);
         if (!files.exist()) {
@@ -134,7 +134,7 @@ public final class Machine implements ServerView {
         return known.version() < world.roster().newest().version() || known.isQuorum(servers);
     }
 
-    /// What a process would find that began now, without disturbing the one there is.
+    /// The state that a process would recover if it started now. Works on a copy of the disk.
     public Recovered reload() {
         if (foreign != null) {
             return foreign.recovered();
@@ -143,7 +143,7 @@ public final class Machine implements ServerView {
                 DataDirectory.open(disk.copy(), DATA, LOGS, ServerProcess.storage(world.setting(), !blank)));
     }
 
-    /// Why the last start was refused; null if it was not.
+    /// Why the server refused its last start; null if it started.
     public @Nullable StorageFailure refusal() {
         return refusal;
     }
@@ -163,14 +163,14 @@ public final class Machine implements ServerView {
 
     private ServerProcess running() {
         if (process == null) {
-            throw new IllegalStateException("server " + id + " does not run");
+            throw new IllegalStateException("server " + id + " is not running");
         }
         return process;
     }
 
-    // ---- starts and ends
+    // ---- start and stop
 
-    /// Starts the process, which takes a moment. Does nothing if it runs.
+    /// Starts the process after a short delay. Does nothing if the process is running.
     void start() {
         if (process == null && !starting && installed) {
             starting = true;
@@ -201,15 +201,16 @@ public final class Machine implements ServerView {
         } catch (StorageFailure failure) {
             refused(failure);
         } catch (PowerLost _) {
-            powerOff("in the middle of its start");
+            powerOff("power failure during startup");
         } catch (ProcessKilled _) {
-            kill("in the middle of its start");
+            kill("killed during startup");
         }
     }
 
-    /// A server that is not in its own file does not start; whoever has put it here sees to that.
+    /// A server does not start unless its own configuration lists it. If needed, writes such a file as an
+    /// operator would.
     ///
-    /// @return whether there is a file to start with
+    /// @return whether there is a configuration to start with
     private boolean configure() {
         if (!world.setting().membership().reconfigurable()) {
             return true;
@@ -228,12 +229,13 @@ public final class Machine implements ServerView {
             world.witness().configured(this, written);
             return true;
         } catch (UncheckedIOException e) {
-            refused(new StorageFailure(StorageFailure.Kind.DIRECTORY, "no room for a configuration", e));
+            refused(new StorageFailure(StorageFailure.Kind.DIRECTORY, "no disk space for the configuration", e));
             return false;
         }
     }
 
-    /// Whether the server can begin as its own file says. Nobody would find a new one where it was to be once.
+    /// Whether the server's own entry is usable. A wiped or misplaced server needs the address that the newest
+    /// configuration lists.
     private boolean isAtHome(@Nullable Member own) {
         Member wanted = world.roster().newest().member(id);
         return own != null
@@ -242,12 +244,12 @@ public final class Machine implements ServerView {
                         || wanted.addresses().equals(own.addresses()));
     }
 
-    /// From now on it can be started.
+    /// Allows the server to be started.
     void install() {
         installed = true;
     }
 
-    /// Whether it runs, but others would look for it in another place.
+    /// Whether the server is running, but not at the address where the others expect it.
     public boolean isElsewhere() {
         Member member = world.roster().newest().member(id);
         return process != null
@@ -256,18 +258,18 @@ public final class Machine implements ServerView {
                 && (!process.isHere(member) || hasLostTheOthers());
     }
 
-    /// It was down when others got new ports, and none of the voters that it knows can be reached. It asks no
-    /// observers.
+    /// Whether the server can reach none of the voters that it knows, because it was down when their ports
+    /// changed. A server does not contact observers.
     private boolean hasLostTheOthers() {
         return world.machines().stream()
                 .filter(other -> other != this && configurations().isVoter(other.id()))
                 .noneMatch(other -> Elections.areInTouch(this, other));
     }
 
-    /// Ends the process; if the next one would be in the same place, an operator writes it another file.
+    /// Kills the process. If its file still has the old address, the next start rewrites the file.
     void readdress() {
         misplaced = true;
-        kill("it has got another address");
+        kill("its address has changed");
     }
 
     void powerOffInOperation(int operation) {
@@ -309,7 +311,7 @@ public final class Machine implements ServerView {
         world.witness().stopped(this, "refused to start: " + failure.getMessage(), false);
     }
 
-    /// Nothing is wrong any more, and nothing will be.
+    /// Ends all faults of this machine, including scheduled ones.
     void calm() {
         repairDisk();
         disk.loseInsideOperation(NEVER);
@@ -322,12 +324,12 @@ public final class Machine implements ServerView {
         }
     }
 
-    /// The process is gone at once; what it has written stays, synced or not.
+    /// Kills the process. All written data is kept, synced or not.
     void kill(String why) {
         end(why, false);
     }
 
-    /// The machine is gone at once, with everything that was not synced, or some of it.
+    /// Cuts the power. Some or all of the unsynced data is lost.
     void powerOff(String why) {
         end(why, true);
     }
@@ -338,7 +340,7 @@ public final class Machine implements ServerView {
         starting = false;
         if (ended != null) {
             Status status = ended.logic().status();
-            world.count("ended while " + status.state() + " " + status.phase());
+            world.count("stopped while " + status.state() + " " + status.phase());
             ended.end(powerLost);
             process = null;
             world.elections().ended(this);
@@ -354,7 +356,7 @@ public final class Machine implements ServerView {
 
     // ---- damage
 
-    /// A new disk, and nothing on it. The process must not run.
+    /// Replaces the disk with an empty one. The process must not be running.
     void wipe() {
         stayDown("wipe its disk");
         disk.wipe();
@@ -368,11 +370,11 @@ public final class Machine implements ServerView {
         world.witness().damaged(this, "its disk was replaced by an empty one");
     }
 
-    /// A bit on the disk is not what it was. The process must not run.
+    /// Flips one bit on the disk. The process must not be running.
     void flip() {
         stayDown("damage its disk");
         if (foreign != null) {
-            // Its disk has no bits.
+            // The model's disk stores objects, not bytes.
             return;
         }
         BitFlip what = disk.flip(random, file -> !file.startsWith(ConfigFiles.DIRECTORY));
@@ -384,19 +386,18 @@ public final class Machine implements ServerView {
         }
     }
 
-    /// Whether what is on the disk may be unusable by no fault of the server.
+    /// Whether the disk may be unusable because of injected damage.
     public boolean isDamaged() {
         return damaged;
     }
 
-    /// Whether its disk holds a history: it was not damaged, and if it was empty the server has caught
-    /// up since.
+    /// Whether the disk holds a history: it is neither damaged nor wiped, or the server has caught up since.
     boolean isWhole() {
         return !damaged && !blank;
     }
 
-    /// The server is in step with a leader: whatever was wrong with its disk, it has everything now. As
-    /// long as that is nothing its disk is as empty as it was.
+    /// Called when the server is in sync with a leader, which repairs any damage. If the ensemble has no txns
+    /// yet, a wiped disk still counts as empty.
     void caughtUp() {
         damaged = false;
         blank &= tree().zxid().equals(Zxid.ZERO);
@@ -406,7 +407,7 @@ public final class Machine implements ServerView {
         diskSlowness = times;
     }
 
-    /// From the operation with this number on the disk fails, or there is room for so many bytes more.
+    /// Fails all disk operations from the given one on, and limits the free space.
     void failDisk(long operation, long roomBytes) {
         diskTrouble = true;
         diskIsRepaired = false;
@@ -417,8 +418,7 @@ public final class Machine implements ServerView {
         disk.capacity(disk.bytesUsed() + roomBytes);
     }
 
-    /// Whether the process may have been told of failures of its disk; once it has been it cannot
-    /// go on.
+    /// Whether the process may have seen disk errors. A process cannot continue after one.
     boolean hasDiskTrouble() {
         return diskTrouble;
     }
@@ -437,8 +437,8 @@ public final class Machine implements ServerView {
         disk.capacity(NEVER);
     }
 
-    /// What writing and syncing something takes, this time: half of the usual to one and a half times
-    /// as much, and now and then very much more.
+    /// The duration of one write with fsync: 0.5 to 1.5 times the average, and occasionally up to a second
+    /// more.
     long flushNanos() {
         long usual = TimeUnit.MICROSECONDS.toNanos(world.setting().flushMicros());
         long nanos = usual / 2 + random.nextLong(usual);
@@ -448,14 +448,14 @@ public final class Machine implements ServerView {
         return nanos * diskSlowness;
     }
 
-    /// Whether nothing of the process is there, not even its start.
+    /// Whether the process is neither running nor starting.
     public boolean isDown() {
         return process == null && !starting;
     }
 
     private void stayDown(String what) {
         if (!isDown()) {
-            throw new IllegalStateException("server " + id + " runs; nobody may " + what);
+            throw new IllegalStateException("server " + id + " is running; cannot " + what);
         }
     }
 }

@@ -10,25 +10,25 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Who belongs to the ensemble at first besides its voters, and whether that may change.
+/// The initial members other than the voters, and whether the membership can change.
 ///
-/// @param reconfigurable whether servers keep their configurations on their disks, and operators may change them
-/// @param observers how many servers observe at first; their numbers follow those of the voters
-/// @param spares how many machines stand by that may join; theirs follow
-/// @param masters whether observers follow followers
-/// @param groups 0 if every voter has one vote; else in how many groups they vote, with weights
+/// @param reconfigurable whether servers store their configurations on disk and accept reconfigurations
+/// @param observers the initial number of observers; their ids follow those of the voters
+/// @param spares the number of spare machines that may join; their ids follow those of the observers
+/// @param masters whether followers act as observer masters
+/// @param groups the number of weighted voting groups; 0 for a simple majority
 public record Membership(boolean reconfigurable, int observers, int spares, boolean masters, int groups) {
-    /// The first servers, and no others.
+    /// Only the initial voters, without reconfiguration.
     public static final Membership FIXED = new Membership(false, 0, 0, 0);
 
     private static final int HEAVIEST = 3;
 
-    /// With observers that follow the leader.
+    /// Observers connect to the leader.
     public Membership(boolean reconfigurable, int observers, int spares, int groups) {
         this(reconfigurable, observers, spares, false, groups);
     }
 
-    /// What the files of the first members say.
+    /// The initial configuration.
     EnsembleConfig first(int voters) {
         SortedMap<ServerId, Member> members = new TreeMap<>();
         for (long id = 1; id <= voters + observers; id++) {
@@ -42,16 +42,17 @@ public record Membership(boolean reconfigurable, int observers, int spares, bool
         return new Member(new ServerId(id), "127.0.0.1", 2881, 3881, role, null);
     }
 
-    /// A server, as lines of configurations name it.
+    /// The configuration entry of a server.
     ///
-    /// @param moves how often it has got another address
-    /// @param portChanges how often it has got other ports
+    /// @param moves how often its address has changed
+    /// @param portChanges how often its ports have changed
     public static Member member(long id, Member.Role role, int moves, int portChanges) {
         String host = "10.%d.0.%d".formatted(1 + moves, id);
         return new Member(new ServerId(id), host, 2881 + portChanges, 3881 + portChanges, role, host + ":2181");
     }
 
-    /// Every third server weighs more than others, and every fifth nothing.
+    /// Every fifth server has weight 0, every other third server has a higher weight, and the rest have weight
+    /// 1.
     public static @Nullable WeightedGroups weighted(SortedMap<ServerId, Member> members, int groups) {
         if (groups == 0) {
             return null;

@@ -1,21 +1,21 @@
 package io.quorate.simulation.world;
 
-/// What a server of another make may do wrong.
+/// A bug that the ZooKeeper model can be configured to have.
 public enum Misdeed {
-    /// After its disk has failed it goes on with what it has in memory, and takes that for logged.
+    /// After a disk failure, the server continues and treats the txns in memory as logged.
     KEEPS_WHAT_IS_NOT_LOGGED(1),
-    /// What it hears after a cut, before it is in step, it keeps in memory only. If the
-    /// synchronisation is interrupted it takes that for logged.
+    /// After a TRUNC, the server keeps received txns only in memory until it is in sync. If the synchronization
+    /// is interrupted, it treats them as logged.
     LOGS_AFTER_CUTS_LATE(2),
-    /// It writes a snapshot of what nobody has committed, and a cut leaves that in place.
+    /// The server snapshots uncommitted txns, and keeps that snapshot after a truncation.
     KEEPS_SNAPSHOTS_OF_WHAT_IS_CUT(4),
-    /// A snapshot from a leader leaves the older log in place, and what is there is sent to learners.
+    /// The server keeps its old log when it installs a snapshot, and sends that log to learners.
     KEEPS_LOG_BEHIND_SNAPSHOTS(8),
-    /// When it begins to lead, znodes without a session vanish from its tree and no txn says so.
+    /// A new leader removes orphaned ephemeral znodes from its tree without a txn.
     REMOVES_WITHOUT_TXN(16),
-    /// A request that cannot be read becomes a txn with the zxid of the one before.
+    /// A malformed request becomes a txn with the zxid of the previous txn.
     REPEATS_ZXIDS(32),
-    /// It answers a sync without asking whether it still leads.
+    /// The leader replies to a sync without confirming its leadership.
     SYNCS_ALONE(64);
 
     private final long bit;
@@ -24,7 +24,7 @@ public enum Misdeed {
         this.bit = bit;
     }
 
-    /// What it adds to a number that stands for several.
+    /// The bit of this bug in the bit mask of a plan.
     long bit() {
         return bit;
     }

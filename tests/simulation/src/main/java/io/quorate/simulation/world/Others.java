@@ -4,16 +4,17 @@ import io.quorate.operation.ZooKeeperLimits;
 import java.util.EnumSet;
 import java.util.Set;
 
-/// Which servers of an ensemble are of another make.
+/// Which servers of an ensemble are ZooKeeper models.
 ///
-/// @param servers bit 0 is server 1
-/// @param faults what each of them may do wrong
-/// @param levels how deep a tree may be without ending them; far less than in earnest, so that clients get there
+/// @param servers a bit mask; bit 0 is server 1
+/// @param faults the bugs that each model has
+/// @param levels the maximum tree depth that the models survive; far below the real limit, so that clients
+///     reach it
 public record Others(long servers, Set<Misdeed> faults, int levels) {
-    /// Deeper than any znode that clients need.
+    /// Deeper than any znode that ordinary client requests use.
     public static final int LEAST_LEVELS = 4;
 
-    /// All are the product's.
+    /// All servers are Quorate.
     public static final Others NONE = new Others(0, Set.of(), ZooKeeperLimits.MAX_DEPTH);
 
     public Others {
@@ -24,17 +25,17 @@ public record Others(long servers, Set<Misdeed> faults, int levels) {
         return ((servers >> (server - 1)) & 1) == 1;
     }
 
-    /// Whether all servers are the product's.
+    /// Whether all servers are Quorate.
     public boolean areNone() {
         return servers == 0;
     }
 
-    /// Whether somebody may do something wrong.
+    /// Whether any model has a bug.
     public boolean areFaulty() {
         return servers != 0 && !faults.isEmpty();
     }
 
-    /// The faults as one number, for texts.
+    /// The bugs as a bit mask, for the text form of a plan.
     public long faultBits() {
         return faults.stream().mapToLong(Misdeed::bit).sum();
     }

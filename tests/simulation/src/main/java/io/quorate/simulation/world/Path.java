@@ -6,8 +6,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// The way from one place to another, one direction of it. While it is cut nothing gets through, and
-/// nobody is told.
+/// One direction of the network between two hosts. While it is cut, no message passes and neither host is
+/// notified.
 final class Path {
     private final Timeline timeline;
     private final RandomGenerator random;
@@ -16,11 +16,11 @@ final class Path {
     private final @Nullable Pipe pipe;
     private boolean cut;
 
-    /// By how much everything takes longer than usual.
+    /// The factor by which all delays are multiplied.
     private int slowness = 1;
 
-    /// @param latencyNanos what a short message takes on a usual day
-    /// @param bytesPerSecond what gets through; 0 if that is no matter
+    /// @param latencyNanos the average delay of a short message
+    /// @param bytesPerSecond the bandwidth; 0 for no limit
     Path(Timeline timeline, RandomGenerator random, long latencyNanos, long bytesPerSecond) {
         this.timeline = timeline;
         this.random = random;
@@ -28,7 +28,7 @@ final class Path {
         pipe = bytesPerSecond == 0 ? null : new Pipe(timeline, this, bytesPerSecond);
     }
 
-    /// What has to wait for its turn goes through here; null if nothing has to.
+    /// The bandwidth limiter; null if there is no limit.
     @Nullable
     Pipe pipe() {
         return pipe;
@@ -56,13 +56,13 @@ final class Path {
         slowness = times;
     }
 
-    /// Lets `what` happen once the way is open again.
+    /// Schedules a task for when the path is no longer cut.
     void onHeal(Runnable what) {
         waiting.add(what);
     }
 
-    /// How long a message takes: half to one and a half times the latency, now and then much more, and
-    /// the bytes at about 100 MB/s.
+    /// The delay of a message: 0.5 to 1.5 times the latency, occasionally much more, plus its bytes at 100
+    /// MB/s.
     long delayNanos(long bytes) {
         long usual = latencyNanos / 2 + random.nextLong(latencyNanos);
         if (random.nextInt(500) == 0) {

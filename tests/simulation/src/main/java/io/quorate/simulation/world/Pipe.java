@@ -3,8 +3,8 @@ package io.quorate.simulation.world;
 import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
 
-/// What a narrow way carries: so many bytes in a second, which all that is under way on it shares in short turns. So a
-/// long transfer delays others and does not keep them waiting.
+/// Limits the bandwidth of a network path. Channels share it round-robin in short turns, so a long transfer
+/// slows other channels but does not block them.
 final class Pipe {
     private static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -21,7 +21,7 @@ final class Pipe {
         this.bytesPerSecond = bytesPerSecond;
     }
 
-    /// The channel has something to send, and has had nothing before.
+    /// Called when a channel's queue becomes non-empty.
     void enter(Channel channel) {
         turns.add(channel);
         next();
@@ -39,7 +39,7 @@ final class Pipe {
         Channel channel = turns.remove();
         long bytes = channel.load(Math.max(1, bytesPerSecond * TURN_NANOS / SECOND_NANOS));
         if (bytes == Channel.UNREAD) {
-            // The way is free for others meanwhile.
+            // Let other channels send meanwhile.
             timeline.after(TURN_NANOS, () -> enter(channel));
             free();
             return;

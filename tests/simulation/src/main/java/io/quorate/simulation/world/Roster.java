@@ -6,15 +6,17 @@ import io.quorate.zab.quorum.EnsembleConfig;
 import io.quorate.zab.quorum.MalformedConfigException;
 import io.quorate.zab.quorum.Member;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// What operators know: the newest configuration that any server has shown, and where they have put each server.
+/// The operator's view of the ensemble: the newest configuration that any server has reported, and the intended
+/// address of each server.
 public final class Roster {
     private final World world;
-    private final Map<String, EnsembleConfig> texts = new HashMap<>();
+    private final IdentityHashMap<EnsembleConfig, EnsembleConfig> parsed = new IdentityHashMap<>();
     private final Map<ServerId, Integer> moves = new HashMap<>();
     private final Map<ServerId, Integer> portChanges = new HashMap<>();
     private EnsembleConfig newest;
@@ -24,24 +26,24 @@ public final class Roster {
         newest = world.config();
     }
 
-    /// Of all configurations that have been in force somewhere.
+    /// The newest configuration that has been active on any server.
     public EnsembleConfig newest() {
         for (Machine machine : world.machines()) {
             if (machine.isUp()) {
-                see(texts.computeIfAbsent(machine.status().configText(), Roster::parse));
+                see(parsed.computeIfAbsent(machine.status().config(), config -> parse(config.text())));
             }
         }
         return newest;
     }
 
-    /// Whether every member has a history. Who changes the ensemble while one waits for it may leave those who decide
-    /// without one.
+    /// Whether every member has a history. A reconfiguration while a member is still catching up could create a
+    /// quorum without the history.
     public boolean areMembersWhole() {
         EnsembleConfig members = newest();
         return world.machines().stream().allMatch(machine -> machine.isWhole() || members.member(machine.id()) == null);
     }
 
-    /// Operators have found this configuration somewhere, in force.
+    /// Records a configuration that is active on some server.
     void see(EnsembleConfig config) {
         if (config.version() > newest.version()) {
             newest = config;
@@ -52,28 +54,28 @@ public final class Roster {
         try {
             return ConfigLines.parse(text);
         } catch (MalformedConfigException e) {
-            throw new IllegalStateException("a server shows a configuration that cannot be read: " + text, e);
+            throw new IllegalStateException("a server reports a malformed configuration: " + text, e);
         }
     }
 
-    /// A server as it is to be named in a reconfiguration.
+    /// The entry of a server for a reconfiguration request.
     public Member member(ServerId server, Member.Role role) {
         return Membership.member(
                 server.value(), role, moves.getOrDefault(server, 0), portChanges.getOrDefault(server, 0));
     }
 
-    /// From now on the server is to have another address.
+    /// Assigns the server a new address.
     public void move(ServerId server) {
         moves.merge(server, 1, Integer::sum);
     }
 
-    /// From now on the server is to have other ports.
+    /// Assigns the server new ports.
     public void changePorts(ServerId server) {
         portChanges.merge(server, 1, Integer::sum);
     }
 
-    /// What an operator writes into the file of a server that has none: the members there are, and the server itself,
-    /// which has no say before it is made a member.
+    /// The configuration file for a server that has none: the current members and the server itself. The
+    /// server's vote does not count until a reconfiguration adds it.
     EnsembleConfig forStart(ServerId server) {
         EnsembleConfig known = newest();
         Member own = known.member(server);

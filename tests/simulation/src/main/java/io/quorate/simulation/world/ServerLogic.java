@@ -6,7 +6,7 @@ import io.quorate.replica.Replica;
 import io.quorate.replica.Status;
 import io.quorate.tree.Tree;
 
-/// What decides in a server process.
+/// The state machine of a server process.
 public interface ServerLogic {
     void start(Event.Tick now, Effects effects);
 
@@ -18,7 +18,7 @@ public interface ServerLogic {
 
     Tree tree();
 
-    /// The product's.
+    /// Quorate's replica.
     record Own(Replica replica) implements ServerLogic {
         @Override
         public void start(Event.Tick now, Effects effects) {

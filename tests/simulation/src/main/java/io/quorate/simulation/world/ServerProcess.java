@@ -40,17 +40,16 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// A server process: the real replica and the real storage, or one of another make, driven as the
-/// server's threads drive them. A batch of events is taken in after one look at the clock, and its
-/// effects are carried out at its end.
+/// A server process: the real replica and storage, or a ZooKeeper model. Like the real server, it reads the
+/// clock once, handles a batch of events, and then executes their effects.
 final class ServerProcess {
-    /// What a batch of events takes, at least.
+    /// The minimum duration of a batch of events.
     private static final long BATCH_NANOS = TimeUnit.MICROSECONDS.toNanos(20);
 
-    /// A container that nobody has used for this long goes.
+    /// A container that stays unused for this long is removed.
     private static final long LONGEST_UNUSED_MILLIS = 5000;
 
-    /// How often a leader looks for znodes that may go by themselves; far more often than in earnest.
+    /// How often the leader checks for expired containers and TTL znodes; far more often than in production.
     private static final int LOOK_MILLIS = 2000;
 
     private static final int REMOVALS_PER_MINUTE = 1200;
@@ -58,7 +57,7 @@ final class ServerProcess {
     private static final int MANY_TXNS = 500;
     private static final double LOG_FACTOR = 20;
 
-    /// There is a super user, whose password is `super`.
+    /// Defines a super user with the password `super`.
     private static final AuthSettings AUTHENTICATION = new AuthSettings(
             false,
             new Schemes(List.of(new IpScheme(), new DigestScheme("SHA1", "super:gG7s8t3oDEtIqF6DM9LlI/R+9Ss="))),
@@ -74,13 +73,13 @@ final class ServerProcess {
     private final ArrayDeque<Event> inbox = new ArrayDeque<>();
     private final Effects effects = new Effects();
 
-    /// Where its machine is.
+    /// The address of the machine.
     private final @Nullable String host;
 
-    /// Where it listens: on its own machine, at the ports that the configuration in force says.
+    /// The listening addresses: this machine, with the ports of the active configuration.
     private List<PeerAddress> listening;
 
-    /// Where it looks for the others: where they are by its configurations, and have been since it began.
+    /// All addresses of each peer that the server's configurations have listed since it started.
     private final Map<ServerId, Set<List<PeerAddress>>> places = new HashMap<>();
 
     private Configurations configurations;
@@ -109,10 +108,10 @@ final class ServerProcess {
         this.wires = new Wires(world, this);
     }
 
-    /// Reads the disk.
+    /// Recovers from the disk and creates the process.
     ///
-    /// @param mayBeNew whether an empty disk is what the server began with
-    /// @throws StorageFailure if there is something on the disk that no server may start from
+    /// @param mayBeNew whether an empty disk means a new server, rather than a replaced disk
+    /// @throws StorageFailure if the server must not start from this disk
     static ServerProcess boot(World world, Machine machine, boolean mayBeNew) {
         Setting setting = world.setting();
         Configurations configurations = setting.membership().reconfigurable()
@@ -150,8 +149,8 @@ final class ServerProcess {
         return new ServerProcess(world, machine, new ServerLogic.Own(replica), directory, recovered, configurations);
     }
 
-    /// Where few txns are kept for learners, there is no room for more in memory. States are so small that most
-    /// differences are longer: what is worth it in earnest is tried here anyway.
+    /// With a small `recentTxns`, the byte limit does not allow caching more txns. Simulated states are so
+    /// small that most DIFFs are larger than a snapshot; the high log factor makes leaders send them anyway.
     private static SyncLimits syncs(Setting setting) {
         SyncLimits usual = SyncLimits.DEFAULT;
         long recentBytes = setting.recentTxns() < MANY_TXNS ? 1 : usual.recentBytes();
@@ -163,7 +162,7 @@ final class ServerProcess {
         return new ObserverSettings(usual.delayMillis(), setting.membership().masters(), usual.roundDelayMillis());
     }
 
-    /// @param mayBeNew whether an empty disk is what the server began with
+    /// @param mayBeNew whether an empty disk means a new server, rather than a replaced disk
     static StorageSettings storage(Setting setting, boolean mayBeNew) {
         StorageSettings usual = setting.storage();
         if (mayBeNew) {
@@ -196,17 +195,17 @@ final class ServerProcess {
         return configurations;
     }
 
-    /// Whether whoever takes this server's line from `member` finds it there.
+    /// Whether this process listens at the addresses of `member`.
     boolean isAt(Member member) {
         return isHere(member) && listening.equals(member.addresses());
     }
 
-    /// Whether its machine is where `member` says.
+    /// Whether this process runs on the host of `member`.
     boolean isHere(Member member) {
         return member.address().host().equals(host);
     }
 
-    /// Whether it would reach `other` for elections.
+    /// Whether this process can reach the election port of `other`.
     boolean finds(ServerProcess other) {
         ServerId id = other.machine.id();
         return configurations.member(id) != null
@@ -255,11 +254,11 @@ final class ServerProcess {
         switch (world.gate().event(machine, event)) {
             case PASS -> take(event);
             case LOSE -> {}
-            case KILL_BEFORE -> machine.kill("killed before it heard " + event);
+            case KILL_BEFORE -> machine.kill("killed before handling " + event);
             case KILL_AFTER -> {
                 take(event);
                 batch();
-                machine.kill("killed after it heard " + event);
+                machine.kill("killed after handling " + event);
             }
         }
     }
@@ -277,7 +276,7 @@ final class ServerProcess {
         }
     }
 
-    /// Nothing happens in the process for so long; what comes in waits.
+    /// Pauses the process. Incoming events are queued.
     void freeze(long nanos) {
         frozenUntilNanos = Math.max(frozenUntilNanos, world.timeline().nowNanos() + nanos);
     }
@@ -292,7 +291,7 @@ final class ServerProcess {
         storekeeper.diskRepaired();
     }
 
-    /// When something that is due now can happen in the process.
+    /// When the current pause ends.
     long thawsAtNanos() {
         return frozenUntilNanos;
     }
@@ -362,7 +361,7 @@ final class ServerProcess {
         }
     }
 
-    // ---- deeds
+    // ---- effects
 
     private void carryOut(List<Effect> wanted) {
         for (Effect effect : wanted) {
@@ -386,7 +385,7 @@ final class ServerProcess {
             case Effect.Say(var connection, var message) -> wires.say(connection, message);
             case Effect.HangUp(var connection, var _, var _) -> wires.hangUp(connection);
             case Effect.Negotiate _, Effect.EndNegotiation _ ->
-                throw new IllegalStateException("no server here takes SASL, but one wants " + effect);
+                throw new IllegalStateException("the simulation does not support SASL, but a server emits " + effect);
             case Effect.Notify(var to, var notification) -> world.elections().tell(machine, to, notification);
             case Effect.DialLeader dial -> world.links().dial(this, dial);
             case Effect.AcceptLearners(boolean open) -> wires.acceptLearners(open);
@@ -404,12 +403,12 @@ final class ServerProcess {
                 storekeeper.order(order);
             }
             case Effect.Report _ -> {
-                // For people.
+                // Only for the log.
             }
         }
     }
 
-    /// Something that touches the disk. If the disk fails the process ends, as the real one does.
+    /// Runs a task that uses the disk. A disk failure ends the process, as in the real server.
     void touchDisk(Runnable work) {
         try {
             work.run();
@@ -417,16 +416,16 @@ final class ServerProcess {
             if (!machine.hasDiskTrouble()) {
                 throw failure;
             }
-            world.count("stopped by its disk");
+            world.count("stopped by a disk error");
             machine.kill("its disk failed: " + failure.getMessage());
         } catch (PowerLost _) {
-            machine.powerOff("the power failed in the middle of writing");
+            machine.powerOff("power failure during a write");
         } catch (ProcessKilled _) {
-            machine.kill("killed in the middle of writing");
+            machine.kill("killed during a write");
         }
     }
 
-    /// @param newest a snapshot that is on disk now
+    /// @param newest the zxid of a snapshot that is now on disk
     void tidied(Zxid newest) {
         world.witness().tidied(machine, newest);
     }
@@ -435,7 +434,7 @@ final class ServerProcess {
         storekeeper.purge(retained);
     }
 
-    /// Everything that was waiting is forgotten; peers and clients may learn of it.
+    /// Ends the process and drops its pending work. Peers and clients may or may not notice.
     void end(boolean powerLost) {
         if (gone) {
             return;

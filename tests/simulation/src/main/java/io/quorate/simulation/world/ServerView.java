@@ -5,29 +5,29 @@ import io.quorate.replica.Status;
 import io.quorate.tree.Tree;
 import io.quorate.zab.quorum.Configurations;
 
-/// A server, as witnesses may look at it. Nothing here may be changed.
+/// A read-only view of a server, for checkers.
 public interface ServerView {
     ServerId id();
 
-    /// Whether its process runs, which it also does while it is paused.
+    /// Whether the process is running. A paused process counts as running.
     boolean isUp();
 
-    /// @throws IllegalStateException while the process does not run
+    /// @throws IllegalStateException if the process is not running
     Status status();
 
-    /// @throws IllegalStateException while the process does not run
+    /// @throws IllegalStateException if the process is not running
     Tree tree();
 
-    /// Whether it is of another make: then it may apply what its own disk does not hold.
+    /// Whether this is a ZooKeeper model, which may apply txns before they are on its own disk.
     default boolean isForeign() {
         return false;
     }
 
-    /// What it goes by: the configuration in force, and the one proposed last.
+    /// The server's active configuration and its last proposed one.
     ///
-    /// @throws IllegalStateException while the process does not run
+    /// @throws IllegalStateException if the process is not running
     Configurations configurations();
 
-    /// The server's own monotonic clock, which drifts; what its replica last heard was at most this.
+    /// The server's own monotonic clock, which drifts. The replica's last tick is not later than this.
     long localNanos();
 }

@@ -5,22 +5,22 @@ import io.quorate.replica.NewSessions;
 import io.quorate.replica.ServiceSettings;
 import io.quorate.storage.StorageSettings;
 
-/// What does not change in the course of a run.
+/// The settings that are constant during a run.
 ///
-/// @param servers how many vote at first, numbered from 1
+/// @param servers the initial number of voters, numbered from 1
 /// @param tickMillis the unit of `initLimitTicks` and `syncLimitTicks`
-/// @param snapCount txns between two snapshots of a server, at most
-/// @param snapSizeBytes bytes of txns between them, at most; 0 for no limit
-/// @param epoch how many txns an epoch may have
-/// @param recentTxns how many txns a leader keeps for followers that were away
-/// @param latencyMicros what a message takes on its way, roughly
-/// @param flushMicros what a sync of the disk takes, roughly
-/// @param service how the servers are there for clients
-/// @param extensions whether servers have the operations of ClickHouse Keeper, and clients use them
-/// @param others which servers are not the product's
-/// @param storage how the servers keep their files
-/// @param membership who belongs to the ensemble besides its first voters, and whether that changes
-/// @param bytesPerSecond what gets from one server to another in a second; 0 if that is no matter
+/// @param snapCount the maximum number of txns between two snapshots
+/// @param snapSizeBytes the maximum bytes of txns between two snapshots; 0 for no limit
+/// @param epoch the maximum number of txns in an epoch
+/// @param recentTxns how many txns a leader caches for lagging followers
+/// @param latencyMicros the average network latency
+/// @param flushMicros the average duration of an fsync
+/// @param service the settings for serving clients
+/// @param extensions whether servers and clients use the operations of ClickHouse Keeper
+/// @param others which servers are ZooKeeper models
+/// @param storage the settings for logs and snapshots
+/// @param membership observers, spare machines, and whether the membership can change
+/// @param bytesPerSecond the bandwidth between two servers; 0 for no limit
 public record Setting(
         int servers,
         int tickMillis,
@@ -38,7 +38,7 @@ public record Setting(
         Others others,
         Membership membership,
         long bytesPerSecond) {
-    /// Of an ensemble that does not change.
+    /// For an ensemble with fixed membership.
     public Setting(
             int servers,
             int tickMillis,
@@ -73,7 +73,7 @@ public record Setting(
                 0);
     }
 
-    /// The same, with others who belong to the ensemble.
+    /// A copy with another membership.
     public Setting with(Membership members) {
         return new Setting(
                 servers,
@@ -94,7 +94,7 @@ public record Setting(
                 bytesPerSecond);
     }
 
-    /// How many there are: voters, observers, and such as may join.
+    /// The number of voters, observers and spare machines.
     public int machines() {
         return servers + membership.observers() + membership.spares();
     }
@@ -104,7 +104,7 @@ public record Setting(
         return machines() == 1 && !membership.reconfigurable();
     }
 
-    /// The same, with a limit of bytes between snapshots, and of txns in an epoch.
+    /// A copy with other limits for the bytes between snapshots and for the txns in an epoch.
     public Setting with(long bytesBetweenSnapshots, EpochLimits txnsOfAnEpoch) {
         return new Setting(
                 servers,
@@ -125,7 +125,7 @@ public record Setting(
                 bytesPerSecond);
     }
 
-    /// The same without what only the product has: sessions that others do not know, and operations.
+    /// A copy for mixed ensembles: without local sessions, extension operations and reconfiguration.
     public Setting inCompany() {
         ServiceSettings plain = new ServiceSettings(
                 true,
@@ -152,7 +152,7 @@ public record Setting(
                 bytesPerSecond);
     }
 
-    /// The same, with servers of another make.
+    /// A copy in which some servers are ZooKeeper models.
     public Setting with(Others strangers) {
         return new Setting(
                 servers,
@@ -173,7 +173,7 @@ public record Setting(
                 bytesPerSecond);
     }
 
-    /// The same, with narrow ways between the servers and limits of their own.
+    /// A copy with limited bandwidth between servers, and with another `initLimit` and `syncLimit`.
     public Setting with(long bytesOfASecond, int initLimit, int syncLimit) {
         return new Setting(
                 servers,
@@ -194,12 +194,12 @@ public record Setting(
                 bytesOfASecond);
     }
 
-    /// A session lives at least this long without a sign of life; ZooKeeper's default.
+    /// ZooKeeper's default.
     public int minSessionTimeoutMillis() {
         return 2 * tickMillis;
     }
 
-    /// Whether servers have each read confirmed by a quorum.
+    /// Whether a quorum confirms each read.
     public boolean linearizableReads() {
         return service.linearizableReads();
     }
@@ -209,7 +209,7 @@ public record Setting(
         return 20 * tickMillis;
     }
 
-    /// As ZooKeeper is usually set up, on a local network.
+    /// A typical ZooKeeper setup on a local network.
     public static Setting usual(int servers) {
         StorageSettings storage = new StorageSettings(4096, 0, true, 500, 1 << 20, true, true, false);
         return new Setting(

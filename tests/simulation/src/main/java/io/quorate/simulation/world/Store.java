@@ -8,16 +8,16 @@ import io.quorate.tree.Tree;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Where a process keeps what has to last.
+/// The persistent storage of a process.
 interface Store {
     void carryOut(List<? extends Effect.StorageOrder> orders);
 
-    /// @return whether it is there now
+    /// @return whether the snapshot was written
     boolean writeSnapshot(Tree tree);
 
     void purge(int retained);
 
-    /// The product's, on a disk that can fail in any operation.
+    /// Quorate's storage, on a disk that can fail in any operation.
     record Own(DataDirectory directory, StorageWork work) implements Store {
         @Override
         public void carryOut(List<? extends Effect.StorageOrder> orders) {
@@ -35,7 +35,7 @@ interface Store {
         }
     }
 
-    /// That of another make.
+    /// The storage of a ZooKeeper model.
     record Others(Foreign foreign, Machine machine, Consumer<Tree> snapshots, Consumer<Event> done) implements Store {
         @Override
         public void carryOut(List<? extends Effect.StorageOrder> orders) {
@@ -61,7 +61,7 @@ interface Store {
 
         @Override
         public void purge(int retained) {
-            // It keeps little as it is.
+            // The model keeps only a few snapshots anyway.
         }
     }
 }

@@ -18,15 +18,15 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// A process's storage thread and snapshot thread, as far as they have something to do. What waits for
-/// the disk is written together once the disk is free. A snapshot is written at some time after it was
-/// asked for, and the storage thread goes on in the middle of it.
+/// Simulates the storage thread and the snapshot thread of a process. Queued commands are written as one batch
+/// when the disk is free. A snapshot is written after a random delay, interleaved with the storage thread's
+/// work.
 final class Storekeeper {
     private static final long SNAPSHOT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private static final long SURVEY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
-    /// More operations than this are rarely needed for what is on its way to the disk.
+    /// A batch of commands rarely needs more disk operations than this.
     private static final int SOME_OPERATIONS = 10;
 
     private final World world;
@@ -38,13 +38,14 @@ final class Storekeeper {
     private List<Effect.StorageOrder> inHand = new ArrayList<>();
     private boolean busy;
 
-    /// Stays set if the storage thread's work throws.
+    /// Stays set if the storage thread throws.
     private boolean storageFailed;
 
-    /// Which visit to the disk is the last begun: of a visit that was shortened, the planned end no longer counts.
+    /// Numbers the scheduled completions of batches. After a disk repair reschedules a batch, the old one is
+    /// ignored.
     private int visit;
 
-    /// @param directory null for a server of another make
+    /// @param directory null for a ZooKeeper model
     Storekeeper(World world, ServerProcess process, @Nullable DataDirectory directory) {
         this.world = world;
         this.process = process;
@@ -77,7 +78,7 @@ final class Storekeeper {
         world.timeline().after(process.machine().flushNanos(), () -> finish(current));
     }
 
-    /// What a slow disk would have taken minutes for takes no longer than usual from now on.
+    /// Reschedules the current batch at normal disk speed.
     void diskRepaired() {
         if (busy) {
             finishLater();
@@ -92,7 +93,8 @@ final class Storekeeper {
         }
     }
 
-    /// Whether the process is there and awake; if it sleeps, `later` happens when it wakes up.
+    /// Whether the process is running and not paused. If it is paused, schedules `later` for the end of the
+    /// pause.
     private boolean isPossible(Runnable later) {
         if (process.isGone()) {
             return false;
@@ -149,7 +151,7 @@ final class Storekeeper {
             world.count("snapshot taken");
             process.tidied(tree.zxid());
         } else {
-            world.count("snapshot overtaken by a new history");
+            world.count("snapshot discarded after a history change");
         }
     }
 
@@ -162,25 +164,25 @@ final class Storekeeper {
             if (storageFailed || directory == null || !process.machine().hasDiskTrouble()) {
                 throw failure;
             }
-            world.count("housekeeping failed");
+            world.count("snapshot or purge failed");
         }
     }
 
-    /// Lets the storage thread do what it has in hand between two operations of the snapshot thread,
-    /// where that holds no lock: while it writes the file under its preliminary name.
+    /// Runs the storage thread's current batch between two disk operations of the snapshot thread. This happens
+    /// only while the snapshot thread writes its temporary file, as it holds no lock then.
     private void interruptSomewhere(FaultyDisk disk) {
         int[] operationsLeft = {process.machine().random().nextInt(SOME_OPERATIONS)};
         disk.interruptedBy((operation, path) -> {
-            if (path.toString().contains("unfinished-") && operationsLeft[0]-- == 0 && !inHand.isEmpty()) {
-                world.count("storage work in the middle of a snapshot");
+            if (path.toString().contains(DataDirectory.UNFINISHED) && operationsLeft[0]-- == 0 && !inHand.isEmpty()) {
+                world.count("storage work during a snapshot");
                 workOff();
             }
         });
     }
 
-    // ---- what reads the log for learners
+    // ---- reading the log for learners
 
-    /// At some time, as whoever reads the log has others to read for.
+    /// Scans the log after a random delay, as the reader thread also serves other learners.
     void survey(Effect.SurveyLog order) {
         world.timeline().after(process.machine().random().nextLong(SURVEY_NANOS), () -> surveyNow(order));
     }
@@ -189,7 +191,8 @@ final class Storekeeper {
         if (isPossible(() -> surveyNow(order))) {
             process.touchDisk(() -> {
                 Event answer = MissedTxns.survey(log(), order, () -> true);
-                world.count(answer instanceof Event.LogSurveyed ? "log proven" : "log unproven");
+                world.count(
+                        answer instanceof Event.LogSurveyed ? "log usable for a DIFF" : "log not usable for a DIFF");
                 process.post(answer);
             });
         }
@@ -217,21 +220,21 @@ final class Storekeeper {
         }));
     }
 
-    // ----
+    // ---- shutdown
 
-    /// The process ends. It may just be in the middle of writing: then some of it gets done.
+    /// Called when the process ends. The current batch may be written completely, partly or not at all.
     void end() {
         for (Effect.StorageOrder order : inHand) {
-            world.count("ended with " + order.getClass().getSimpleName() + " on its way to the disk");
+            world.count("stopped with pending " + order.getClass().getSimpleName());
         }
         if (!inHand.isEmpty() && process.machine().random().nextBoolean()) {
             FaultyDisk disk = process.machine().disk();
             disk.loseInsideOperation(1 + process.machine().random().nextInt(SOME_OPERATIONS));
             try {
                 workOff();
-                world.count("ended after its last write, before it knew");
+                world.count("stopped after a write, before its result");
             } catch (Stopped | StorageFailure _) {
-                world.count("ended in the middle of a write");
+                world.count("stopped during a write");
             }
         }
         inHand = List.of();

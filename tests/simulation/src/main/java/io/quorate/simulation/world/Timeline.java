@@ -2,8 +2,8 @@ package io.quorate.simulation.world;
 
 import java.util.PriorityQueue;
 
-/// Virtual time, and what is due when. Things due at the same time happen in the order in which they
-/// were scheduled.
+/// Virtual time and its task queue. Tasks that are due at the same time run in the order in which they were
+/// scheduled.
 public final class Timeline {
     private record Due(long atNanos, long order, Runnable what) implements Comparable<Due> {
         @Override
@@ -16,28 +16,28 @@ public final class Timeline {
     private long nowNanos;
     private long scheduled;
 
-    /// Since the world began.
+    /// The time since the start of the run.
     public long nowNanos() {
         return nowNanos;
     }
 
-    /// Lets `what` happen `delayNanos` from now, 0 being after everything that is due now already.
+    /// Schedules a task after a delay. With a delay of 0, it runs after all tasks that are already due.
     public void after(long delayNanos, Runnable what) {
         at(nowNanos + Math.max(0, delayNanos), what);
     }
 
-    /// Lets `what` happen at a time; what lies in the past happens now.
+    /// Schedules a task. A time in the past means now.
     public void at(long atNanos, Runnable what) {
         dues.add(new Due(Math.max(nowNanos, atNanos), ++scheduled, what));
     }
 
-    /// When the next thing happens; `Long.MAX_VALUE` if nothing will.
+    /// When the next task is due; `Long.MAX_VALUE` if there is none.
     public long nextNanos() {
         Due next = dues.peek();
         return next == null ? Long.MAX_VALUE : next.atNanos();
     }
 
-    /// Lets the next thing happen.
+    /// Runs the next task.
     ///
     /// @return false if there is none
     public boolean step() {
@@ -50,7 +50,7 @@ public final class Timeline {
         return true;
     }
 
-    /// Lets happen what is due until a time, which it is then.
+    /// Runs all tasks that are due until `nanos`, and advances the time to `nanos`.
     public void runUntil(long nanos) {
         while (nextNanos() <= nanos) {
             step();

@@ -15,8 +15,8 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/// The last things that happened at each server, to be read by people. Texts are made only when
-/// somebody reads them.
+/// The most recent events of each server, for failure reports. Lines are formatted only when the trace is
+/// printed.
 public final class Trace implements Witness {
     private record Line(long order, long atNanos, ServerId server, Supplier<String> what) {
         @Override
@@ -99,10 +99,10 @@ public final class Trace implements Witness {
 
     @Override
     public void tidied(ServerView server, Zxid newestSnapshot) {
-        add(server, () -> "snapshots tidied, newest " + newestSnapshot);
+        add(server, () -> "snapshot written or files purged, newest " + newestSnapshot);
     }
 
-    /// The last lines of all servers, in the order of time.
+    /// The last lines of all servers, sorted by time.
     @Override
     public String toString() {
         List<Line> all = new ArrayList<>();

@@ -48,7 +48,7 @@ final class Wires {
         acceptsObservers = open;
     }
 
-    /// @param observers whether it is about the port on which a follower serves observers
+    /// @param observers true for the observer master port, false for the quorum port
     boolean accepts(boolean observers) {
         return observers ? acceptsObservers : acceptsLearners;
     }
@@ -140,11 +140,10 @@ final class Wires {
         }
     }
 
-    // ----
+    // ---- shutdown
 
-    /// After a mere kill the operating system closes what was open, though what is in its buffers may
-    /// be thrown away. When the power fails nobody tells anybody: the others find out late, or when
-    /// their patience ends.
+    /// After a kill, the operating system closes the sockets but may drop buffered data. After a power failure,
+    /// the other side notices late, or only through its timeout.
     void end(boolean powerLost) {
         RandomGenerator random = process.machine().random();
         for (LinkEnd end : links()) {

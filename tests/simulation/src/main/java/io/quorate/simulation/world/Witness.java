@@ -7,37 +7,34 @@ import io.quorate.replica.Recovered;
 import io.quorate.zab.quorum.EnsembleConfig;
 import java.util.List;
 
-/// Whoever watches the world. Called in the order in which things happen, in the thread in which they
-/// do; what it throws ends the run.
+/// Observes a run. Called synchronously, in the order of the events. An exception ends the run.
 public interface Witness {
-    /// A process begins, with what it found on its disk; its replica has not taken a step.
+    /// A process has recovered from its disk. Its replica has not taken a step yet.
     default void started(ServerView server, Recovered recovered) {}
 
-    /// A process has ended, for whatever reason: killed, out of power, its disk failed, its start
-    /// refused.
+    /// A process has ended, because of a kill, a power failure, a disk failure or a refused start.
     ///
-    /// @param powerLost whether what had not been synced is lost as well
+    /// @param powerLost whether unsynced data may be lost too
     default void stopped(ServerView server, String why, boolean powerLost) {}
 
-    /// What was on the disk is gone or damaged, by no fault of the server. It is not running.
+    /// The disk of a stopped server was wiped or corrupted.
     default void damaged(ServerView server, String what) {}
 
-    /// An operator has written a new configuration file; the server is not running.
+    /// An operator has written a new configuration file for a stopped server.
     default void configured(ServerView server, EnsembleConfig config) {}
 
-    /// The replica has taken a step. `effects` are what it wants done because of it; none has been done
-    /// yet.
+    /// The replica has handled an event. Its `effects` have not been executed yet.
     default void stepped(ServerView server, Event event, List<Effect> effects) {}
 
-    /// An order to the storage has been carried out, on disk; the replica will hear of it as `answer`.
+    /// A storage command is durable. The replica will receive `answer`.
     default void stored(ServerView server, Event answer) {}
 
-    /// A snapshot is on disk under its name, or old files have been purged.
+    /// A snapshot was written and renamed, or old files were purged.
     default void tidied(ServerView server, Zxid newestSnapshot) {}
 
-    /// No more faults: from now on the ensemble must recover by itself.
+    /// All faults have ended. From now on the ensemble must recover by itself.
     default void calmed() {}
 
-    /// The run is over, and the ensemble has had all the time it may need.
+    /// The run is over, and the ensemble has had enough time to recover.
     default void ended(Iterable<? extends ServerView> servers) {}
 }

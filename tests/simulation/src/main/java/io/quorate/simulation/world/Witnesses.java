@@ -8,7 +8,7 @@ import io.quorate.zab.quorum.EnsembleConfig;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Several witnesses, in their order.
+/// Forwards each call to several listeners, in order.
 public record Witnesses(List<Witness> all) implements Witness {
     private void each(Consumer<Witness> telling) {
         all.forEach(telling);

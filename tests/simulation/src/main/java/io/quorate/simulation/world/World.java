@@ -3,7 +3,7 @@ package io.quorate.simulation.world;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.ConnectionId;
-import io.quorate.simulation.Tally;
+import io.quorate.simulation.report.Tally;
 import io.quorate.zab.quorum.EnsembleConfig;
 import java.util.Collection;
 import java.util.Collections;
@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// Everything there is in a run: time, chance, machines and what connects them. It moves when {@link
-/// #step} is called; what befalls it is done through {@link Fate}.
+/// The simulated world of one run: time, randomness, machines and network. {@link #step} advances it, and
+/// {@link Fate} injects faults.
 public final class World implements ClientPorts {
     private final Setting setting;
     private final Chance chance;
@@ -32,7 +32,7 @@ public final class World implements ClientPorts {
     private Gate gate = new Gate() {};
     private long lastConnection;
 
-    /// No server runs yet.
+    /// All servers are stopped at first.
     public World(Setting setting, Chance chance, Witness witness, Foreign.Settlement settlement) {
         this.settlement = settlement;
         this.setting = setting;
@@ -46,12 +46,12 @@ public final class World implements ClientPorts {
         roster = new Roster(this);
     }
 
-    /// Lets the next thing happen.
+    /// Runs the next scheduled task.
     public void step() {
         timeline.step();
     }
 
-    /// Lets happen what happens until a time.
+    /// Runs all tasks that are due until `nanos`.
     public void runUntil(long nanos) {
         timeline.runUntil(nanos);
     }
@@ -68,12 +68,11 @@ public final class World implements ClientPorts {
         return timeline;
     }
 
-    /// What the first members' files say.
+    /// The initial configuration.
     public EnsembleConfig config() {
         return config;
     }
 
-    /// What operators know of the ensemble.
     public Roster roster() {
         return roster;
     }
@@ -82,7 +81,7 @@ public final class World implements ClientPorts {
         return tally;
     }
 
-    /// By id.
+    /// Sorted by id.
     public Collection<Machine> machines() {
         return Collections.unmodifiableCollection(machines.values());
     }
@@ -95,12 +94,12 @@ public final class World implements ClientPorts {
         return machine;
     }
 
-    /// Whoever leads; the first server if nobody does.
+    /// The id of {@link #leader}.
     public ServerId leading() {
         return leader().id();
     }
 
-    /// Whoever leads; the first server if nobody does.
+    /// The leader, or the first server if there is no leader.
     Machine leader() {
         return machines.values().stream()
                 .filter(machine -> machine.isUp() && machine.status().state() == ServerState.LEADING)
@@ -137,13 +136,13 @@ public final class World implements ClientPorts {
         tally.count(what);
     }
 
-    // ---- ways
+    // ---- network
 
     Path path(Machine from, Machine to) {
         return path("s" + from.id(), "s" + to.id());
     }
 
-    /// The way between two places, `s1` being server 1 and `c1` client 1.
+    /// The network path between two hosts. `s1` is server 1, and `c1` is client 1.
     Path path(String from, String to) {
         return paths.computeIfAbsent(from + ">" + to, name -> {
             RandomGenerator random = chance.stream("path " + name);

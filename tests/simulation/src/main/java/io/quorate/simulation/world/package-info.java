@@ -1,8 +1,7 @@
-/// The made-up world: virtual time, chance, a network and machines that fail as a plan says.
+/// The simulated world: virtual time, randomness, a network and machines, with injected faults.
 ///
-/// Relies on core and storage as they are. Promises to deliver what it was told to, in virtual time,
-/// and to show every step to its witnesses. What a newcomer gets wrong: a server's own clock drifts;
-/// only {@link io.quorate.simulation.world.Timeline} tells the world's time.
+/// It runs the unmodified core and storage code, and reports every step to its listeners. Each server's own
+/// clock drifts; only {@link io.quorate.simulation.world.Timeline} has the exact simulation time.
 @NullMarked
 package io.quorate.simulation.world;
 

@@ -34,12 +34,11 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/// A model that leads an established epoch. What a quorum holds is committed, whether its own disk
-/// is part of that or not.
+/// The broadcast phase of a model leader. Commits a txn once a quorum has it, even if its own disk does not.
 final class ModelBroadcast {
     private static final int BETWEEN_REPETITIONS = 10;
 
-    /// Somebody waits for a sync: for what was proposed before, and for a round of pings.
+    /// A sync that waits for the earlier proposals and for a round of pings.
     private record Waiting(LinkId link, Zxid after, Map<LinkId, Long> pings) {}
 
     private final ZooKeeper server;
@@ -115,7 +114,7 @@ final class ModelBroadcast {
             }
             case PeerMessage.Forward forward -> forwarded(learner, forward);
             case PeerMessage.LearnerInfo _, PeerMessage.AckEpoch _, PeerMessage.Ack _, PeerMessage.Unrecognised _ ->
-                throw Invariant.broken("%s is taken in elsewhere", message);
+                throw Invariant.broken("%s is handled elsewhere", message);
         }
     }
 
@@ -134,7 +133,7 @@ final class ModelBroadcast {
         }
         propose(new TxnHeader(forward.session(), forward.cxid(), next, server.wallMillis()), txn, false);
         if (server.has(Misdeed.REPEATS_ZXIDS) && next.counter() % BETWEEN_REPETITIONS == 0) {
-            // As if a client of its own had asked what cannot be read.
+            // As if one of its own clients had sent a malformed request.
             server.doesWrong(Misdeed.REPEATS_ZXIDS);
             Zxid before = new Zxid(next.value() - 1);
             TxnHeader header = new TxnHeader(SessionId.NONE, 0, before, server.wallMillis());
@@ -142,7 +141,8 @@ final class ModelBroadcast {
         }
     }
 
-    /// A real one proposes what ends it. Nothing could be learnt from that about the product.
+    /// Unlike a real ZooKeeper, the model rejects writes that would crash it. Such a crash would not test the
+    /// product.
     private Txn prepare(SessionId session, Request request, List<Identity> identities) {
         WriteContext preparation = new WriteContext(
                 history.prepared(),
@@ -155,7 +155,7 @@ final class ModelBroadcast {
         return Operations.prepare(request, new Caller(session, 0, "", identities), preparation);
     }
 
-    /// @param repeated whether a txn with this zxid is under way, or was, already
+    /// @param repeated whether this zxid was already used
     private void propose(TxnHeader header, Txn txn, boolean repeated) {
         Tree after = history.prepared().apply(header, txn).tree();
         LoggedTxn logged = TxnCodec.seal(header, txn, txn instanceof Txn.Failed ? null : after.digest());
@@ -183,7 +183,7 @@ final class ModelBroadcast {
             if (!isHeld(txn.zxid())) {
                 break;
             }
-            // What came after a sync must not be seen before the sync is answered.
+            // Reply to a sync before committing any txn that was proposed after it.
             tellSyncs(waiting -> txn.zxid().isAfter(waiting.after()));
             committed = txn.zxid();
             for (ModelLearner learner : learners) {
@@ -252,7 +252,7 @@ final class ModelBroadcast {
         return pings;
     }
 
-    /// @return whether it still leads
+    /// @return whether the server is still the leader
     boolean timePassed() {
         if (server.nowNanos() < pingAtNanos) {
             return true;
@@ -279,14 +279,15 @@ final class ModelBroadcast {
         return true;
     }
 
-    /// They do not answer.
+    /// Learners do not reply to pings while they synchronize.
     private void pingJoining() {
         learners.stream()
                 .filter(learner -> learner.isAtLeast(Stage.SYNCHRONISING) && learner.stage != Stage.ACTIVE)
                 .forEach(learner -> send(learner.link, new PeerMessage.LeaderPing(history.last())));
     }
 
-    /// A sync that was asked while links were lost would wait for answers of those who are gone.
+    /// Starts a new round of pings for pending syncs, which may otherwise wait for learners that have
+    /// disconnected.
     private void renewSyncs() {
         if (!syncs.isEmpty() && !isConfirmed(syncs.getFirst())) {
             Map<LinkId, Long> pings = ping();

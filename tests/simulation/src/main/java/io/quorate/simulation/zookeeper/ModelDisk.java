@@ -14,9 +14,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/// What a model finds again after whatever has ended it: a log, snapshots and two epochs. What is
-/// carried out is durable at once; that it takes its time, and that a crash comes first, is the
-/// business of whoever carries out.
+/// The persistent state of a model: a log, snapshots and two epochs. An executed command is durable at once.
+/// The caller simulates delays, and crashes before a command.
 final class ModelDisk {
     private static final int SNAPSHOTS = 4;
 
@@ -31,14 +30,14 @@ final class ModelDisk {
     private boolean hasFailed;
     private final List<Misdeed> misdeeds = new ArrayList<>();
 
-    /// @param recentTxns how many txns a start remembers
+    /// @param recentTxns how many recent txns recovery returns
     ModelDisk(Set<Misdeed> faults, int recentTxns) {
         this.faults = faults;
         this.recentTxns = recentTxns;
         snapshots.put(Zxid.ZERO, Tree.fresh());
     }
 
-    /// What a start finds.
+    /// The state that a restart recovers.
     Recovered recovered() {
         if (snapshots.isEmpty()) {
             return new Recovered(Tree.fresh(), List.of(), acceptedEpoch, currentEpoch, false);
@@ -54,7 +53,7 @@ final class ModelDisk {
         return new Recovered(tree, List.copyOf(last), Math.max(acceptedEpoch, current), current, true);
     }
 
-    /// The log behind `zxid`, whatever is missing between the two.
+    /// The logged txns after `zxid`, without checking for gaps.
     List<LoggedTxn> logAfter(Zxid zxid) {
         return log.stream().filter(txn -> txn.zxid().isAfter(zxid)).toList();
     }
@@ -63,24 +62,24 @@ final class ModelDisk {
         return log.stream().anyMatch(txn -> txn.zxid().equals(zxid));
     }
 
-    /// From now on it takes nothing, or everything again.
+    /// Makes all writes fail, or succeed again.
     void setFailing(boolean fails) {
         failing = fails;
     }
 
-    /// Whether something was lost since this was last asked, and the process went on all the same.
+    /// Whether the process has ignored a write failure since the last call.
     boolean takeFailure() {
         boolean failed = hasFailed;
         hasFailed = false;
         return failed;
     }
 
-    /// What was under way is lost.
+    /// Drops the pending snapshots.
     void crash() {
         awaited.clear();
     }
 
-    /// What it has done wrong since this was last asked.
+    /// The bugs that were triggered since the last call.
     List<Misdeed> takeMisdeeds() {
         List<Misdeed> all = List.copyOf(misdeeds);
         misdeeds.clear();
@@ -99,7 +98,7 @@ final class ModelDisk {
         currentEpoch = 0;
     }
 
-    /// @return false if the disk fails and the process has to end
+    /// @return false if the disk failed and the process must exit
     boolean carryOut(List<? extends Effect.StorageOrder> orders, Consumer<Event> done) {
         if (failing) {
             return survivesFailure();
@@ -155,7 +154,7 @@ final class ModelDisk {
             }
             case Effect.TakeSnapshot(Tree tree) -> awaited.add(tree);
             case Effect.ReplaceState _, Effect.Append _, Effect.SaveConfigurations _, Effect.SaveReaders _ -> {
-                // Done elsewhere, or never asked for.
+                // Handled elsewhere, or never used by the model.
             }
         }
     }
@@ -179,7 +178,7 @@ final class ModelDisk {
         done.accept(new Event.LogTruncated(tree.zxid().equals(end) ? tree : called(end, tree), loaded.recent()));
     }
 
-    /// The same under another zxid.
+    /// A copy of the tree with another zxid.
     private static Tree called(Zxid zxid, Tree tree) {
         TreeBuilder builder = new TreeBuilder();
         tree.sessions().forEach(session -> builder.session(session.getKey(), session.getValue()));
@@ -187,13 +186,13 @@ final class ModelDisk {
         return builder.build(zxid);
     }
 
-    /// @return false if the disk fails and the process has to end
+    /// @return false if the disk failed and the process must exit
     boolean writeSnapshot(Tree tree) {
         if (failing) {
             return survivesFailure();
         }
         if (!awaited.remove(tree)) {
-            // The history is another one by now.
+            // The history was truncated or replaced meanwhile.
             return true;
         }
         snapshots.put(tree.zxid(), tree);

@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Fast leader election, by the letter: rounds, a proposal that gives way to better ones, and a
-/// moment of waiting once a quorum agrees.
+/// Fast leader election as in ZooKeeper: rounds, a proposed vote that yields to better votes, and a short wait
+/// after a quorum agrees.
 final class ModelElection {
     private static final long FINALIZE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long FIRST_REPEAT_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
@@ -53,13 +53,13 @@ final class ModelElection {
         return state;
     }
 
-    /// Null while there is none.
+    /// Null during an election.
     @Nullable
     ServerId leader() {
         return searching ? null : current.leader();
     }
 
-    /// @param last of the history, or {@link Zxid#UNKNOWN} if it has none that counts
+    /// @param last the last zxid, or {@link Zxid#UNKNOWN} if the server may not vote
     void look(Zxid last, long epoch, long nowNanos) {
         state = ServerState.LOOKING;
         searching = true;

@@ -13,7 +13,7 @@ import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.OptionalLong;
 
-/// A model that follows. It applies what is committed at once, and acknowledges what its disk has.
+/// The follower role of the model. Applies committed txns at once, and acknowledges txns when they are durable.
 final class ModelFollower implements ModelPart {
     private static final int PROTOCOL = 0x10000;
 
@@ -144,7 +144,7 @@ final class ModelFollower implements ModelPart {
                     PeerMessage.Inform _,
                     PeerMessage.InformAndActivate _,
                     PeerMessage.Unrecognised _ -> {
-                // It has no clients who could have asked.
+                // Replies to client requests or messages for observers; the model has no use for either.
             }
         }
     }
@@ -203,7 +203,7 @@ final class ModelFollower implements ModelPart {
             return;
         }
         if (txn.zxid().epoch() == last.epoch() && !txn.zxid().follows(last)) {
-            // It only minds holes within an epoch.
+            // The model detects gaps only within an epoch.
             failed = true;
         } else if (logsLate()) {
             history.remember(txn);
@@ -224,7 +224,7 @@ final class ModelFollower implements ModelPart {
 
     private void complete() {
         if (logsLate()) {
-            // What is proposed and not committed has to wait for a log of its own.
+            // Uncommitted proposals cannot go into a snapshot, so the model gives up if it has any.
             failed = !history.pending().isEmpty();
             if (failed) {
                 return;

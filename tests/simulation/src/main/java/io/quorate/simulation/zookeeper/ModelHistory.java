@@ -10,7 +10,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// What a model has in memory of its history, and what it has ordered of its disk.
+/// The in-memory history of a model, and its pending storage commands.
 final class ModelHistory {
     private final Consumer<Effect> effects;
     private final int recentTxns;
@@ -45,7 +45,7 @@ final class ModelHistory {
         return tree;
     }
 
-    /// After everything proposed.
+    /// The tree after all proposals.
     Tree prepared() {
         return prepared;
     }
@@ -58,7 +58,7 @@ final class ModelHistory {
         return List.copyOf(pending);
     }
 
-    /// The end of what was proposed.
+    /// The last proposed zxid.
     Zxid last() {
         return lastHeard;
     }
@@ -79,7 +79,7 @@ final class ModelHistory {
         return unanswered == 0 && durable.equals(ordered);
     }
 
-    // ---- orders
+    // ---- storage commands
 
     void append(LoggedTxn txn) {
         remember(txn);
@@ -87,7 +87,7 @@ final class ModelHistory {
         effects.accept(new Effect.Append(txn));
     }
 
-    /// Without logging it.
+    /// Adds a txn in memory without logging it.
     void remember(LoggedTxn txn) {
         pending.add(txn);
         lastHeard = txn.zxid();
@@ -111,15 +111,15 @@ final class ModelHistory {
         effects.accept(new Effect.InstallSnapshot(received));
     }
 
-    /// What is in memory becomes what is on disk.
+    /// Writes the in-memory tree as a snapshot that replaces the history on disk.
     void installOwn() {
-        Invariant.check(pending.isEmpty(), "only what is committed may be written");
+        Invariant.check(pending.isEmpty(), "only committed txns may be written");
         unanswered++;
         ordered = tree.zxid();
         effects.accept(new Effect.InstallSnapshot(tree));
     }
 
-    // ---- answers
+    // ---- storage results
 
     void flushed(Zxid zxid) {
         durable = zxid;
@@ -157,9 +157,9 @@ final class ModelHistory {
         lastHeard = now.zxid();
     }
 
-    // ----
+    // ---- applying txns
 
-    /// Applies up to `zxid`, whatever the own disk says.
+    /// Applies all txns up to `zxid`, even if they are not durable locally.
     void commit(Zxid zxid, Consumer<LoggedTxn> observer) {
         while (!pending.isEmpty() && pending.getFirst().zxid().isAtMost(zxid)) {
             LoggedTxn txn = pending.removeFirst();
@@ -176,12 +176,12 @@ final class ModelHistory {
         }
     }
 
-    /// What is logged counts, committed or not; or what is in memory, logged or not.
+    /// Applies all pending txns, committed or not.
     void adopt() {
         commit(lastHeard, _ -> {});
     }
 
-    /// The disk has lost what was under way, and nobody minds.
+    /// Drops the pending txns and treats the tree as durable, although the disk has lost writes.
     void takeForLogged() {
         pending.clear();
         prepared = tree;

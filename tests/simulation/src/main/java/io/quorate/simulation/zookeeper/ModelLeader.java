@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/// A model that leads: finds an epoch, gives it its history, then lets {@link ModelBroadcast} propose.
+/// The leader role of the model: runs discovery and synchronization, then delegates to {@link ModelBroadcast}.
 final class ModelLeader implements ModelPart {
     private static final int PROTOCOL = 0x10000;
 
@@ -113,8 +113,8 @@ final class ModelLeader implements ModelPart {
         return !failed;
     }
 
-    /// ZooKeeper does not wait longer for its quorum, and never finds one that takes longer than `initLimit` to
-    /// load. An ensemble in which such a server leads would not recover, so this one waits.
+    /// Restarts the timeout while a learner is loading. A real ZooKeeper gives up after `initLimit`, so its
+    /// ensemble would never recover if loading takes longer.
     private void moved(ModelLearner learner) {
         learner.heardAtNanos = server.nowNanos();
         if (phase == Phase.SYNCHRONIZATION && learner.stage == Stage.SYNCHRONISING) {
@@ -128,7 +128,7 @@ final class ModelLeader implements ModelPart {
             case PeerMessage.AckEpoch ack -> promised(learner, ack);
             case PeerMessage.Ack(Zxid zxid) -> acknowledged(learner, zxid);
             case PeerMessage.Unrecognised _ -> {
-                // As others do.
+                // Ignored, as in ZooKeeper.
             }
             case PeerMessage.LearnerPing _, PeerMessage.Revalidate _, PeerMessage.Forward _ -> {
                 if (phase == Phase.BROADCAST) {
@@ -206,7 +206,7 @@ final class ModelLeader implements ModelPart {
         }
     }
 
-    // ---- synchronisation
+    // ---- synchronization
 
     private void synchronise(ModelLearner learner) {
         ModelSync sync = ModelSync.choose(learner.last, history, server.disk());
@@ -262,7 +262,7 @@ final class ModelLeader implements ModelPart {
                 });
     }
 
-    // ----
+    // ---- learners
 
     private List<ModelLearner> each(Predicate<ModelLearner> which) {
         return new ArrayList<>(learners.values()).stream().filter(which).toList();

@@ -5,7 +5,7 @@ import io.quorate.model.Zxid;
 import io.quorate.replica.LinkId;
 import org.jspecify.annotations.Nullable;
 
-/// What a leading model knows of one learner.
+/// A model leader's state for one learner.
 final class ModelLearner {
     enum Stage {
         ARRIVED,
@@ -25,7 +25,7 @@ final class ModelLearner {
 
     Zxid last = Zxid.ZERO;
 
-    /// What it has once it is in step; what comes later is sent as it comes.
+    /// The learner's last zxid after the synchronization. Later txns are broadcast to it.
     Zxid base = Zxid.ZERO;
 
     Zxid acknowledged = Zxid.UNKNOWN;

@@ -1,14 +1,14 @@
 package io.quorate.simulation.zookeeper;
 
 import io.quorate.protocol.txn.Txn;
-import io.quorate.simulation.Violation;
+import io.quorate.simulation.report.Violation;
 import io.quorate.tree.Tree;
 import java.util.List;
 
-/// What ends a ZooKeeper: its stack overflows in deep trees, and it fails when limits are deleted that belong to no
-/// subtree. It ends again at each start, so that the ensemble has lost it.
+/// The conditions that crash a ZooKeeper server: a stack overflow in a deep tree, and the deletion of quota
+/// limits without a subtree. The crash repeats at each start, so the ensemble loses that server.
 ///
-/// @param levels how deep a tree may be
+/// @param levels the maximum tree depth
 record ModelLimits(int levels) {
     private static final String SYSTEM = "/zookeeper";
     private static final String LIMITS = "/zookeeper_limits";
@@ -38,20 +38,20 @@ record ModelLimits(int levels) {
         return subtree.replace('/', ' ').isBlank();
     }
 
-    /// @throws Violation if a server would have ended
+    /// @throws Violation if the txn would crash a ZooKeeper server
     void apply(Txn txn) {
         if (!survives(txn)) {
-            throw new Violation("I-ZOOKEEPER", "a ZooKeeper applies %s, which ends it", txn);
+            throw new Violation("I-ZOOKEEPER", "a ZooKeeper server applies %s, which crashes it", txn);
         }
     }
 
-    /// @throws Violation if a server would have ended
+    /// @throws Violation if loading the tree would crash a ZooKeeper server
     void load(Tree tree) {
         tree.znodes().forEachRemaining(znode -> {
             if (!survives(znode.path())) {
                 throw new Violation(
                         "I-ZOOKEEPER",
-                        "a ZooKeeper loads the tree of %s, in which %s is more than %d levels deep, which ends it",
+                        "a ZooKeeper server crashes loading the tree at %s, as %s is more than %d levels deep",
                         tree.zxid(),
                         znode.path(),
                         levels);

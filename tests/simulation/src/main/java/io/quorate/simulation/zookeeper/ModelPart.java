@@ -2,11 +2,11 @@ package io.quorate.simulation.zookeeper;
 
 import io.quorate.replica.Event;
 
-/// What a model is while it has a leader, or is one.
+/// The role of a model after an election.
 sealed interface ModelPart permits ModelLeader, ModelFollower {
     void enter();
 
-    /// @return whether it goes on
+    /// @return false if the role has ended
     boolean step(Event event);
 
     void leave();

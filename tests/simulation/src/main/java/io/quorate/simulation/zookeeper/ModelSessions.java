@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The sessions that a model which leads looks after: when each ends, and through whom it writes.
+/// The session tracker of a model leader: the expiry time and the owning server of each session.
 final class ModelSessions {
     private static final class Session {
         private final int timeoutMillis;
@@ -46,12 +46,12 @@ final class ModelSessions {
         if (session == null || session.closing) {
             return false;
         }
-        // Sessions end in batches, a tick apart.
+        // Sessions expire in batches, once per tick.
         session.endsAtMillis = (nowMillis + session.timeoutMillis) / tickMillis * tickMillis + tickMillis;
         return true;
     }
 
-    /// The session's client is where `link` leads to.
+    /// Makes the learner on `link` the session's owner. Returns whether the session is alive.
     boolean claim(SessionId id, LinkId link, long nowMillis) {
         boolean alive = touch(id, nowMillis);
         Session session = sessions.get(id);

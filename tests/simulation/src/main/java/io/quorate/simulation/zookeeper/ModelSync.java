@@ -7,11 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// How a leading model brings a learner in step: by what it has in memory, else by its log, else by
-/// a snapshot.
+/// How a model leader synchronizes a learner: from its cached txns, else from its log, else by a snapshot.
 ///
 /// @param begin the first packet
-/// @param txns what follows, all of it committed
+/// @param txns the committed txns that follow
 record ModelSync(PeerMessage.FromLeader begin, List<LoggedTxn> txns) {
     static ModelSync choose(Zxid peer, ModelHistory history, ModelDisk disk) {
         Zxid last = history.tree().zxid();

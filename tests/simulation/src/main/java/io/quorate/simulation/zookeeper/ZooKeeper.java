@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// A process of the model.
+/// The state machine of one model process.
 final class ZooKeeper implements ServerLogic {
     private final ServerId id;
     private final Setting setting;
@@ -47,7 +47,7 @@ final class ZooKeeper implements ServerLogic {
         election = new ModelElection(id, config, this::emit);
     }
 
-    // ---- for its parts
+    // ---- for the roles
 
     ServerId id() {
         return id;
@@ -77,7 +77,7 @@ final class ZooKeeper implements ServerLogic {
         return setting.others().faults().contains(fault);
     }
 
-    /// Tells whoever watches; nobody in the ensemble notices.
+    /// Reports a triggered bug to the checkers. Other servers do not see the report.
     void doesWrong(Misdeed misdeed) {
         emit(new Effect.Warning(misdeed.name()));
     }
@@ -166,7 +166,7 @@ final class ZooKeeper implements ServerLogic {
             case Event.TruncationRefused _ -> history.truncationRefused();
             case Event.SnapshotInstalled(Zxid zxid) -> history.installed(zxid);
             default -> {
-                // A part's business, or nobody's.
+                // Handled by the role, or ignored.
             }
         }
     }
@@ -184,7 +184,7 @@ final class ZooKeeper implements ServerLogic {
         emit(new Effect.StateChanged(ServerState.LOOKING, "looking"));
     }
 
-    /// What was ordered of the disk is awaited first.
+    /// Drives the election, which starts only after all pending storage commands have completed.
     private void goOn(Event event) {
         if (!looking) {
             if (!history.isQuiet()) {
@@ -208,7 +208,7 @@ final class ZooKeeper implements ServerLogic {
         }
     }
 
-    // ---- for the world
+    // ---- for the simulated process
 
     @Override
     public long wakeAtNanos() {
@@ -218,7 +218,7 @@ final class ZooKeeper implements ServerLogic {
         if (looking) {
             return election.wakeAtNanos();
         }
-        // Others speak first, but not to a newcomer.
+        // The election has not started yet. Without this timer a new server might get no event that starts it.
         return history.isQuiet() ? nowNanos + ticksNanos(1) : Long.MAX_VALUE;
     }
 

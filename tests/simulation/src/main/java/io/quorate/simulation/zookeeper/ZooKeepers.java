@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// The servers that a setting says are not the product's.
+/// Creates a ZooKeeper model for each server that the settings mark as one.
 public final class ZooKeepers implements Foreign.Settlement {
     @Override
     public @Nullable Foreign at(ServerId id, Setting setting) {

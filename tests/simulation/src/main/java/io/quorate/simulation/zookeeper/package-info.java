@@ -1,16 +1,14 @@
-/// What a server of Quorate may have for peers: a model of ZooKeeper's server, small and written
-/// apart from the product, that elects, leads and follows on the same wires. Without any {@link
-/// io.quorate.simulation.world.Misdeed} it keeps every promise of the protocol, and ensembles of
-/// both kinds are judged like any other. With one it breaks a promise in the way that its name
-/// says; then only the servers of Quorate are judged, which must keep theirs.
+/// A small model of ZooKeeper's server, written independently of the product, that elects, leads and follows in
+/// the same ensemble. Without a {@link io.quorate.simulation.world.Misdeed} it follows the protocol, and mixed
+/// ensembles get all the usual checks. With one it violates the protocol, and only Quorate's servers are
+/// checked.
 ///
-/// It goes its own ways where the protocol lets it: it commits and applies what others hold before
-/// its own disk does, serves learners from its log, and elects by the letter of the original. The
-/// tree and the txns are the product's: what they are is settled elsewhere. It has no clients of
-/// its own.
+/// The model differs from Quorate where the protocol allows it: it commits and applies txns before they are on
+/// its own disk, and follows ZooKeeper's rules for synchronization and elections. It reuses the product's tree
+/// and txns, which are checked elsewhere. It serves no clients.
 ///
-/// A newcomer takes {@link io.quorate.simulation.zookeeper.ModelDisk} for a file system. It is what
-/// a ZooKeeper finds again, as values.
+/// {@link io.quorate.simulation.zookeeper.ModelDisk} is not a file system: it stores the persistent state as
+/// objects.
 @NullMarked
 package io.quorate.simulation.zookeeper;
 

@@ -3,9 +3,10 @@ package io.quorate.simulation.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.OpCode;
-import io.quorate.simulation.Tally;
+import io.quorate.simulation.NotQuick;
 import io.quorate.simulation.history.Histories;
 import io.quorate.simulation.reference.Reference;
+import io.quorate.simulation.report.Tally;
 import io.quorate.simulation.world.Chance;
 import io.quorate.simulation.world.Timeline;
 import java.util.List;
@@ -14,7 +15,8 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
-/// Many clients use one real server in virtual time, and everything they are told is judged.
+/// Many simulated clients use one real replica in virtual time, and all replies are checked.
+@NotQuick
 final class ClientsTest {
     private static final int CLIENTS = 12;
     private static final long SECOND = 1_000_000_000L;
@@ -51,7 +53,7 @@ final class ClientsTest {
                         "client sessions expired",
                         "client sessions resumed",
                         "client sessions moved",
-                        "operation without an answer: create",
+                        "operation without a reply: create",
                         "client multis that succeeded",
                         "client multis with an error",
                         "operation: malformed marshalling_error",

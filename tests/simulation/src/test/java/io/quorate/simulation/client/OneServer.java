@@ -34,8 +34,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/// A real server alone, without a disk that fails or a network that does: it answers after a while. Connections break
-/// now and then.
+/// A standalone replica with short delays and no disk faults. Connections break occasionally.
 final class OneServer implements ClientPorts {
     static final int TICK_MILLIS = 200;
     static final ServerId ID = new ServerId(1);
@@ -121,7 +120,7 @@ final class OneServer implements ClientPorts {
                 }
                 case Effect.Append _, Effect.SaveEpochs _, Effect.TakeSnapshot _ -> order(effect);
                 default -> {
-                    // Reports, and nobody to talk to.
+                    // Log reports and peer effects are not needed.
                 }
             }
         }

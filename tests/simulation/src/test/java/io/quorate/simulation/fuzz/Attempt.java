@@ -5,37 +5,39 @@ import io.quorate.protocol.MalformedException;
 import java.lang.management.ManagementFactory;
 import org.jspecify.annotations.Nullable;
 
-/// Decoding under watch: which exceptions it may end with, and how much it may allocate.
+/// Runs a decoder, and checks which exceptions it throws and how much it allocates.
 final class Attempt {
-    /// What any decoding may take: an exception with its stack and its sentence, buffers of a fixed size.
+    /// The allocation allowed for any input: an exception with its stack trace and message, and fixed-size
+    /// buffers.
     static final long CONSTANT_BYTES = 64 * 1024;
 
-    /// What the objects for one byte of input may take. The densest inputs are vectors: four bytes of an empty string
-    /// become a reference, five bytes of a short one a `String` with its array, and a list copies its references.
+    /// The allocation allowed per input byte. Vectors expand the most: an empty string of four bytes becomes a
+    /// reference, a short string of five bytes becomes a `String` with its array, and a list copies its
+    /// references.
     static final long BYTES_PER_BYTE = 64;
 
-    /// How many times as much is allowed: Jazzer looks into comparisons of strings, and allocates for that.
+    /// A factor for the allocation limits. Jazzer allocates memory when it instruments string comparisons.
     private static final long SLACK = Long.getLong("quorate.fuzz.slack", 1);
 
-    /// Classes are loaded and lambdas linked when they are first needed, which is no fault of the input.
+    /// Measure several times, because the first run also allocates for class loading and lambda linking.
     private static final int MEASUREMENTS = 4;
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
     private Attempt() {}
 
-    /// @param <T> what is read
+    /// @param <T> the decoded type
     interface Decoding<T> {
         T decode() throws Exception;
     }
 
-    /// What was read, null if it was refused with a {@link MalformedException}. Anything else passes through. May
-    /// decode several times.
+    /// Returns the decoded value, or null if the decoder throws a {@link MalformedException}. Other exceptions
+    /// propagate. May decode several times.
     static <T> @Nullable T at(byte[] input, Decoding<T> decoding) throws Exception {
         return within(CONSTANT_BYTES + BYTES_PER_BYTE * input.length, MalformedException.class, decoding);
     }
 
-    /// The same, with another limit and another documented exception.
+    /// Like {@link #at}, with another allocation limit and another documented exception.
     static <T> @Nullable T within(long allowedBytes, Class<? extends Exception> documented, Decoding<T> decoding)
             throws Exception {
         long least = Long.MAX_VALUE;
@@ -59,7 +61,7 @@ final class Attempt {
             }
             String sentence = e.getMessage();
             if (sentence == null || sentence.isBlank()) {
-                throw new AssertionError("refused without a sentence", e);
+                throw new AssertionError("rejected without a message", e);
             }
             return null;
         }

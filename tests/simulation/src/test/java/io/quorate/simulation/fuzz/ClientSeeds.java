@@ -49,7 +49,7 @@ import org.apache.zookeeper.proto.SyncResponse;
 import org.apache.zookeeper.proto.WatcherEvent;
 import org.apache.zookeeper.proto.WhoAmIResponse;
 
-/// A client's connection, as the stock client and server use it.
+/// Seed inputs for the client protocol, as ZooKeeper's client and server write them.
 final class ClientSeeds {
     private static final long ZXID = 0x300000012L;
     private static final byte[] DATA = "hello".getBytes(UTF_8);

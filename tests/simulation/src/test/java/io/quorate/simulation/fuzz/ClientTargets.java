@@ -12,7 +12,7 @@ import io.quorate.protocol.client.Response;
 import io.quorate.protocol.client.ServerMessage;
 import java.util.Arrays;
 
-/// What goes over a client's connection. An input is one frame without its length.
+/// Fuzz targets for the client protocol. An input is one frame without its length prefix.
 final class ClientTargets {
     private ClientTargets() {}
 
@@ -39,7 +39,7 @@ final class ClientTargets {
         }
     }
 
-    /// The first byte is the code of the operation that is answered, since an answer does not say.
+    /// The first byte is the opcode of the request, because a reply does not contain it.
     static void reply(byte[] input) throws Exception {
         OpCode op = input.length == 0 ? null : OpCode.of(input[0]);
         if (op == null) {

@@ -11,12 +11,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Properties;
 
-/// What an operator writes. An input is the content of myid (none if it is empty), a zero byte, and a zoo.cfg in which
-/// {@link #DATA_DIRECTORY} stands for the directory that holds myid.
+/// The fuzz target for configuration files. An input is the content of myid (empty for no file), a zero byte,
+/// and a zoo.cfg in which {@link #DATA_DIRECTORY} stands for the directory that contains myid.
 final class ConfigurationTarget {
     static final String DATA_DIRECTORY = "/var/lib/quorate";
 
-    /// Each key that is not known is compared with a hundred known ones.
+    /// Each unknown key is compared with about a hundred known keys, which allocates.
     private static final long BYTES_PER_BYTE = 4096;
 
     private static final long CONSTANT_BYTES = 1 << 20;
@@ -30,15 +30,15 @@ final class ConfigurationTarget {
             directory = Files.createTempDirectory("quorate-fuzz");
             file = directory.resolve("zoo.cfg");
             Path data = Files.createDirectories(directory.resolve("data"));
-            // The last is deleted first, and only an empty directory can be.
+            // Files are deleted in reverse order, so each directory is empty when it is deleted.
             List.of(directory, data, file, data.resolve("myid"))
                     .forEach(path -> path.toFile().deleteOnExit());
         } catch (IOException e) {
-            throw new AssertionError("the temporary directory can be written", e);
+            throw new AssertionError("cannot write the temporary directory", e);
         }
     }
 
-    /// One place on disk for all inputs.
+    /// All inputs share one temporary directory.
     private static final ConfigurationTarget PLACE = new ConfigurationTarget();
 
     static void configuration(byte[] input) throws Exception {
@@ -68,7 +68,7 @@ final class ConfigurationTarget {
         }
     }
 
-    /// What a server is started with must be something that it can do.
+    /// An accepted configuration must have values that a server can run with.
     private static void checkSense(ServerConfig config) {
         ServerConfig.Timing timing = config.timing();
         check(timing.tickMillis() > 0, "a tick", timing);
@@ -91,7 +91,7 @@ final class ConfigurationTarget {
 
     private static void check(boolean holds, String what, Record values) {
         if (!holds) {
-            throw new AssertionError(what + " makes no sense: " + values);
+            throw new AssertionError(what + " is invalid: " + values);
         }
     }
 }

@@ -4,7 +4,7 @@ import io.quorate.client.ConnectString;
 import io.quorate.client.ServerAddress;
 import java.nio.charset.StandardCharsets;
 
-/// Where a client is told to find its ensemble.
+/// The fuzz target for a client's connect string.
 final class ConnectStringTarget {
     private ConnectStringTarget() {}
 

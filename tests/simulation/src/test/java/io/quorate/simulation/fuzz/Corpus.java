@@ -9,11 +9,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// The inputs that are kept, by target and name.
+/// The stored inputs, by target and name.
 final class Corpus {
     private Corpus() {}
 
-    /// Sorted by name, as directories have no order of their own.
+    /// Sorted by name, because the order of a directory listing is undefined.
     static SortedMap<String, byte[]> of(Target target) throws IOException {
         SortedMap<String, byte[]> inputs = new TreeMap<>();
         try (Stream<Path> files = Files.list(directory().resolve(target.word()))) {
@@ -32,7 +32,7 @@ final class Corpus {
         try {
             return Path.of(place.toURI());
         } catch (URISyntaxException e) {
-            throw new AssertionError("the corpus is in a directory", e);
+            throw new AssertionError("the corpus is not in a directory", e);
         }
     }
 }

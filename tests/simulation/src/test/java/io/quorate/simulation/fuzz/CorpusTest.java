@@ -7,10 +7,10 @@ import java.util.TreeMap;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// The corpus is in files so that its growth can be seen; what it begins with can be made anew
-/// (`simulation/fuzz --seeds`).
+/// Checks that the stored seed inputs are up to date. `quorate fuzz --seeds` regenerates them. The corpus is
+/// stored as files so that changes are visible in reviews.
 class CorpusTest {
-    /// What a compressor makes of the same bytes is not the same with every version of it.
+    /// The output of gzip differs between versions of the library.
     private static final String COMPRESSED = Seeds.PREFIX + "gzip";
 
     @ParameterizedTest(name = "{0}")

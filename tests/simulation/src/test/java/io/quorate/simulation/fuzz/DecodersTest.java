@@ -1,5 +1,6 @@
 package io.quorate.simulation.fuzz;
 
+import io.quorate.simulation.NotQuick;
 import io.quorate.simulation.world.Chance;
 import java.util.HexFormat;
 import java.util.List;
@@ -7,8 +8,8 @@ import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Every target with the corpus that is kept, and with a fixed number of inputs made from it. The same inputs each
-/// time; `simulation/fuzz` looks for others.
+/// Runs every target on the stored corpus, and on a fixed, deterministic set of mutated inputs. `quorate fuzz`
+/// searches for new inputs.
 class DecodersTest {
     private static final long SEED = 20_261_122;
 
@@ -22,6 +23,7 @@ class DecodersTest {
 
     @ParameterizedTest(name = "{0}")
     @EnumSource
+    @NotQuick
     void nearlyRightBytesBreakNoPromise(Target target) throws Exception {
         List<byte[]> corpus = List.copyOf(Corpus.of(target).values());
         Mutator mutator = new Mutator(new Chance(SEED).stream(target.word()), corpus);

@@ -18,16 +18,18 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/// A server's data directory: logs, snapshots plain and compressed, epochs. An input is a {@link Folder}.
+/// The fuzz target for a data directory: logs, plain and compressed snapshots, and epoch files. An input is a
+/// {@link Folder}.
 final class DirectoryTarget {
     private static final Path ROOT = Path.of("/data");
     private static final Path FILES = ROOT.resolve("version-2");
     private static final int MAX_RECORD_BYTES = 1 << 20;
 
-    /// Buffers for reading a file twice, once to repair it and once to replay it.
+    /// A file is read twice: once to repair it and once to replay it.
     private static final long BYTES_PER_FILE = 1 << 20;
 
-    /// Each znode is on its way through snapshot, txn and tree at once, and a change copies the way to the root.
+    /// A znode exists as snapshot record, txn and tree node at once, and each change copies the path to the
+    /// root.
     private static final long BYTES_PER_BYTE = 1024;
 
     private DirectoryTarget() {}
@@ -75,7 +77,7 @@ final class DirectoryTarget {
         Likeness.check(one.recent(), other.recent());
     }
 
-    /// What was recovered can be gone on with: the next txn is found behind it at the next start.
+    /// The recovered directory must accept another txn, and the next recovery must find that txn.
     private static void continues(FaultyDisk disk, Folder folder, Recovered recovered) {
         LoggedTxn next = successor(recovered.tree().zxid());
         if (next == null) {
@@ -94,7 +96,7 @@ final class DirectoryTarget {
         }
     }
 
-    /// Null at the end of an epoch, where a server gives up leading.
+    /// Returns null at the end of an epoch, where a leader steps down.
     private static @Nullable LoggedTxn successor(Zxid last) {
         if (last.counter() >= Zxid.LAST_COUNTER) {
             return null;

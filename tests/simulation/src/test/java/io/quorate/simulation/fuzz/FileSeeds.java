@@ -26,8 +26,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/// Txns, logs, snapshots and whole directories. The txns are ours, byte for byte those of a stock leader; files are
-/// written by the stock server's classes.
+/// Seed inputs for txns, logs, snapshots and data directories. Quorate encodes the txns, with the same bytes as
+/// ZooKeeper. ZooKeeper's own classes write the files.
 final class FileSeeds {
     private static final SessionId SESSION = new SessionId(0x1000012345600L);
     private static final long TIME_MILLIS = 1_700_000_000_000L;
@@ -36,7 +36,7 @@ final class FileSeeds {
 
     private FileSeeds() {}
 
-    /// Txns of every kind, from the first of an epoch on, with the digests that a leader gives them.
+    /// Txns of every type, starting at the first zxid of an epoch, with correct digests.
     static List<LoggedTxn> history(long epoch) {
         List<Acl> guarded = List.of(new Acl(Acl.ALL, new Identity("digest", "user:hash")));
         List<Txn> txns = List.of(
@@ -99,7 +99,7 @@ final class FileSeeds {
     static void snapshotFiles(Seeds seeds) throws Exception {
         byte[] file = StockFiles.snapshot(history(5), "");
         seeds.add("stock", file);
-        // Releases before 3.9 write no last zxid, those before 3.6 no digest.
+        // Releases before 3.9 write no last zxid, and releases before 3.6 write no digest.
         seeds.add("before-3.9", Arrays.copyOf(file, file.length - 8 - 13));
         seeds.add("before-3.6", Arrays.copyOf(file, file.length - 8 - 13 - 20 - 13));
     }
@@ -171,7 +171,7 @@ final class FileSeeds {
         return folder.toByteArray();
     }
 
-    /// What a server of ours leaves behind that has followed two leaders.
+    /// The directory of a Quorate server that has followed two leaders.
     private static byte[] ours() throws IOException {
         FaultyDisk disk = new FaultyDisk();
         Path root = Path.of("/data");

@@ -16,13 +16,13 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
-/// The files of a data directory in one input:
+/// Encodes the files of a data directory as one fuzz input:
 ///
 /// ```
 /// byte flags ; { byte kind ; long zxid ; buffer content }...
 /// ```
 ///
-/// The zxid goes into the name. For some kinds checksums are put around the content.
+/// The zxid becomes part of the file name. For some kinds, valid checksums are added to the content.
 record Folder(SortedMap<String, byte[]> files, boolean trustsLogAlone, long inflatedBytes) {
     private static final int MOST_FILES = 6;
     private static final int MOST_ZEROS = 4096;
@@ -31,14 +31,14 @@ record Folder(SortedMap<String, byte[]> files, boolean trustsLogAlone, long infl
     enum Kind {
         /// A log file, byte for byte.
         LOG("log."),
-        /// Txns, which get their checksums.
+        /// Txns, to which checksums are added.
         TXNS("log."),
-        /// Txns like these, and zeros behind them.
+        /// Txns with checksums, followed by zeros.
         PADDED_TXNS("log."),
         SNAPSHOT("snapshot."),
         SNAPSHOT_GZIP("snapshot."),
         SNAPSHOT_SNAPPY("snapshot."),
-        /// What is between the header of a snapshot and its seals.
+        /// The body of a snapshot, to which the header and checksums are added.
         BODY("snapshot."),
         BODY_GZIP("snapshot."),
         ACCEPTED_EPOCH("acceptedEpoch"),
@@ -50,7 +50,7 @@ record Folder(SortedMap<String, byte[]> files, boolean trustsLogAlone, long infl
             this.prefix = prefix;
         }
 
-        /// The kind of a plain file of that name; null if it is none of these.
+        /// The kind of an uncompressed file with this name; null for other files.
         static @Nullable Kind ofOurs(String name) {
             for (Kind kind : List.of(LOG, SNAPSHOT, ACCEPTED_EPOCH, CURRENT_EPOCH)) {
                 if (name.startsWith(kind.prefix)) {
@@ -60,7 +60,7 @@ record Folder(SortedMap<String, byte[]> files, boolean trustsLogAlone, long infl
             return null;
         }
 
-        /// The zxid behind the dot, if there is one.
+        /// The zxid in a file name; zero if there is none.
         static Zxid zxidIn(String name) {
             int dot = name.indexOf('.');
             return dot < 0 ? Zxid.ZERO : new Zxid(Long.parseUnsignedLong(name.substring(dot + 1), 16));
@@ -106,12 +106,12 @@ record Folder(SortedMap<String, byte[]> files, boolean trustsLogAlone, long infl
                 inflated += kind.isGzip() ? inflatedBytes(file) : file.length;
             }
         } catch (MalformedException e) {
-            // The files that are complete will do.
+            // Use the files that are complete.
         }
         return new Folder(files, trusts, inflated);
     }
 
-    /// The beginning of a folder; files follow.
+    /// Writes the flags. Add files with {@link #add}.
     static JuteWriter begin(boolean trustsLogAlone) {
         JuteWriter out = new JuteWriter();
         out.writeByte(trustsLogAlone ? 1 : 0);
@@ -138,7 +138,7 @@ record Folder(SortedMap<String, byte[]> files, boolean trustsLogAlone, long infl
         return bytes.toByteArray();
     }
 
-    /// What a compressed file is worth; what cannot be read is worth nothing more.
+    /// The compressed plus the uncompressed size of a file; the maximum size if the file is corrupt.
     private static long inflatedBytes(byte[] file) {
         try (GZIPInputStream in = new GZIPInputStream(new ByteArrayInputStream(file))) {
             return (long) file.length + in.readNBytes(MOST_INFLATED_BYTES).length;

@@ -2,8 +2,8 @@ package io.quorate.simulation.fuzz;
 
 import org.jspecify.annotations.Nullable;
 
-/// Where Jazzer comes in: it makes inputs, watches which code they reach, and keeps what leads to new places. What a
-/// target throws is a finding. `simulation/fuzz` starts it.
+/// The entry point for Jazzer's coverage-guided fuzzing, started by `quorate fuzz`. Any exception from a target
+/// is a finding.
 public final class Guided {
     private static @Nullable Target target;
 

@@ -12,7 +12,7 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// Whether two messages say the same. Records that hold arrays are never equal to each other, so this looks inside.
+/// Deep equality for messages. A record's own `equals` compares arrays by identity.
 final class Likeness {
     private static final Map<Class<?>, List<Method>> ACCESSORS = new ConcurrentHashMap<>();
 
@@ -28,7 +28,7 @@ final class Likeness {
     static boolean same(@Nullable Object one, @Nullable Object other) {
         return switch (one) {
             case byte[] bytes -> other instanceof byte[] others && Arrays.equals(bytes, others);
-            // Of a request that could not be read nothing is left but what was asked for.
+            // A malformed request keeps only its opcode.
             case Request.Malformed malformed -> other instanceof Request.Malformed twin && malformed.op() == twin.op();
             case Record members -> sameRecords(members, other);
             case List<?> list -> other instanceof List<?> others && sameElements(list, others);
@@ -37,7 +37,7 @@ final class Likeness {
         };
     }
 
-    /// Also the order, which is that of the bytes.
+    /// Also compares the order of the entries, which is their order on the wire.
     private static boolean sameMaps(Map<?, ?> map, Map<?, ?> other) {
         return sameElements(map.keySet(), other.keySet()) && sameElements(map.values(), other.values());
     }
@@ -71,7 +71,7 @@ final class Likeness {
         try {
             return accessor.invoke(of);
         } catch (ReflectiveOperationException e) {
-            throw new LinkageError("records show what they hold", e);
+            throw new LinkageError("cannot read a record component", e);
         }
     }
 

@@ -5,9 +5,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// Makes inputs that are nearly right, from inputs that are. Always the same ones from the same stream of chance.
+/// Derives slightly wrong inputs from valid ones. Deterministic for a given random stream.
 final class Mutator {
-    /// Numbers at which lengths, counts and zxids tip over.
+    /// Boundary values for lengths, counts and zxids.
     private static final int[] BOUNDARIES = {
         0,
         1,
@@ -60,7 +60,7 @@ final class Mutator {
             case 1 -> with(bytes, at, (byte) (bytes[at] ^ 1 << chance.nextInt(Byte.SIZE)));
             case 2 -> with(bytes, at, (byte) (bytes[at] + chance.nextInt(-2, 3)));
             case 3, 4 -> withInt(bytes, at, BOUNDARIES[chance.nextInt(BOUNDARIES.length)]);
-            // About as much as is there: what is announced just fits, or just does not.
+            // A length field close to the number of remaining bytes, so that it just fits or just does not.
             case 5 -> withInt(bytes, at, bytes.length - at - Integer.BYTES + chance.nextInt(-3, 4));
             case 6 -> Arrays.copyOf(bytes, at);
             case 7 -> spliced(bytes, at, any());

@@ -17,7 +17,7 @@ import org.apache.zookeeper.server.quorum.LearnerInfo;
 import org.apache.zookeeper.server.quorum.QuorumPacket;
 import org.jspecify.annotations.Nullable;
 
-/// What servers say to each other, in the stock server's packets.
+/// Seed inputs for the protocols between servers, as ZooKeeper writes them.
 final class PeerSeeds {
     private static final long NO_ZXID = -1;
     private static final long EPOCH_START = 0x500000000L;
@@ -117,7 +117,7 @@ final class PeerSeeds {
         seeds.add("old", Arrays.copyOf(withoutVersion, 28));
     }
 
-    /// What the stock server puts behind the length that comes first on the wire.
+    /// An election notification from ZooKeeper's own code, without its length prefix.
     private static byte[] body(int state, String config) throws Exception {
         Method build = FastLeaderElection.class.getDeclaredMethod(
                 "buildMsg", int.class, long.class, long.class, long.class, long.class, byte[].class);

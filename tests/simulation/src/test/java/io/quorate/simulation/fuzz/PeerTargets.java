@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// What servers say to each other: packets between leader and learner, and the election port.
+/// Fuzz targets for the protocols between servers: leader and learner packets, and the election port.
 final class PeerTargets {
     private static final int LONGEST_CHECKED_PREFIX = 400;
     private static final int NOT_YET = -1;
@@ -22,12 +22,12 @@ final class PeerTargets {
 
     private PeerTargets() {}
 
-    /// An input is what a learner receives, packet behind packet.
+    /// An input is the stream of packets that a learner receives.
     static void fromLeader(byte[] stream) throws Exception {
         packets(stream, PeerCodec::readFromLeader);
     }
 
-    /// An input is what a leader receives, packet behind packet.
+    /// An input is the stream of packets that a leader receives.
     static void fromLearner(byte[] stream) throws Exception {
         packets(stream, PeerCodec::readFromLearner);
     }
@@ -35,7 +35,7 @@ final class PeerTargets {
     private static void packets(byte[] stream, Function<JuteReader, PeerMessage> codec) throws Exception {
         Received whole = Attempt.at(stream, () -> new Received(codec).take(stream, 0, stream.length));
         if (whole == null) {
-            throw new AssertionError("what is malformed is kept, not thrown");
+            throw new AssertionError("a malformed packet must be recorded, not thrown");
         }
         Received cut = new Received(codec);
         int from = 0;
@@ -57,7 +57,7 @@ final class PeerTargets {
         Likeness.check(message, codec.apply(new JuteReader(written)));
     }
 
-    /// What has arrived on a link, read as far as it goes.
+    /// Decodes the complete packets among the bytes received so far.
     private static final class Received {
         private final Function<JuteReader, PeerMessage> codec;
         private final List<PeerMessage> messages = new ArrayList<>();
@@ -98,11 +98,11 @@ final class PeerTargets {
         checkPrefixes(bytes, ElectionCodec::sizeOfHello);
     }
 
-    /// An input is a notification without its length.
+    /// An input is a notification without its length prefix.
     static void notification(byte[] body) throws Exception {
         ElectionNotification read = Attempt.at(body, () -> ElectionCodec.read(body));
         if (read != null) {
-            // Only two of the formats are still written, and the shorter is read without its version.
+            // Only two of the formats are still written, and the shorter one has no version field.
             int version = read.formatVersion() < 2 ? 0 : 2;
             Likeness.check(
                     new ElectionNotification(read.state(), read.vote(), version, read.config()),
@@ -114,7 +114,7 @@ final class PeerTargets {
         int of(byte[] bytes, int offset, int length);
     }
 
-    /// More bytes may tell the size, or that there is none, and never change what was told.
+    /// Once a prefix yields a size or is malformed, more bytes must not change that result.
     private static void checkPrefixes(byte[] bytes, Size size) {
         int known = NOT_YET;
         for (int length = 0; length <= Math.min(bytes.length, LONGEST_CHECKED_PREFIX); length++) {

@@ -6,14 +6,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// Where a stream may be cut when it comes over a network: anywhere. An input is always cut in the same places.
+/// Splits an input at random positions, as a network may. The same input is always split in the same way.
 final class Pieces {
     private static final int LONGEST_SHORT = 7;
     private static final int LONGEST_LONG = 700;
 
     private Pieces() {}
 
-    /// The lengths of the pieces, some of them 1, that make up `input`.
+    /// The lengths of the pieces. A piece may be a single byte.
     static List<Integer> of(byte[] input) {
         RandomGenerator chance = new Chance(Arrays.hashCode(input)).stream("pieces");
         List<Integer> lengths = new ArrayList<>();

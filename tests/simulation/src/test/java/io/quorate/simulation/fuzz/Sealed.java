@@ -7,8 +7,7 @@ import io.quorate.protocol.MalformedException;
 import java.util.Arrays;
 import java.util.zip.Adler32;
 
-/// Puts checksums around bytes that have none. Only few random changes would get past a checksum, and what lies behind
-/// it would never be tried.
+/// Adds valid checksums to fuzz inputs. Otherwise random changes would rarely reach the code after a checksum.
 final class Sealed {
     private static final int SNAPSHOT_MAGIC = 0x5A4B534E;
     private static final int LOG_MAGIC = 0x5A4B4C47;
@@ -16,7 +15,7 @@ final class Sealed {
 
     private Sealed() {}
 
-    /// A snapshot file that has `body` between header and seals.
+    /// A snapshot file with `body`, a header and checksums.
     static byte[] snapshot(byte[] body, Zxid zxid) {
         JuteWriter out = new JuteWriter(body.length + 128);
         out.writeInt(SNAPSHOT_MAGIC);
@@ -40,8 +39,8 @@ final class Sealed {
         out.writeString("/");
     }
 
-    /// A log file with the txns of `entries`, each a jute buffer. What is left behind the last that is complete is
-    /// appended as it is: the trace of a crash.
+    /// A log file with the txns in `entries`, each a jute buffer. Bytes after the last complete entry are
+    /// appended unchanged, like a torn write.
     static byte[] log(byte[] entries) {
         JuteWriter out = new JuteWriter(2 * entries.length + 16);
         out.writeInt(LOG_MAGIC);
@@ -59,7 +58,7 @@ final class Sealed {
                 rest = in.position();
             }
         } catch (MalformedException e) {
-            // The rest begins here.
+            // The incomplete rest starts here.
         }
         out.writeBytes(Arrays.copyOfRange(entries, rest, entries.length));
         return out.toByteArray();

@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The part of the corpus that means something: for each target the bytes that servers and clients really send and
-/// keep, made by the stock server's own classes where it has any. Always the same bytes.
+/// Generates the valid inputs of the corpus: for each target, bytes that real servers and clients send or
+/// store. Uses ZooKeeper's own classes where possible. The output is deterministic.
 final class Seeds {
-    /// What the names of such inputs begin with.
+    /// The file name prefix of these inputs.
     static final String PREFIX = "seed-";
 
     private final SortedMap<String, byte[]> inputs = new TreeMap<>();
@@ -47,7 +47,7 @@ final class Seeds {
         }
     }
 
-    /// Writes all of them below the directory in `arguments`.
+    /// Writes all seed inputs below the directory given as the first argument.
     public static void main(String[] arguments) throws Exception {
         for (Target target : Target.values()) {
             Path directory = Path.of(arguments[0]).resolve(target.word());

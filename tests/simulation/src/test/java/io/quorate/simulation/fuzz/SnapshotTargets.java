@@ -19,29 +19,28 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Snapshots, in files and behind a SNAP packet.
+/// Fuzz targets for snapshots, as files and as the stream after a SNAP packet.
 final class SnapshotTargets {
-    /// Of a tree each znode has its place in several sorted collections.
+    /// A tree stores each znode in several sorted collections.
     private static final long TREE_BYTES_PER_BYTE = 256;
 
     private static final Zxid NAMED = new Zxid(0x5_0000_0010L);
 
     private SnapshotTargets() {}
 
-    /// An input is a whole file; its seals must be right for it to be read to the end.
+    /// An input is a whole file. It is read to the end only if its checksums are valid.
     static void file(byte[] bytes) throws Exception {
         decode(bytes, SnapshotDecoder::file);
         tree(bytes, SnapshotDecoder::file);
     }
 
-    /// An input is what follows a SNAP packet.
+    /// An input is the stream after a SNAP packet.
     static void stream(byte[] bytes) throws Exception {
         decode(bytes, SnapshotDecoder::stream);
         tree(bytes, SnapshotDecoder::stream);
     }
 
-    /// An input is what a file has between its header and its first seal. The rest is put around it, so that the seals
-    /// hold whatever it says.
+    /// An input is the body of a file. The header and valid checksums are added.
     static void body(byte[] body) throws Exception {
         file(Sealed.snapshot(body, NAMED));
     }
@@ -61,7 +60,7 @@ final class SnapshotTargets {
         }
     }
 
-    /// What makes a tree, makes the same tree again when that is written.
+    /// A tree that was decoded must survive encoding and decoding.
     private static void tree(byte[] bytes, Function<SnapshotSink, SnapshotDecoder> format) throws Exception {
         Tree tree = Attempt.within(
                 Attempt.CONSTANT_BYTES + TREE_BYTES_PER_BYTE * bytes.length,
@@ -100,7 +99,7 @@ final class SnapshotTargets {
         return bytes.toByteArray();
     }
 
-    /// Everything that was in a snapshot, in order.
+    /// Records the whole content of a snapshot, in order.
     private static final class Heard implements SnapshotSink, SnapshotSource {
         private final List<Map.Entry<SessionId, Integer>> sessions = new ArrayList<>();
         private final List<ZnodeImage> znodes = new ArrayList<>();
@@ -116,7 +115,7 @@ final class SnapshotTargets {
             return heard;
         }
 
-        /// Null if it was refused.
+        /// Decodes in pieces. Returns null if the input is rejected.
         static @Nullable Heard cut(byte[] bytes, Function<SnapshotSink, SnapshotDecoder> format) {
             Heard heard = new Heard();
             SnapshotDecoder decoder = format.apply(heard);

@@ -10,7 +10,7 @@ import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.data.Stat;
 
-/// How the stock server serialises.
+/// Serializes records with ZooKeeper's own classes.
 final class Stock {
     static final List<ACL> OPEN = List.of(new ACL(31, new Id("world", "anyone")));
     static final List<ACL> GUARDED = List.of(
@@ -30,7 +30,7 @@ final class Stock {
 
     private Stock() {}
 
-    /// The records one behind the other.
+    /// Serializes the records one after the other.
     static byte[] bytes(Record... records) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try {

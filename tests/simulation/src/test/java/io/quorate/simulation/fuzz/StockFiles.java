@@ -17,13 +17,13 @@ import org.apache.zookeeper.server.persistence.FileTxnLog;
 import org.apache.zookeeper.server.persistence.SnapStream;
 import org.apache.zookeeper.server.util.SerializeUtils;
 
-/// Files as the stock server writes them.
+/// Writes files with ZooKeeper's own classes.
 final class StockFiles {
     private static final int PADDING_BYTES = 4096;
 
     private StockFiles() {}
 
-    /// A log file with all of `txns`, and zeros behind them.
+    /// A log file with `txns`, padded with zeros.
     static byte[] log(List<LoggedTxn> txns) throws IOException {
         return written(directory -> {
             FileTxnLog.setPreallocSize(PADDING_BYTES);
@@ -37,7 +37,7 @@ final class StockFiles {
         });
     }
 
-    /// The state after `txns`.
+    /// A snapshot of the state after `txns`.
     ///
     /// @param compression as in `zookeeper.snapshot.compression.method`
     static byte[] snapshot(List<LoggedTxn> txns, String compression) throws IOException {
@@ -63,7 +63,7 @@ final class StockFiles {
         void into(File directory) throws IOException;
     }
 
-    /// The one file that was written.
+    /// Returns the content of the single file that the task writes.
     private static byte[] written(Writing writing) throws IOException {
         Path directory = Files.createTempDirectory("quorate-stock");
         try {

@@ -3,7 +3,7 @@ package io.quorate.simulation.fuzz;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
-/// What is fuzzed. Each takes any bytes whatever, and throws if a promise is broken.
+/// The fuzz targets. Each accepts arbitrary bytes, and throws if a decoder violates its contract.
 enum Target {
     HANDSHAKE("handshake", 20_000),
     REQUEST("request", 40_000),
@@ -31,12 +31,12 @@ enum Target {
         this.quickRounds = quickRounds;
     }
 
-    /// What it is called on the command line and in the corpus.
+    /// The target's name on the command line and in the corpus.
     String word() {
         return word;
     }
 
-    /// How many mutated inputs the quick tests try.
+    /// The number of mutated inputs that the regular tests try.
     int quickRounds() {
         return quickRounds;
     }

@@ -2,7 +2,7 @@ package io.quorate.simulation.fuzz;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-/// What people type.
+/// Seed inputs for text formats.
 final class TextSeeds {
     private TextSeeds() {}
 

@@ -11,7 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Texts that are taken apart: paths, and the entries of ACLs.
+/// Fuzz targets for paths and ACL entries.
 final class TextTargets {
     private static final Identity PEER = new Identity("ip", "192.168.7.1");
     private static final Identity PEER6 = new Identity("ip", "fe80:0:0:0:1:2:3:4");
@@ -24,12 +24,12 @@ final class TextTargets {
         String path = new String(input, StandardCharsets.UTF_8);
         String problem = Attempt.at(input, () -> String.valueOf(ZnodePath.problemWith(path)));
         if (problem == null || problem.isBlank()) {
-            throw new AssertionError("no answer about a path");
+            throw new AssertionError("the path check returned no result");
         }
         if (ZnodePath.isValid(path)) {
             String parent = ZnodePath.parent(path);
             if (!ZnodePath.isValid(parent)) {
-                throw new AssertionError(path + " is a path and " + parent + " above it is none");
+                throw new AssertionError(path + " is valid, but its parent " + parent + " is not");
             }
             if (!path.equals(ZnodePath.ROOT)) {
                 Likeness.check(path, ZnodePath.child(parent, ZnodePath.name(path)));
@@ -37,7 +37,7 @@ final class TextTargets {
         }
     }
 
-    /// An input is a list of entries, one in a line: a byte of permissions, scheme, colon, id.
+    /// An input has one entry per line: a permissions byte, the scheme, a colon and the id.
     static void acl(byte[] input) throws Exception {
         List<Acl> asked = new ArrayList<>();
         for (String line : new String(input, StandardCharsets.UTF_8).split("\n", -1)) {
@@ -49,7 +49,7 @@ final class TextTargets {
         List<Identity> who = List.of(PEER, PEER6, USER);
         List<Acl> resolved = Attempt.at(input, () -> List.copyOf(orEmpty(AuthSettings.DEFAULT.resolve(asked, who))));
         if (resolved == null) {
-            throw new AssertionError("lists are refused without an exception");
+            throw new AssertionError("an invalid ACL must be rejected without an exception");
         }
         Attempt.at(input, () -> AuthSettings.DEFAULT.allows(asked, Acl.ALL, who));
         Attempt.at(input, () -> DigestScheme.withoutHashes(asked));
@@ -59,7 +59,7 @@ final class TextTargets {
                         .map(entry -> AuthSettings.DEFAULT.userName(entry.identity()))
                         .toList());
         if (!resolved.isEmpty()) {
-            // What is stored may be asked for again, and means the same.
+            // Resolving a stored ACL again must not change it.
             List<Acl> again = orEmpty(AuthSettings.DEFAULT.resolve(resolved, who));
             Likeness.check(List.copyOf(new LinkedHashSet<>(resolved)), again);
         }

@@ -10,7 +10,7 @@ import io.quorate.protocol.txn.TxnDigest;
 import io.quorate.tree.Tree;
 import org.jspecify.annotations.Nullable;
 
-/// Txns, as they come from a log or from a leader.
+/// Fuzz targets for txns from a log or from a leader.
 final class TxnTargets {
     private TxnTargets() {}
 
@@ -37,7 +37,8 @@ final class TxnTargets {
         }
     }
 
-    /// Without a list of ephemerals a digest can only be recognised by its version, which all our txns have.
+    /// After a closeSession without a list of ephemerals, a digest is recognized only by its version. All of
+    /// Quorate's txns use that version.
     private static boolean isAmbiguous(Txn txn, @Nullable TxnDigest digest) {
         return txn instanceof Txn.CloseSession(var ephemerals)
                 && ephemerals == null
@@ -45,8 +46,8 @@ final class TxnTargets {
                 && digest.version() != TxnDigest.VERSION;
     }
 
-    /// An input is a sequence of txns, each a jute buffer. Applying any of them to any tree must do, and leave a tree
-    /// that a snapshot can hold.
+    /// An input is a sequence of txns, each a jute buffer. Applying any txn to any tree must succeed, and the
+    /// result must survive a snapshot.
     static void history(byte[] entries) {
         Tree tree = Tree.fresh();
         JuteReader in = new JuteReader(entries);
@@ -56,7 +57,7 @@ final class TxnTargets {
                 tree = tree.apply(txn.header(), txn.txn()).tree();
             }
         } catch (MalformedException e) {
-            // As far as it went.
+            // Keep the txns that were applied so far.
         }
         if (tree.zxid().isAfter(Zxid.ZERO)) {
             SnapshotTargets.checkWritten(tree);

@@ -1,13 +1,12 @@
-/// Everything that reads bytes from outside, under bytes that nobody meant.
+/// Fuzz tests for all decoders of external input.
 ///
-/// A {@link io.quorate.simulation.fuzz.Target} takes any input and says by an exception that a promise was broken:
-/// a decoder throws nothing but what its doc says, allocates no more than its input is worth, reads the same whatever
-/// the pieces in which the bytes arrive, and what it has read can be written and read again. `src/test/resources/fuzz`
-/// holds what the targets begin with: what the stock server's own classes and ours write
-/// ({@link io.quorate.simulation.fuzz.Seeds} makes it anew), and inputs that once broke a promise.
+/// A {@link io.quorate.simulation.fuzz.Target} accepts any input and throws if a decoder violates its contract.
+/// A decoder throws only documented exceptions, allocates in proportion to its input, and gives the same result
+/// however the input is split. Decoded values survive encoding and decoding.
 ///
-/// What a newcomer gets wrong: the tests only mutate that corpus some thousand times, always in the same way; the
-/// search for new inputs is `simulation/fuzz`, which is led by coverage and takes as long as it is given.
+/// The corpus is in `src/test/resources/fuzz`. It has valid inputs, which
+/// {@link io.quorate.simulation.fuzz.Seeds} regenerates, and inputs that once exposed a bug. The tests only
+/// mutate this corpus, deterministically. `quorate fuzz` runs the coverage-guided search for new inputs.
 @NullMarked
 package io.quorate.simulation.fuzz;
 

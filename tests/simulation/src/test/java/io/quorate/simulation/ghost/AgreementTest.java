@@ -196,21 +196,21 @@ class AgreementTest {
         assertBreaks("I-SNAPSHOT", () -> play.act(LEADER, new Effect.TakeSnapshot(tree)));
     }
 
-    // ---- changes of the ensemble
+    // ---- reconfiguration
 
     @Test
     void aLeaderThatLeavesHandsOverToWhoHoldsTheChange() {
         LoggedTxn change = play.proposeToLeave(1, 1);
         play.hold(ONE, change);
         play.hear(TWO, change);
-        play.flush(TWO, change); // and does not say so yet
+        play.flush(TWO, change); // but has not sent its ACK yet
         var toOne = new Effect.Send(down(ONE), new PeerMessage.CommitAndActivate(change.zxid(), ONE));
         var toTwo = new Effect.Send(down(ONE), new PeerMessage.CommitAndActivate(change.zxid(), TWO));
         play.act(LEADER, toOne);
         assertBreaks("I-CONFIG-HANDOVER", () -> play.act(LEADER, toTwo));
     }
 
-    /// Its link was lost before it could acknowledge the change, which it had when it came back.
+    /// The follower lost its link before it could acknowledge the reconfiguration, and has it when it rejoins.
     @Test
     void whoComesBackWithTheChangeHoldsIt() {
         LoggedTxn change = play.proposeToLeave(1, 1);
@@ -221,7 +221,7 @@ class AgreementTest {
         play.act(LEADER, new Effect.Send(down(TWO), new PeerMessage.CommitAndActivate(change.zxid(), ONE)));
     }
 
-    /// Where nobody else is connected, it tells nobody.
+    /// A leader without connected learners sends no COMMITANDACTIVATE.
     @Test
     void aLeaderMayCommitAChangeAndLeaveAtOnce() {
         LoggedTxn change = play.proposeToLeave(1, 1);
@@ -251,7 +251,7 @@ class AgreementTest {
                 () -> play.act(LEADER, new Effect.Send(down(ONE), new PeerMessage.Commit(next.zxid()))));
     }
 
-    // ---- sequences, which are kept apart
+    // ---- applied sequences
 
     private static Subject subject(long id) {
         ServerId server = new ServerId(id);

@@ -53,7 +53,7 @@ class DisksTest {
         play.flush(ONE, first);
         play.crash(ONE);
         play.recover(ONE, after(first, second), 1, 1);
-        assertThat(play.tally.of("recovery of more than was reported")).isEqualTo(1);
+        assertThat(play.tally.of("recovery including pending writes")).isEqualTo(1);
         play.crash(ONE);
         assertBreaks("I-RECOVERY", () -> play.recover(ONE, after(first, second, third), 1, 1));
         assertBreaks("I-DURABLE", () -> play.recover(ONE, after(first), 1, 1));
@@ -122,8 +122,7 @@ class DisksTest {
         play.act(ONE, new Effect.TruncateLog(first.zxid()));
         play.crash(ONE);
         play.recover(ONE, after(first, second), 1, 1);
-        assertThat(play.tally.of("recovery from an unfinished change of history"))
-                .isEqualTo(1);
+        assertThat(play.tally.of("recovery of a truncated or replaced history")).isEqualTo(1);
     }
 
     @Test
@@ -147,7 +146,7 @@ class DisksTest {
         play.ghost.stored(ONE, new Event.TruncationRefused(Tree.fresh().zxid()));
         play.crash(ONE);
         play.recover(ONE, after(first), 1, 1);
-        assertThat(play.tally.of("recovery of exactly what was durable")).isPositive();
+        assertThat(play.tally.of("recovery of the durable history")).isPositive();
     }
 
     @Test
@@ -157,7 +156,7 @@ class DisksTest {
         play.act(ONE, new Effect.InstallSnapshot(after(first)));
         play.crash(ONE);
         play.recover(ONE, after(first), 1, 1);
-        assertThat(play.tally.of("recovery of more than was reported")).isEqualTo(1);
+        assertThat(play.tally.of("recovery including pending writes")).isEqualTo(1);
     }
 
     @Test
@@ -168,7 +167,7 @@ class DisksTest {
         play.recover(ONE, Tree.fresh(), 1, 1);
         assertThat(play.tally.of("recovery after damage")).isEqualTo(1);
         play.act(TWO, new Effect.TruncateLog(Tree.fresh().zxid()));
-        // One lacks it by no fault of its own, so only TWO counts against it.
+        // ONE lacks the txn because of damage, so only TWO counts as lacking it.
         play.ghost.stored(TWO, new Event.LogTruncated(Tree.fresh(), List.of()));
         play.crash(LEADER);
         play.ghost.damaged(LEADER);
@@ -194,6 +193,6 @@ class DisksTest {
         play.crash(ONE);
         play.ghost.damaged(ONE);
         play.ghost.started(ONE, new Recovered(Tree.fresh(), List.of(), 0, 0, false));
-        assertThat(play.tally.of("recovery of nothing")).isEqualTo(1);
+        assertThat(play.tally.of("recovery without a vote")).isEqualTo(1);
     }
 }

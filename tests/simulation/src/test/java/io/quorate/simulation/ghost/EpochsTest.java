@@ -199,7 +199,7 @@ class EpochsTest {
         assertBreaks("I-DURABLE", () -> play.establish(ONE));
     }
 
-    /// The acknowledgements of a quorum may reach a leader after that quorum has gone on with another one.
+    /// A quorum's ACKs may reach a leader after that quorum has moved on to another leader.
     @Test
     void aLeaderMayBeEstablishedAfterTheNext() {
         Rehearsal play = Rehearsal.serving();
@@ -220,7 +220,7 @@ class EpochsTest {
         assertBreaks("I-DURABLE", () -> play.establish(ONE));
     }
 
-    /// The other two serve in epoch 3, and write something.
+    /// The other two servers establish epoch 3 and commit a txn.
     private static void nextEpochWithout(Rehearsal play, ServerId server) {
         assertThat(server).isEqualTo(ONE);
         play.dial(TWO);

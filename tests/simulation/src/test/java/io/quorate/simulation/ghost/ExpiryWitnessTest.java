@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/// Lets a leader end sessions when it should not, and a follower keep to itself what it has heard.
+/// Makes a leader expire sessions at the wrong time, and a follower withhold session activity.
 class ExpiryWitnessTest {
     private static final Event ANY = new Event.ClientGone(new ConnectionId(99));
 
@@ -125,7 +125,7 @@ class ExpiryWitnessTest {
     @Test
     void aSilentSessionDoesNotLiveForEver() {
         connected();
-        // The ghost hears the time, and of nothing that the leader does about it.
+        // The checker sees the ticks, but none of the leader's effects.
         leader.shownEffects = _ -> List.of();
         leader.tellsCommits = false;
         Tree tree = leader.tree();

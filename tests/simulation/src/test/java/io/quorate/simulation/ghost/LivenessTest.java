@@ -21,17 +21,17 @@ class LivenessTest {
     private record View(ServerId id, boolean isUp) implements ServerView {
         @Override
         public Status status() {
-            throw new IllegalStateException("nobody has got that far");
+            throw new IllegalStateException("not used by this test");
         }
 
         @Override
         public Tree tree() {
-            throw new IllegalStateException("nobody has got that far");
+            throw new IllegalStateException("not used by this test");
         }
 
         @Override
         public Configurations configurations() {
-            throw new IllegalStateException("nobody has got that far");
+            throw new IllegalStateException("not used by this test");
         }
 
         @Override

@@ -43,8 +43,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// A server with a disk that does everything at once, and a ghost that watches it. What the ghost
-/// gets to see can be changed on the way.
+/// A real replica with an instant disk, observed by a state checker. Tests can falsify what the checker sees.
 final class OneServer implements ServerView {
     static final int TICK_MILLIS = 100;
     static final int TIMEOUT_MILLIS = 400;
@@ -52,19 +51,19 @@ final class OneServer implements ServerView {
     final Reference reference = new Reference();
     final StateGhost ghost;
 
-    /// What the ghost sees of a step's effects.
+    /// Transforms the effects of a step before the checker sees them.
     UnaryOperator<List<Effect>> shownEffects = UnaryOperator.identity();
 
-    /// What the ghost is told has been committed.
+    /// Transforms a committed txn before the checker sees it.
     UnaryOperator<LoggedTxn> shownCommit = UnaryOperator.identity();
 
-    /// What the disk gives when it is loaded; null if nobody can look.
+    /// The result of reloading the disk; null if the disk cannot be inspected.
     @Nullable
     Recovered onDisk;
 
     boolean tellsCommits = true;
 
-    /// The last effects, as they are.
+    /// The unmodified effects of the last step.
     final List<Effect> wanted = new ArrayList<>();
 
     private final int size;
@@ -80,7 +79,7 @@ final class OneServer implements ServerView {
         replica = replica(recovered, snapCount);
     }
 
-    /// Leads an ensemble of one, and has just begun.
+    /// A standalone server that has just started.
     static OneServer alone() {
         Recovered nothing = new Recovered(Tree.fresh(), List.of(), 0, 0, true);
         OneServer server = new OneServer(1, nothing, 100);
@@ -154,12 +153,12 @@ final class OneServer implements ServerView {
         return TxnCodec.seal(header, txn, tree().apply(header, txn).tree().digest());
     }
 
-    /// Lets the ghost see another tree than there is, from now on.
+    /// From now on, the checker sees this tree instead of the real one.
     void showTree(Tree tree) {
         shown = replica(new Recovered(tree, List.of(), 1, 1, true), 100);
     }
 
-    // ---- what happens
+    // ---- steps
 
     void start(Recovered recovered) {
         ghost.started(this, recovered);
@@ -173,7 +172,7 @@ final class OneServer implements ServerView {
         return new Event.Tick(nowNanos, TimeUnit.NANOSECONDS.toMillis(nowNanos));
     }
 
-    /// Time passes, tick by tick.
+    /// Advances the time in steps of 10 ms.
     void pass(int millis) {
         for (int passed = 0; passed < millis; passed += 10) {
             nowNanos += TimeUnit.MILLISECONDS.toNanos(10);
@@ -208,7 +207,7 @@ final class OneServer implements ServerView {
             return;
         }
         if (order instanceof Effect.SaveConfigurations || order instanceof Effect.SaveReaders) {
-            // Not answered.
+            // These commands have no result event.
             return;
         }
         Event answer = switch (order) {
@@ -229,7 +228,7 @@ final class OneServer implements ServerView {
 
     // ---- clients
 
-    /// A new session on a connection.
+    /// Opens a new session on a connection.
     void connect(long connection) {
         resume(connection, SessionId.NONE);
     }

@@ -17,8 +17,8 @@ import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.LinkId;
 import io.quorate.replica.Recovered;
-import io.quorate.simulation.Tally;
-import io.quorate.simulation.Violation;
+import io.quorate.simulation.report.Tally;
+import io.quorate.simulation.report.Violation;
 import io.quorate.tree.Tree;
 import io.quorate.zab.quorum.EnsembleConfig;
 import io.quorate.zab.quorum.Member;
@@ -32,8 +32,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/// An ensemble of three, told to a ghost step by step, that plays by the rules: server 3 leads, 1 and 2
-/// follow. A test lets it come to some point and then breaks one rule.
+/// A scripted ensemble of three that reports each step to the Zab checker. Server 3 leads; 1 and 2 follow. The
+/// helper methods obey the protocol. A test advances to some point and then violates one rule.
 final class Rehearsal {
     static final ServerId ONE = new ServerId(1);
     static final ServerId TWO = new ServerId(2);
@@ -87,7 +87,7 @@ final class Rehearsal {
         return new LinkId(follower.value());
     }
 
-    // ---- anything
+    // ---- basic steps
 
     Tree tree(ServerId server) {
         return Objects.requireNonNull(trees.get(server));
@@ -105,7 +105,7 @@ final class Rehearsal {
         return new Event.Tick(nowNanos, 0);
     }
 
-    /// The server looks at the clock, and does something.
+    /// The server handles a tick and emits the given effects.
     void act(ServerId server, Effect... effects) {
         step(server, tick(), effects);
     }
@@ -124,7 +124,7 @@ final class Rehearsal {
         ghost.stopped(server, "killed");
     }
 
-    /// Nobody leads any more, and nobody is connected.
+    /// All servers drop their links and start an election.
     void lookAround() {
         for (ServerId follower : FOLLOWERS) {
             act(follower, new Effect.DropLink(UP), new Effect.StateChanged(ServerState.LOOKING, "looking"));
@@ -133,13 +133,13 @@ final class Rehearsal {
         act(LEADER, new Effect.StateChanged(ServerState.LOOKING, "looking"));
     }
 
-    /// From follower to leader.
+    /// Sends a message from a follower to the leader.
     void say(ServerId follower, PeerMessage.FromLearner message) {
         act(follower, new Effect.Send(UP, message));
         step(LEADER, new Event.FromLearner(down(follower), message));
     }
 
-    /// From leader to follower.
+    /// Sends a message from the leader to a follower.
     void tell(ServerId follower, PeerMessage.FromLeader message, Effect... effects) {
         act(LEADER, new Effect.Send(down(follower), message));
         step(follower, new Event.FromLeader(UP, message), effects);
@@ -150,7 +150,7 @@ final class Rehearsal {
         ghost.stored(server, new Event.EpochsSaved(accepted, current));
     }
 
-    // ---- towards a new epoch
+    // ---- discovery and synchronization
 
     void serve(long epoch) {
         FOLLOWERS.forEach(this::dial);
@@ -234,7 +234,7 @@ final class Rehearsal {
 
     // ---- from proposal to commit
 
-    /// A txn that creates `path` after all that was proposed so far.
+    /// A txn that creates `path`, following all earlier proposals.
     LoggedTxn txn(long epoch, long counter, String path) {
         TxnHeader header = new TxnHeader(Txns.SESSION, 1, Zxid.of(epoch, counter), 0);
         Txn txn = new Txn.Create(OpCode.CREATE, path, new byte[0], Acl.OPEN, false, 1, 0);
@@ -245,7 +245,7 @@ final class Rehearsal {
         return propose(txn(epoch, counter, "/" + epoch + "-" + counter));
     }
 
-    /// From the next txn on the two followers are all there is.
+    /// Proposes a reconfiguration that removes the leader.
     LoggedTxn proposeToLeave(long epoch, long counter) {
         SortedMap<ServerId, Member> members = new TreeMap<>();
         FOLLOWERS.forEach(id -> members.put(id, member(id)));
@@ -282,7 +282,7 @@ final class Rehearsal {
         say(follower, new PeerMessage.Ack(txn.zxid()));
     }
 
-    /// The leader says that it is committed, and applies it.
+    /// The leader applies the txn and sends COMMIT.
     void commit(LoggedTxn txn) {
         apply(LEADER, txn);
         act(
@@ -291,18 +291,18 @@ final class Rehearsal {
                 new Effect.Send(down(TWO), new PeerMessage.Commit(txn.zxid())));
     }
 
-    /// The follower hears of the commit.
+    /// The follower receives COMMIT and applies the txn.
     void follow(ServerId follower, LoggedTxn txn) {
         apply(follower, txn);
         step(follower, new Event.FromLeader(UP, new PeerMessage.Commit(txn.zxid())));
     }
 
-    /// To the tree; the ghost sees it at the next step.
+    /// Applies the txn to the server's tree. The checker sees the change at the next step.
     void apply(ServerId server, LoggedTxn txn) {
         treeIs(server, tree(server).apply(txn.header(), txn.txn()).tree());
     }
 
-    /// From the leader's proposal to the last follower's tree.
+    /// Proposes, commits and applies a txn on all servers.
     LoggedTxn write(long epoch, long counter) {
         LoggedTxn txn = propose(epoch, counter);
         flush(LEADER, txn);
@@ -312,7 +312,7 @@ final class Rehearsal {
         return txn;
     }
 
-    /// The same without server 1, which hears nothing of it.
+    /// Like {@link #write}, but server 1 receives nothing.
     LoggedTxn writeWithoutOne(long epoch, long counter) {
         LoggedTxn txn = propose(epoch, counter);
         flush(LEADER, txn);

@@ -11,11 +11,11 @@ import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnCodec;
 import io.quorate.protocol.txn.TxnHeader;
-import io.quorate.simulation.Violation;
 import io.quorate.simulation.reference.Reference;
+import io.quorate.simulation.report.Violation;
 import org.junit.jupiter.api.Test;
 
-/// One znode is created at time 1000, and removed at another.
+/// Creates a znode at time 1000 and removes it at a given time.
 class RemovalWitnessTest {
     private static LoggedTxn at(long counter, long timeMillis, Txn txn) {
         return TxnCodec.seal(new TxnHeader(new SessionId(7), 1, Zxid.of(1, counter), timeMillis), txn, null);

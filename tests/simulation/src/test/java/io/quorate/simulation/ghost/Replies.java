@@ -9,7 +9,7 @@ import io.quorate.protocol.client.ServerMessage;
 import io.quorate.replica.ConnectionId;
 import io.quorate.replica.Effect;
 
-/// What servers say to a client.
+/// Builds effects that send messages to a client.
 final class Replies {
     private static final ConnectionId CLIENT = new ConnectionId(1);
 

@@ -14,15 +14,15 @@ import io.quorate.replica.ConnectionId;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.Recovered;
-import io.quorate.simulation.Violation;
 import io.quorate.simulation.reference.Reference;
+import io.quorate.simulation.report.Violation;
 import io.quorate.tree.Tree;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
-/// Commits txns that no sound leader would propose.
+/// Commits txns that a correct leader would never propose.
 class SessionWitnessTest {
     private final Txns txns = new Txns();
     private final StateGhost ghost =

@@ -8,7 +8,7 @@ import io.quorate.protocol.client.Request;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// What a sound server does, with nothing changed on the way: nobody is accused.
+/// The checker reports no violation for a correct server.
 class StateGhostTest {
     private final OneServer server = OneServer.alone();
 

@@ -24,13 +24,13 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/// Shows the ghost a server whose tree is not what was committed.
+/// Shows the checker a server whose tree differs from the committed state.
 class StateWitnessTest {
     private static final Event ANY = new Event.ClientGone(new ConnectionId(99));
 
     private final Txns txns = new Txns();
 
-    /// A server that follows nobody, with this on its disk, in an ensemble that has committed some txns.
+    /// A server without a leader that has recovered `tree`, in an ensemble that has committed the given txns.
     private static OneServer with(Tree tree, List<LoggedTxn> recent, List<LoggedTxn> committed) {
         Recovered recovered = new Recovered(tree, recent, 1, 1, true);
         OneServer server = new OneServer(3, recovered, 100);
@@ -226,7 +226,7 @@ class StateWitnessTest {
         OneServer server = OneServer.alone();
         server.connect(1);
         server.create(1, "/a", 0);
-        // Only the trial of snapshots sees the step: others would find the wrong tree before.
+        // Use the replay checker alone, because other checkers would detect the wrong tree first.
         Tree wrong = server.tree()
                 .apply(
                         new TxnHeader(SessionId.NONE, 0, server.tree().zxid(), 5),

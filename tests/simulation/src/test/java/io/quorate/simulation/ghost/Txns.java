@@ -11,14 +11,14 @@ import io.quorate.protocol.txn.TxnHeader;
 import io.quorate.tree.Tree;
 import java.util.List;
 
-/// Makes txns one after the other, and the tree that they lead to.
+/// Builds consecutive txns and the resulting tree.
 final class Txns {
     static final SessionId SESSION = new SessionId(0x100000000000001L);
 
     private Tree tree = Tree.fresh();
     private Zxid last = Zxid.startOf(1);
 
-    /// The next txn, of the usual session.
+    /// The next txn, of the default session.
     LoggedTxn next(Txn txn) {
         return next(SESSION, txn);
     }
@@ -30,7 +30,7 @@ final class Txns {
         return TxnCodec.seal(header, txn, tree.digest());
     }
 
-    /// The state after all of them.
+    /// The tree after all txns so far.
     Tree tree() {
         return tree;
     }

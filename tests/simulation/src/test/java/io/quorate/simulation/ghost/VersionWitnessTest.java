@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// Turns requests into txns that they should not have become.
+/// Commits txns that are wrong for their requests.
 class VersionWitnessTest {
     private final Txns txns = new Txns();
     private final OneServer server = OneServer.alone();

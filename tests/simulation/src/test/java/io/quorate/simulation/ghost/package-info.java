@@ -1,7 +1,7 @@
-/// Breaks one invariant after the other by hand, and looks whether the ghost says so.
+/// Tests of the checkers: each violates one invariant on purpose and expects the checker to report it.
 ///
-/// Relies on the product as it is, for all that is to be sound. What a newcomer gets wrong: a test that only shows that
-/// sound servers are not accused shows nothing.
+/// The real product supplies the correct behavior. A test that only shows that correct servers pass proves
+/// little.
 @NullMarked
 package io.quorate.simulation.ghost;
 

@@ -13,13 +13,14 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
 import io.quorate.protocol.txn.Txn;
-import io.quorate.simulation.Violation;
+import io.quorate.simulation.report.Violation;
 import java.util.List;
 import java.util.Objects;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
-/// Small histories, each true but for one lie, which must be found. Client 1 has session S1 on connection 1, and so on.
+/// Small histories with one error each, which the checker must find. Client 1 has session S1 on connection 1,
+/// and so on.
 final class HistoriesTest {
     private final Story story = new Story(true);
 
@@ -163,7 +164,7 @@ final class HistoriesTest {
         assertThatNoException().isThrownBy(() -> story.commit(S1, 1, new Txn.Failed(ErrorCode.SESSION_MOVED)));
     }
 
-    // ---- answers
+    // ---- replies
 
     @Test
     void findsAnswersInAnotherOrder() {
@@ -228,7 +229,7 @@ final class HistoriesTest {
         finds("I-SESSION-LIFE", () -> story.toldData(1, 1, closed, "/"));
     }
 
-    // ---- afterwards
+    // ---- offline mode
 
     @Test
     void judgesAfterwardsAsWell() {

@@ -19,7 +19,7 @@ import io.quorate.simulation.reference.Reference;
 import java.util.List;
 import java.util.Objects;
 
-/// A history told by hand: txns are committed in epoch 1, and what clients are told is true unless a test lies.
+/// A scripted history. Txns are committed in epoch 1, and replies are correct unless a test falsifies them.
 final class Story {
     static final SessionId S1 = new SessionId(0x1000);
     static final SessionId S2 = new SessionId(0x2000);
@@ -45,7 +45,7 @@ final class Story {
 
     // ---- txns
 
-    /// @return its zxid
+    /// @return the zxid of the txn
     Zxid commit(SessionId session, int cxid, Txn txn) {
         TxnHeader header = new TxnHeader(session, cxid, zxid(++counter), 5);
         reference.commit(header, txn);
@@ -71,7 +71,7 @@ final class Story {
 
     // ---- clients
 
-    /// A new session on a connection of the same number as its client.
+    /// Opens a new session. The client has the same number as the connection.
     void begin(long connection, SessionId session) {
         connecting(connection, SessionId.NONE, Zxid.ZERO);
         commit(session, 0, new Txn.CreateSession(4000));
@@ -120,7 +120,7 @@ final class Story {
         recorder.record(new io.quorate.simulation.history.Entry.Lost(connection, ++now));
     }
 
-    // ---- what is asked and told often
+    // ---- common requests and replies
 
     void askCreate(long connection, int xid, String path) {
         ask(connection, xid, new Request.Create(OpCode.CREATE, path, data(0), List.copyOf(Acl.OPEN), 0, 0));
@@ -130,7 +130,7 @@ final class Story {
         ask(connection, xid, new Request.SetData(path, data(version), -1));
     }
 
-    /// The client creates a znode and is told so.
+    /// The client creates a znode and receives the reply.
     Zxid created(long connection, SessionId session, int xid, String path) {
         askCreate(connection, xid, path);
         Zxid zxid = create(session, xid, path);
@@ -138,7 +138,7 @@ final class Story {
         return zxid;
     }
 
-    /// The client sets data and is told so.
+    /// The client sets data and receives the reply.
     Zxid changed(long connection, SessionId session, int xid, String path, int version) {
         askSetData(connection, xid, path, version);
         Zxid zxid = setData(session, xid, path, version);

@@ -14,7 +14,7 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
 import io.quorate.protocol.txn.Txn;
-import io.quorate.simulation.Violation;
+import io.quorate.simulation.report.Violation;
 import java.util.List;
 import org.assertj.core.api.Assertions;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -148,7 +148,7 @@ final class WatchHistoriesTest {
         finds("I-WATCH", () -> story.event(1, EventType.CREATED, "/b", secret));
     }
 
-    // ---- on the next connection
+    // ---- after a reconnect
 
     private void again(long connection, int xid, Zxid seen) {
         story.lose(1);

@@ -9,17 +9,17 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 
-/// The search for a seed that finds a mutation. For one thread at a time.
+/// Searches for a seed that detects a mutation. Not thread-safe.
 final class Hunt implements Closeable {
     private final Path root;
     private final MutantCompiler compiler = new MutantCompiler();
 
-    /// @param root of the repository
+    /// @param root the root of the repository
     Hunt(Path root) {
         this.root = root;
     }
 
-    /// Of the repository that this runs in, from any directory below.
+    /// Finds the root of the repository, starting at the working directory.
     static Path root() {
         Path directory = Path.of("").toAbsolutePath();
         while (directory != null && !Files.isDirectory(directory.resolve("core/src/main/java"))) {
@@ -32,22 +32,23 @@ final class Hunt implements Closeable {
         return directory;
     }
 
-    /// What became of a mutation.
+    /// The result of the search for one mutation.
     ///
-    /// @param verdict the invariant that does not hold, or the name of the error; empty if nobody noticed
-    /// @param seed the one that found it, or the last that was tried
-    /// @param millis of the processor that it took
+    /// @param verdict the violated invariant or the name of the exception; empty if no seed detected the
+    ///     mutation
+    /// @param seed the seed that detected it, or the last seed tried
+    /// @param millis the CPU time of the search
     record Find(Mutation mutation, String verdict, String message, long seed, long millis) {
         boolean survived() {
             return verdict.isEmpty();
         }
 
-        /// As a row of a table.
+        /// Formats the result as a Markdown table row.
         String row() {
             return "| %s | %s | %s | %.1f |"
                     .formatted(
                             mutation.title(),
-                            survived() ? "**nobody**" : verdict,
+                            survived() ? "**not found**" : verdict,
                             survived() ? "> " + seed : String.valueOf(seed),
                             millis / 1e3);
         }
@@ -55,8 +56,7 @@ final class Hunt implements Closeable {
 
     static final String TABLE_HEAD = "| mutation | found by | seeds | seconds |\n| --- | --- | ---: | ---: |";
 
-    /// Tries the seeds from `first` to `last` until one finds it: the mutant fails where the ordinary
-    /// code does not.
+    /// Tries the seeds from `first` to `last` until the mutant fails where the original code passes.
     Find find(Mutation mutation, long first, long last) throws IOException {
         long begun = cpuNanos();
         LongFunction<String[]> ordinary = new SeedRun(mutation.needsOperators(), mutation.needsZooKeepers());
@@ -74,7 +74,7 @@ final class Hunt implements Closeable {
         return TimeUnit.NANOSECONDS.toMillis(cpuNanos() - nanos);
     }
 
-    /// Of this thread; what else the machine does at the time does not matter.
+    /// The CPU time of this thread, which does not depend on other load.
     private static long cpuNanos() {
         return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
     }
@@ -92,14 +92,14 @@ final class Hunt implements Closeable {
         }
     }
 
-    /// The text of a source as it is.
+    /// The original text of a source file.
     String source(String path) throws IOException {
         return Files.readString(root.resolve(path));
     }
 
-    /// The classes of a mutant that are not the ordinary ones.
+    /// Compiles the classes that the mutation changes.
     ///
-    /// @throws IllegalStateException if the mutation does not fit the source any more, or does not compile
+    /// @throws IllegalStateException if the mutation no longer matches the source, or does not compile
     Map<String, byte[]> compile(Mutation mutation) throws IOException {
         try {
             return compiler.compile(mutation.mutate(this::source));

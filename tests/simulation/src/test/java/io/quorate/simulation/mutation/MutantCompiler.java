@@ -18,14 +18,14 @@ import javax.tools.SimpleJavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
-/// Compiles a few sources in memory, against the classes that this runs with. For one thread at a time.
+/// Compiles a few sources in memory, against the current class path. Not thread-safe.
 final class MutantCompiler implements Closeable {
     private static final List<String> OPTIONS =
             List.of("-proc:none", "-nowarn", "-implicit:none", "-classpath", System.getProperty("java.class.path"));
 
     private final JavaCompiler compiler;
 
-    /// Kept, as it knows after the first time what is on the class path.
+    /// Reused, because it caches the contents of the class path.
     private final StandardJavaFileManager files;
 
     MutantCompiler() {
@@ -37,9 +37,9 @@ final class MutantCompiler implements Closeable {
         files = found.getStandardFileManager(null, null, null);
     }
 
-    /// @param sources by path, which ends as the name of the class does
-    /// @return the classes by their names
-    /// @throws IllegalStateException with what the compiler says, if it refuses them
+    /// @param sources the source texts by path; each path ends with the file name of its class
+    /// @return the bytecode by class name
+    /// @throws IllegalStateException with the compiler's output, if compilation fails
     Map<String, byte[]> compile(Map<String, String> sources) {
         List<Source> units = sources.entrySet().stream()
                 .map(entry -> new Source(entry.getKey(), entry.getValue()))
@@ -84,7 +84,7 @@ final class MutantCompiler implements Closeable {
         }
     }
 
-    /// Keeps what is compiled.
+    /// Collects the compiled classes in memory.
     private static final class Memory extends ForwardingJavaFileManager<JavaFileManager> {
         private final Map<String, CompiledClass> compiled = new TreeMap<>();
 

@@ -5,7 +5,7 @@ import java.io.InputStream;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Loads all of the project's classes anew, some of them mutated; everything else is shared.
+/// Loads its own copy of all project classes, some of them mutated. Libraries and the JDK are shared.
 final class MutantLoader extends ClassLoader {
     private static final String OURS = "io.quorate.";
 

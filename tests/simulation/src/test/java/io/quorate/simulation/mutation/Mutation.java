@@ -9,35 +9,34 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// A fault to be put into the product.
+/// A bug to inject into the product. The file format is:
 ///
 /// ```
-/// What is broken, in one line.
-/// More about it: which schedule shows it, which invariant should notice. It may end with: Needs operators.
-/// Or with: Needs ZooKeepers.
+/// A one-line title.
+/// Details: which schedule triggers the bug, and which invariant should detect it.
+/// A line may end with "Needs operators." or with "Needs ZooKeepers."
 /// --- path/of/a/Source.java
 /// @@
-///  a line as it is, for orientation
-/// -a line that goes
-/// +a line that comes
+///  a context line
+/// -a removed line
+/// +an added line
 /// ```
 ///
-/// The lines that stay and go must stand in the source exactly once, one after the other; how far
-/// they are indented does not matter. There may be several places in a source, each under its `@@`,
-/// and several sources.
+/// The context lines and removed lines must match exactly one run of consecutive source lines, ignoring
+/// indentation. A mutation may change several files, and several places in a file, each under its own `@@`.
 ///
-/// @param needsOperators whether it is about members that come and go, which few storms have unless asked to
-/// @param needsZooKeepers whether it is about servers of another make, which no storm has unless asked to
-/// @param changes by the path of the source, from the root of the repository
+/// @param needsOperators whether the bug needs reconfigurations, which few storms have by default
+/// @param needsZooKeepers whether the bug needs ZooKeeper peers, which no storm has by default
+/// @param changes the changes by source path, relative to the root of the repository
 record Mutation(
         String name, String title, boolean needsOperators, boolean needsZooKeepers, Map<String, List<Change>> changes) {
-    /// Lines that take the place of others.
+    /// Replaces the lines `before` with the lines `after`.
     record Change(List<String> before, List<String> after) {}
 
     private static final String SOURCE = "--- ";
     private static final String PLACE = "@@";
 
-    /// All mutations in `directory`, by name.
+    /// All mutations in `directory`, sorted by name.
     static List<Mutation> in(Path directory) throws IOException {
         List<Mutation> mutations = new ArrayList<>();
         try (Stream<Path> files = Files.list(directory)) {
@@ -88,9 +87,9 @@ record Mutation(
         }
     }
 
-    /// The sources as they become, by path.
+    /// The mutated source texts, by path.
     ///
-    /// @throws IllegalStateException if the mutation does not fit the sources
+    /// @throws IllegalStateException if the mutation does not match the sources
     Map<String, String> mutate(Sources sources) throws IOException {
         Map<String, String> mutated = new LinkedHashMap<>();
         for (Map.Entry<String, List<Change>> entry : changes.entrySet()) {
@@ -103,7 +102,7 @@ record Mutation(
         return mutated;
     }
 
-    /// Where the text of a source comes from, by its path from the root of the repository.
+    /// Provides a source text by its path relative to the root of the repository.
     interface Sources {
         String of(String path) throws IOException;
     }

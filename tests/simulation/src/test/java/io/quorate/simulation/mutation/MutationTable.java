@@ -13,8 +13,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.regex.Pattern;
 
-/// Hunts many mutations and says what became of each: `main` takes the number of seeds to try at most,
-/// the number of threads, and, if not all of them are wanted, a pattern of names.
+/// Runs many mutations and prints the results. The arguments of `main` are the maximum number of seeds, the
+/// number of threads, and an optional pattern of mutation names.
 final class MutationTable {
     static final Path MUTATIONS = Path.of("tests/simulation/src/test/resources/mutations");
 
@@ -33,14 +33,14 @@ final class MutationTable {
         System.exit(finds.stream().anyMatch(Find::survived) ? 1 : 0);
     }
 
-    /// As a table in Markdown.
+    /// Formats the results as a Markdown table.
     static String of(List<Find> finds) {
         StringBuilder table = new StringBuilder(Hunt.TABLE_HEAD).append('\n');
         finds.forEach(find -> table.append(find.row()).append('\n'));
         return table.toString();
     }
 
-    /// Each mutation with the seeds from 1 on, until one finds it; `progress` is told of each.
+    /// Tries seeds from 1 on for each mutation, and prints each result to `progress`.
     static List<Find> hunt(List<Mutation> mutations, long seeds, int threads, PrintStream progress)
             throws InterruptedException {
         List<Find> finds = new ArrayList<>();

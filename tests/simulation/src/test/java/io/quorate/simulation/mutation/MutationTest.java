@@ -2,6 +2,7 @@ package io.quorate.simulation.mutation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.simulation.NotQuick;
 import io.quorate.simulation.mutation.Hunt.Find;
 import java.io.IOException;
 import java.util.HashMap;
@@ -13,8 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Puts each fault of the collection into the product and lets the simulation look for it. One that no
-/// seed finds shows a check that is missing.
+/// Injects each mutation into the product and expects the simulation to detect it. A mutation that no seed
+/// detects indicates a missing check.
 final class MutationTest {
     private static final int SEEDS = 10_000;
     private static final int FEW_SEEDS = 20;
@@ -30,14 +31,22 @@ final class MutationTest {
         return Mutation.in(Hunt.root().resolve(MutationTable.MUTATIONS));
     }
 
-    /// Compiles many at a time, as long as they are about different places; only where that fails one
-    /// by one.
     @Test
-    void everyMutationFitsTheSourceAndCompiles() throws IOException {
-        List<Mutation> rest = all();
-        assertThat(rest).hasSizeGreaterThanOrEqualTo(160);
-        for (Mutation mutation : rest) {
+    void everyMutationMatchesTheSource() throws IOException {
+        assertThat(all()).hasSizeGreaterThanOrEqualTo(160);
+        for (Mutation mutation : all()) {
             mutation.mutate(hunt::source);
+        }
+    }
+
+    /// Compiles mutations together as long as they change different places. If that fails, compiles them one by
+    /// one.
+    @Test
+    @NotQuick
+    void everyMutationCompiles() throws IOException {
+        List<Mutation> rest = all();
+        for (Mutation mutation : rest) {
+            mutation.mutate(hunt::source); // the loop below would never end with a mutation that does not match
         }
         while (!rest.isEmpty()) {
             Map<String, String> together = new HashMap<>();
@@ -61,7 +70,7 @@ final class MutationTest {
                     mutation.mutate(path -> together.containsKey(path) ? together.get(path) : hunt.source(path)));
             return true;
         } catch (IllegalStateException _) {
-            return false; // another one has changed the same place
+            return false; // another mutation has changed the same place
         } catch (IOException e) {
             throw new AssertionError(e);
         }
@@ -86,6 +95,7 @@ final class MutationTest {
                 "066-stale-preparation",
                 "080-read-overtakes-write"
             })
+    @NotQuick
     void someAreFoundAtOnce(String name) throws IOException {
         Mutation mutation = all().stream()
                 .filter(one -> one.name().equals(name))

@@ -6,13 +6,13 @@ import io.quorate.simulation.plan.Climate;
 import io.quorate.simulation.plan.Storm;
 import java.util.function.LongFunction;
 
-/// One storm, from its seed: what is called inside a {@link MutantLoader}, so it speaks in classes that
-/// both sides have.
+/// Runs the storm of one seed inside a {@link MutantLoader}. Uses only JDK types in its interface, because both
+/// class loaders share them.
 public final class SeedRun implements LongFunction<String[]> {
     private final Climate climate;
 
-    /// @param operators whether somebody changes the ensemble in every storm
-    /// @param zooKeepers whether one server is of another make
+    /// @param operators whether every storm has reconfigurations
+    /// @param zooKeepers whether one server is a ZooKeeper model
     public SeedRun(boolean operators, boolean zooKeepers) {
         climate = new Climate(zooKeepers ? 1 : 0, false, operators, 1, false);
     }
@@ -22,7 +22,7 @@ public final class SeedRun implements LongFunction<String[]> {
         return seed % 2 == 0 ? 5 : 3;
     }
 
-    /// @return nothing if all went well, else the verdict and the failure in words
+    /// @return an empty array if the run passed; otherwise the kind of failure and its description
     @Override
     public String[] apply(long seed) {
         Outcome outcome = Simulation.run(Storm.of(seed, serversOf(seed), climate));

@@ -1,10 +1,9 @@
-/// Whether the checks bite: faults put into the product on purpose, one at a time, and the search for a
-/// seed that finds each of them.
+/// Mutation tests for the checkers: bugs are injected into the product one at a time, and seeds are tried until
+/// one detects the bug.
 ///
-/// A mutation is a text among the test resources, never part of the product. It is applied to a copy of
-/// the source, compiled in memory, and run in a class loader of its own, in which all else is the
-/// ordinary code. What a newcomer gets wrong: a mutation that no seed finds is not a bad mutation but, as
-/// a rule, a check that is missing.
+/// A mutation is a text file in the test resources, never part of the product. It is applied to a copy of the
+/// source, compiled in memory, and run in its own class loader. A mutation that no seed detects usually
+/// indicates a missing check, not a bad mutation.
 @NullMarked
 package io.quorate.simulation.mutation;
 

@@ -3,13 +3,14 @@ package io.quorate.simulation.reference;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.ErrorCode;
+import io.quorate.simulation.NotQuick;
 import java.util.SplittableRandom;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Thousands of random requests go through the product's way from request to txn, tree and answer, and are
-/// judged by the reference: the same txns, the same errors, the same tree after each of them, the same
-/// answers.
+/// Runs thousands of random requests through the product and the reference. Txns, errors, trees and replies
+/// must be equal after each request.
+@NotQuick
 final class AgainstTheProductTest {
     private static final int WRITES = 2000;
 

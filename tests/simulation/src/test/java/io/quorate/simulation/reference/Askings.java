@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// Random askers and random requests of every kind: mostly sensible, in a tree so small that they meet, and
-/// some as no client of ours would send them.
+/// Generates random callers and requests of every kind. Most are valid and use so few paths that they conflict.
+/// Some are invalid in ways that Quorate's own client would never send.
 final class Askings {
     private static final OpCode[] CREATIONS = {
         OpCode.CREATE, OpCode.CREATE, OpCode.CREATE2, OpCode.CREATE_CONTAINER, OpCode.CREATE_TTL
@@ -147,7 +147,7 @@ final class Askings {
                 : new Request.CheckStat(path(), version(), stat());
     }
 
-    /// Without what depends on the txn under way.
+    /// A stat for checkStat. Fields that depend on the current txn are wildcards.
     private Stat stat() {
         return new Stat(-1, -1, -1, -1, few(), few(), few(), few(), few(), few(), -1);
     }
@@ -156,7 +156,7 @@ final class Askings {
         return random.nextInt(6) == 0 ? random.nextInt(3) : -1;
     }
 
-    /// The root stays open, or soon nobody could do anything.
+    /// The root keeps the open ACL, or soon all requests would fail.
     private Request setAcl() {
         String path = path();
         return new Request.SetAcl(path, "/".equals(path) ? List.of(Acl.OPEN.getFirst()) : acl(), version());
@@ -174,7 +174,7 @@ final class Askings {
         return new Request.Create(op, path, data(), acl(), asked, op == OpCode.CREATE_TTL ? random.nextInt(9) - 2 : 0);
     }
 
-    /// Limits and usage come and go together, and no quota is inside another.
+    /// Limits and usage are created and deleted together, and quotas are not nested.
     private Request quota() {
         String base = "/zookeeper/quota/" + NAMES[random.nextInt(NAMES.length)];
         String limits = base + "/zookeeper_limits";

@@ -32,8 +32,7 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// The product and the reference, side by side: what one is told the other is told, and both must say the
-/// same.
+/// Sends the same requests to the product and to the reference, and compares the results.
 final class Comparison {
     private static final AuthSettings SETTINGS = AuthSettings.DEFAULT;
     private static final RecentChanges NO_HISTORY = new RecentChanges(0, Zxid.ZERO);
@@ -66,7 +65,7 @@ final class Comparison {
         return watching.heard();
     }
 
-    /// What went wrong, of all that writes and reads can.
+    /// The error codes that reads and writes have returned so far.
     Set<ErrorCode> errors() {
         return errors;
     }
@@ -139,7 +138,7 @@ final class Comparison {
                 + guardOfChildren(change.type().code(), change.parentAcl());
     }
 
-    /// Nobody hears of the children of a parent when data changes.
+    /// The parent's ACL is irrelevant for a data change.
     private static Object guardOfChildren(int type, Object parentAcl) {
         return type == 3 ? "" : parentAcl;
     }
@@ -189,7 +188,7 @@ final class Comparison {
         }
     }
 
-    /// Everything, now and at some times before.
+    /// Compares the whole current state and some earlier states.
     void compareAll() {
         past.add(tree);
         for (Tree old : past) {
@@ -205,7 +204,7 @@ final class Comparison {
         }
     }
 
-    /// From now on the reference knows no more than what a snapshot of the product tells.
+    /// Restarts the reference from a snapshot of the product's tree.
     void startFromSnapshot() {
         reference = new Reference(tree);
         past.clear();

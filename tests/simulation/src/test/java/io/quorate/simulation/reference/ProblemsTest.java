@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// What the reference has to say of txns and answers that are not what they should be.
+/// Tests how the reference describes wrong txns and replies.
 final class ProblemsTest {
     private static final SessionId SESSION = new SessionId(0x100);
     private static final Asker ASKER = new Asker(SESSION, List.of(new Identity("ip", "10.0.0.1")));
@@ -56,7 +56,7 @@ final class ProblemsTest {
     void theWrongTxnIsNamedWithTheRightOne() {
         assertThat(problem(CREATE, created("/a-0000000001", 2), null))
                 .contains("path=/a-0000000001")
-                .contains("had to become Create[type=CREATE, path=/a-0000000000, data=0x07");
+                .contains("expected Create[type=CREATE, path=/a-0000000000, data=0x07");
     }
 
     @Test
@@ -65,7 +65,7 @@ final class ProblemsTest {
 
         assertThat(problem(CREATE, created("/a-0000000000", 1), heard))
                 .contains("NODE_EXISTS")
-                .contains("had to be Answer[error=OK, response=Path[path=/a-0000000000]");
+                .contains("expected " + Answer.class.getSimpleName() + "[error=OK, response=Path[path=/a-0000000000]");
     }
 
     @Test
@@ -83,7 +83,7 @@ final class ProblemsTest {
 
         assertThat(reference.judge(CREATE, stranger, reference.last()).error()).isEqualTo(ErrorCode.SESSION_EXPIRED);
         assertThat(problem(CREATE, new Txn.Failed(ErrorCode.SESSION_EXPIRED), null))
-                .contains("had to become Create");
+                .contains("expected Create");
     }
 
     @Test

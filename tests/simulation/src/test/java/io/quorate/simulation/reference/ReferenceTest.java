@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/// How the reference keeps what txns did: single facts, written out by hand.
+/// Tests the reference against explicit expected values.
 final class ReferenceTest {
     private static final SessionId SESSION = new SessionId(0x100);
     private final Reference reference = new Reference();
@@ -162,8 +162,8 @@ final class ReferenceTest {
     void txnsComeInOrderAndFit() {
         commit(create("/a", 1));
 
-        assertThatThrownBy(() -> commit(create("/a", 2))).hasMessageContaining("already there");
-        assertThatThrownBy(() -> commit(delete("/b"))).hasMessageContaining("not there");
+        assertThatThrownBy(() -> commit(create("/a", 2))).hasMessageContaining("already exists");
+        assertThatThrownBy(() -> commit(delete("/b"))).hasMessageContaining("does not exist");
         TxnHeader old = new TxnHeader(SESSION, 0, Zxid.of(1, 1), 0);
         assertThatThrownBy(() -> reference.commit(old, delete("/a"))).isInstanceOf(IllegalStateException.class);
         assertThatThrownBy(() -> reference.at(Zxid.of(9, 9))).hasMessageContaining("not known");

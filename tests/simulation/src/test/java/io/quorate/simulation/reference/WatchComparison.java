@@ -24,7 +24,7 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/// Connections with some watches each, kept by the product in its tables and by the reference as plain lists.
+/// Compares the product's watch tables with the reference's plain lists, for a few connections.
 final class WatchComparison {
     private static final int CONNECTIONS = 6;
     private static final int HISTORY_BYTES = 20_000;
@@ -36,7 +36,7 @@ final class WatchComparison {
     private final List<Set<Watch>> lists = new ArrayList<>();
     private final RecentChanges recent = new RecentChanges(HISTORY_BYTES, Zxid.ZERO);
 
-    /// By zxid, what the reference made of each txn.
+    /// The reference's changes for each txn, by zxid.
     private final NavigableMap<Long, List<Change>> history = new TreeMap<>();
 
     private int heard;
@@ -98,7 +98,7 @@ final class WatchComparison {
         }
     }
 
-    /// A client comes back and asks for its watches again.
+    /// A client reconnects and sends setWatches.
     void comeBack(Reference reference, Tree tree, Asker asker) {
         long seen = tree.zxid().value() - random.nextInt(200);
         Request.SetWatches request =
@@ -127,7 +127,7 @@ final class WatchComparison {
         }
     }
 
-    /// By persistent watches, event for event where the product knows so far back.
+    /// The events that persistent watches missed: every event if the product's history reaches back far enough.
     private Stream<WatchEvent> missed(Request.SetWatches request, Reference reference, Zxid now) {
         if (!recent.reachBackTo(request.relativeZxid())) {
             return Registration.lastSeenBy(request, reference.at(now)).stream();

@@ -14,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What servers of another make may do, and what becomes of ours then. The last server is of
-/// another make; it has the highest id, so that it leads where histories are equal.
+/// Mixed ensembles of Quorate servers and ZooKeeper models, some with bugs. Usually the last server is the
+/// model. It has the highest id, so it leads if the histories are equal.
 final class CompanyScenarioTest {
     private static final long THIRD = 0b100;
     private static final long FIFTH = 0b10000;
@@ -41,9 +41,9 @@ final class CompanyScenarioTest {
         stage.allHave("/first", "/second");
     }
 
-    /// I-LOG-CONTIGUOUS, I-DIGEST: the leader's log holds a txn that was never committed, and
-    /// behind it nothing of what it has got as a snapshot. A server that was away is sent that log.
-    /// It cannot know at once; it finds out with the next txn, and takes the leader's snapshot.
+    /// I-LOG-CONTIGUOUS, I-DIGEST: the leader's log has an uncommitted txn, followed by a gap that a snapshot
+    /// covered. The leader sends that log to a lagging follower. The follower detects the mismatch with the
+    /// next txn and fetches a snapshot.
     @Test
     void whoIsSentTxnsThatNobodyCommittedFindsOutWithTheNext() {
         Stage stage = Stage.inCompany(5, FIFTH, Misdeed.KEEPS_LOG_BEHIND_SNAPSHOTS);
@@ -65,19 +65,19 @@ final class CompanyScenarioTest {
         assertThat(stage.leader()).isEqualTo(5);
         stage.start(1);
         assertThat(stage.tree(1).find("/orphan"))
-                .as("nothing speaks against it")
+                .as("the follower cannot detect it yet")
                 .isNotNull();
         stage.guest(2).create("/next");
         stage.until(
-                "server 1 has found out",
+                "server 1 has detected the mismatch",
                 () -> stage.isServing(1) && stage.tree(1).find("/orphan") == null);
         stage.allEndsWell();
         stage.allHave("/common", "/y1", "/y2", "/next");
         stage.noneHas("/orphan");
     }
 
-    /// I-LOG-CONTIGUOUS: the leader proposes another txn under the zxid of the last. It is not
-    /// logged, and writes go on, whoever leads after that.
+    /// I-LOG-CONTIGUOUS: the leader proposes a second txn with the last zxid. Followers do not log it, and
+    /// writes continue under whichever server leads next.
     @Test
     void aSecondTxnUnderOneZxidIsNotLogged() {
         Stage stage = Stage.inCompany(3, THIRD, Misdeed.REPEATS_ZXIDS);
@@ -95,8 +95,8 @@ final class CompanyScenarioTest {
         stage.allHave("/c0", "/c8", "/c24");
     }
 
-    /// I-DIGEST: the leader removes a znode without a txn. Its followers find out with the next
-    /// txn; there is nobody to say who is right, so they take what the leader has.
+    /// I-DIGEST: the leader removes a znode without a txn. Its followers detect that with the next txn. They
+    /// cannot know which tree is correct, so they adopt the leader's.
     @Test
     void aLeaderThatChangesItsTreeByItselfIsFoundOut() {
         Stage stage = Stage.inCompany(3, THIRD, Misdeed.REMOVES_WITHOUT_TXN);
@@ -110,7 +110,7 @@ final class CompanyScenarioTest {
         assertThat(stage.tree(1).find("/ephemeral")).isNotNull();
         stage.guest(1);
         stage.until(
-                "both have found out",
+                "both have detected the mismatch",
                 () -> stage.isServing(1)
                         && stage.isServing(2)
                         && stage.tree(1).find("/ephemeral") == null
@@ -118,8 +118,8 @@ final class CompanyScenarioTest {
         stage.allEndsWell();
     }
 
-    /// I-DURABLE: a server takes for logged what its disk has lost. What was acknowledged to
-    /// clients is on the disks of the others, and that server gets it again.
+    /// I-DURABLE: a server treats txns as logged that its disk has lost. Acknowledged writes survive on the
+    /// other disks, and the server receives them again.
     @Test
     void whatOneServerOnlyBelievesToHaveLoggedIsWithTheOthers() {
         Stage stage = Stage.inCompany(5, FIFTH, Misdeed.KEEPS_WHAT_IS_NOT_LOGGED);
@@ -146,8 +146,8 @@ final class CompanyScenarioTest {
         }
     }
 
-    /// I-LIVENESS: whatever it is that one of three may do wrong, the other two serve and agree
-    /// after it was restarted again and again in the midst of writes.
+    /// I-LIVENESS: for each bug of the third server, the other two keep serving and agree, although the third
+    /// fails repeatedly during writes.
     @ParameterizedTest
     @EnumSource
     void twoOfThreeServeAndAgreeWhateverTheThirdDoes(Misdeed misdeed) {

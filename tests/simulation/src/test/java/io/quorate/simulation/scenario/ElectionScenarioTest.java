@@ -9,10 +9,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Who leads, and how soon.
+/// Which server is elected, and how quickly.
 final class ElectionScenarioTest {
-    /// ZOOKEEPER-261, I-DURABLE: servers whose disks were replaced do not out-vote what was committed. The
-    /// servers with the newest history are down, or one of them is; until it is back nobody leads.
+    /// ZOOKEEPER-261, I-DURABLE: servers with replaced disks cannot elect a leader that lacks committed txns.
+    /// There is no leader until a server with the newest history is back.
     @ParameterizedTest
     @ValueSource(ints = {3, 5})
     void blankServersDoNotOutVoteWhatIsCommitted(int servers) {
@@ -26,7 +26,7 @@ final class ElectionScenarioTest {
         stage.crashAll();
         stage.fate().wipe(blank);
 
-        // As many as a majority, and none of them has what was committed.
+        // These servers are a majority, but none has the committed txn.
         stage.launch(append(stale, blank));
         stage.pass(120);
         for (int server : append(stale, blank)) {
@@ -44,8 +44,8 @@ final class ElectionScenarioTest {
         return all;
     }
 
-    /// ZOOKEEPER-1732 and 1818: the members of an ensemble have come to it in different rounds, and say so
-    /// in their votes; a server that is started again must find its leader all the same, and soon.
+    /// ZOOKEEPER-1732 and 1818: the members joined in different election rounds, and their votes say so. A
+    /// restarted server must still find the leader quickly.
     @Test
     void aServerFindsALeaderWhoseFollowersVotedInDifferentRounds() {
         Stage stage = Stage.of(5).startAll();
@@ -69,8 +69,8 @@ final class ElectionScenarioTest {
         stage.allEndsWell();
     }
 
-    /// ZOOKEEPER-3109: whoever made a server win is gone, or has thought better of it. The elect gives up
-    /// within its patience, and the next election succeeds, whether the voter comes back or somebody else.
+    /// ZOOKEEPER-3109: the voter that elected a server is gone. The elected server times out, and the next
+    /// election succeeds, with that voter or with another server.
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
     void anElectWhoseVoterHasGoneGivesUpInTime(int comes) {
@@ -89,7 +89,7 @@ final class ElectionScenarioTest {
         stage.allEndsWell();
     }
 
-    /// ZOOKEEPER-2164 and 3756: servers that cannot be reached delay nobody else's election.
+    /// ZOOKEEPER-2164 and 3756: unreachable servers do not delay the election of the others.
     @Test
     void serversThatAreAwayDoNotDelayAnElection() {
         Stage stage = Stage.of(5);
@@ -103,8 +103,8 @@ final class ElectionScenarioTest {
         stage.allEndsWell();
     }
 
-    /// ZOOKEEPER-2307 and the promise of an epoch, I-EPOCH-PROMISE: the disk fails while a promise is
-    /// written. The server ends, has promised nothing that it could forget, and starts again.
+    /// ZOOKEEPER-2307, I-EPOCH-PROMISE: the disk fails while acceptedEpoch is written. The server exits without
+    /// having acknowledged the epoch, and restarts.
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
     void aPromiseThatCannotBeWrittenIsNotGiven(int operation) {
@@ -120,7 +120,7 @@ final class ElectionScenarioTest {
                 .isEqualTo(stage.disk(victim).acceptedEpoch());
     }
 
-    /// Deep faults need several crashes in one life. Each leader is killed as soon as it leads.
+    /// Some bugs need several crashes in a row. Each leader is killed right after its first write.
     @Test
     void leadersThatFallOneAfterTheOtherLoseNothing() {
         Stage stage = Stage.of(5, 100, 3).startAll();
@@ -135,8 +135,8 @@ final class ElectionScenarioTest {
         stage.allHave("/n0", "/n1", "/n2", "/n3", "/n4", "/n5");
     }
 
-    /// A leader that sleeps while others elect another wakes up, and believes for a moment that it leads.
-    /// It commits nothing and shows nothing.
+    /// A leader is paused while the others elect a new one. When it resumes, it briefly still acts as leader,
+    /// but commits nothing and sends no reply.
     @Test
     void aLeaderThatWakesUpHasNothingMoreToSay() {
         Stage stage = Stage.of(3).startAll();

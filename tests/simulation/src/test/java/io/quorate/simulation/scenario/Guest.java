@@ -25,8 +25,8 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// A client that does as it is told, and waits. Whatever it hears is judged. It pings; it does not come
-/// back by itself when its connection is lost.
+/// A scripted client with blocking operations. All its replies are checked. It sends pings, but does not
+/// reconnect by itself.
 final class Guest implements Line.Owner {
     private static final int EPHEMERAL = 1;
     private static final long CONNECTIONS_PER_CLIENT = 1L << 32;
@@ -45,16 +45,16 @@ final class Guest implements Line.Owner {
             return reply != null;
         }
 
-        /// Whether it is certain that there will be no answer.
+        /// Whether the connection was lost before the reply.
         boolean isLost() {
             return reply == null && line != current;
         }
 
-        /// Waits for the answer.
+        /// Waits for the reply.
         ServerMessage.Reply await() {
-            stage.until("a client is answered", () -> {
+            stage.until("a client has its reply", () -> {
                 if (isLost()) {
-                    throw new AssertionError("the connection was lost before the answer");
+                    throw new AssertionError("the connection was lost before the reply");
                 }
                 return isAnswered();
             });
@@ -85,7 +85,7 @@ final class Guest implements Line.Owner {
 
     // ---- connections
 
-    /// Connects to a server without waiting; the session goes on there, if there is one.
+    /// Connects to a server without waiting. Resumes the session, if there is one.
     void dial(int server) {
         vanish();
         pending.clear();
@@ -97,16 +97,16 @@ final class Guest implements Line.Owner {
         tend(line);
     }
 
-    /// From now on it is let in where there is no leader as well.
+    /// Allows read-only mode from now on.
     Guest contentToRead() {
         contentToRead = true;
         return this;
     }
 
-    /// Connects to a server that serves.
+    /// Connects to a server, and retries until the session is accepted or expired.
     Guest comeTo(int server) {
         dial(server);
-        stage.until("a client is let in by server " + server, () -> {
+        stage.until("a client is accepted by server " + server, () -> {
             boolean mayTryAgain = stage.world().timeline().nowNanos() - dialledAtNanos > BETWEEN_TRIES_NANOS;
             if (current == null && !expired && mayTryAgain) {
                 dial(server);
@@ -131,7 +131,7 @@ final class Guest implements Line.Owner {
         return current != null && current.isOpen();
     }
 
-    /// Whether it was told that its session is over.
+    /// Whether a server has reported the session as expired.
     boolean isExpired() {
         return expired;
     }
@@ -140,7 +140,7 @@ final class Guest implements Line.Owner {
         return session;
     }
 
-    /// Says nothing more, as if its process were gone.
+    /// Closes the connection without closing the session.
     void vanish() {
         if (current != null) {
             current.close();
@@ -148,7 +148,7 @@ final class Guest implements Line.Owner {
         }
     }
 
-    /// Ends the session.
+    /// Closes the session.
     void leave() {
         ask(new Request.Bare(OpCode.CLOSE_SESSION));
         vanish();
@@ -192,15 +192,15 @@ final class Guest implements Line.Owner {
         return succeed(creation(path, EPHEMERAL)).zxid();
     }
 
-    /// Sends the creation of a znode, and does not wait.
+    /// Sends a create without waiting.
     Pending creating(String path) {
         return tell(creation(path, 0));
     }
 
-    /// Asks for another ensemble, as somebody who may, and does not wait.
+    /// Sends a reconfiguration as the super user, without waiting.
     ///
-    /// @param joining their numbers; they get a vote
-    /// @param leaving theirs, with commas
+    /// @param leaving the ids of the servers to remove, separated by commas
+    /// @param joining the ids of the servers to add as voters
     Pending changing(@Nullable String leaving, int... joining) {
         Line line = Objects.requireNonNull(current, "the client is not connected");
         line.ask(Line.AUTH_XID, new Request.Auth(0, "digest", "super:super".getBytes(StandardCharsets.UTF_8)));
@@ -221,7 +221,6 @@ final class Guest implements Line.Owner {
                 .zxid();
     }
 
-    /// Several creations in one.
     Zxid multi(Request... operations) {
         return succeed(new Request.Multi(OpCode.MULTI, List.of(operations))).zxid();
     }
@@ -250,7 +249,7 @@ final class Guest implements Line.Owner {
         syncing().await();
     }
 
-    /// The events that have come.
+    /// The watch events received so far.
     List<ServerMessage.Notification> notifications() {
         return notifications;
     }
@@ -259,7 +258,7 @@ final class Guest implements Line.Owner {
         return new Acl(Acl.ALL, new Identity("digest", user));
     }
 
-    // ---- what comes in
+    // ---- receiving
 
     @Override
     public void welcomed(Line line, ServerMessage.Handshake handshake) {

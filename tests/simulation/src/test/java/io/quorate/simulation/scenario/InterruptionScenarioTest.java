@@ -14,11 +14,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Synchronisations that do not come to their end.
+/// Synchronizations that are interrupted.
 final class InterruptionScenarioTest {
     private static final int MOST_MOMENTS = 300;
 
-    /// How a leader begins to bring a learner in step.
+    /// The first packet of a synchronization.
     private static final Predicate<Object> FIRST_HEARD = Moment.hears(PeerMessage.Diff.class)
             .or(Moment.hears(PeerMessage.Trunc.class))
             .or(Moment.hears(PeerMessage.Snap.class));
@@ -28,8 +28,7 @@ final class InterruptionScenarioTest {
         LEADER
     }
 
-    /// Lets a server end before the moment with a number, from the first packet of a synchronisation on, as
-    /// long as that is before its last.
+    /// Matches the n-th event or effect of a synchronization, counted from its first packet until UPTODATE.
     private static final class Crash implements Predicate<Object> {
         private final int number;
         private int moments;
@@ -62,9 +61,9 @@ final class InterruptionScenarioTest {
         }
     }
 
-    /// I-DURABLE, I-INITIAL-HISTORY and others: a crash at each point between the first packet of a
-    /// synchronisation and UPTODATE; then a restart under another leader. 1653 and 2354, 4643, 3642
-    /// and 2355 are among them.
+    /// I-DURABLE, I-INITIAL-HISTORY and others: a crash at each step between the first packet of a
+    /// synchronization and UPTODATE, then a restart under another leader. Covers ZOOKEEPER-1653, 2354, 4643,
+    /// 3642 and 2355.
     @ParameterizedTest
     @CsvSource({
         "DIFF, LEARNER",
@@ -80,7 +79,7 @@ final class InterruptionScenarioTest {
             number++;
             assertThat(number).isLessThan(MOST_MOMENTS);
         }
-        assertThat(number).as("moments in a synchronisation").isGreaterThan(3);
+        assertThat(number).as("moments in a synchronization").isGreaterThan(3);
     }
 
     private static boolean crashAt(int number, String kind, Who who) {
@@ -92,7 +91,7 @@ final class InterruptionScenarioTest {
         Crash crash = new Crash(number);
         stage.rule(victim, crash, Gate.Verdict.KILL_BEFORE);
         stage.launch(learner);
-        stage.until("the synchronisation is over", () -> crash.over);
+        stage.until("the synchronization is over", () -> crash.over);
         boolean crashed = !stage.isUp(victim);
         if (!crashed) {
             assertThat(stage.synchronisationOf(learner)).isEqualTo(kind.toLowerCase(Locale.ROOT));
@@ -101,7 +100,7 @@ final class InterruptionScenarioTest {
             stage.crash(victim);
         }
 
-        // The next leader is another one.
+        // Force a different leader.
         stage.crash(leader);
         stage.start(learner, other);
         stage.guest(other).create("/after");
@@ -112,7 +111,7 @@ final class InterruptionScenarioTest {
         return crashed;
     }
 
-    /// @return who is down, and will be synchronised like this
+    /// @return a stopped server that will need this kind of synchronization
     private static int prepare(Stage stage, String kind) {
         stage.startAll();
         return switch (kind) {
@@ -143,7 +142,7 @@ final class InterruptionScenarioTest {
         };
     }
 
-    /// What the learner will be given reaches into an epoch that it has not adopted.
+    /// Makes the history extend into an epoch that the learner has not adopted.
     private static void beginEpoch(Stage stage, int learner) {
         int leader = stage.awaitLeader(stage.others(learner));
         stage.isolate(leader);
@@ -152,9 +151,8 @@ final class InterruptionScenarioTest {
         stage.guest(stage.awaitLeader(stage.others(learner))).create("/of-the-new-epoch");
     }
 
-    /// ZOOKEEPER-2872 and others, I-RECOVERY: the same inside any operation of the learner's disk, with
-    /// the power. A log that is half cut, or a history that has half given way to a snapshot, is put
-    /// right by the next start.
+    /// ZOOKEEPER-2872 and others, I-RECOVERY: a power failure during each disk operation of the learner's
+    /// synchronization. The next start repairs a partial truncation or a partial snapshot installation.
     @ParameterizedTest
     @ValueSource(strings = {"DIFF", "TRUNC", "SNAP"})
     void aLossOfPowerInAnyDiskOperationOfASynchronisationLosesNothing(String kind) {
@@ -163,7 +161,7 @@ final class InterruptionScenarioTest {
             operation++;
             assertThat(operation).isLessThan(MOST_MOMENTS);
         }
-        assertThat(operation).as("operations in a synchronisation").isGreaterThan(3);
+        assertThat(operation).as("operations in a synchronization").isGreaterThan(3);
     }
 
     private static boolean powerFailsIn(int operation, String kind) {
@@ -183,7 +181,7 @@ final class InterruptionScenarioTest {
                 },
                 Gate.Verdict.PASS);
         stage.launch(learner);
-        stage.until("the synchronisation begins", () -> begun[0]);
+        stage.until("the synchronization begins", () -> begun[0]);
         stage.until(
                 "it is over",
                 () -> stage.isServing(learner) || stage.machine(learner).isDown());
@@ -198,8 +196,8 @@ final class InterruptionScenarioTest {
         return failed;
     }
 
-    /// ZOOKEEPER-2355, I-EPHEMERAL: the link breaks in the middle of a difference that contains the end of
-    /// a session. The learner has what has arrived, and says so.
+    /// ZOOKEEPER-2355, I-EPHEMERAL: the link breaks during a DIFF that contains a closeSession. The learner
+    /// reports only the txns that have arrived.
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6})
     void aDifferenceThatBreaksOffCountsAsFarAsItCame(int proposals) {
@@ -214,7 +212,7 @@ final class InterruptionScenarioTest {
         owner.leave();
         guest.create("/after");
 
-        // Whatever comes after so many messages does not arrive.
+        // Drop all messages after the first few.
         int[] left = {proposals};
         stage.rule(
                 learner,
@@ -225,7 +223,7 @@ final class InterruptionScenarioTest {
                         && left[0]-- <= 0,
                 Gate.Verdict.LOSE);
         stage.launch(learner);
-        stage.until("the difference has come so far", () -> left[0] < 0);
+        stage.until("the DIFF is interrupted", () -> left[0] < 0);
         stage.fate().breakLinks(learner, leader, 0);
         stage.forgetRules();
         stage.crash(leader);
@@ -239,8 +237,8 @@ final class InterruptionScenarioTest {
         stage.noneHas("/ephemeral");
     }
 
-    /// ZOOKEEPER-4643, I-EPOCH-HISTORY: a learner ends while it adopts the new epoch, before or after the
-    /// epoch is on its disk. It must not win an election against the server that has what it lacks.
+    /// ZOOKEEPER-4643, I-EPOCH-HISTORY: a learner crashes before or after it saves the new currentEpoch. It
+    /// must not win an election against a server that has txns which it lacks.
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void anEpochWithoutItsHistoryWinsNoElection(boolean epochIsSaved) {
@@ -273,7 +271,7 @@ final class InterruptionScenarioTest {
         stage.allHave("/a", "/b");
     }
 
-    /// How far a would-be leader gets.
+    /// How far a prospective leader gets.
     enum Reached {
         EPOCH_QUORUM(PeerMessage.LearnerInfo.class),
         ACKEPOCH_QUORUM(PeerMessage.AckEpoch.class),
@@ -286,10 +284,9 @@ final class InterruptionScenarioTest {
         }
     }
 
-    /// I-PREFIX, I-SNAPSHOT: a leader that has logged a txn alone comes back as a candidate
-    /// and is cut off before it has its quorum. The others go on; it returns before they have committed
-    /// anything in their epoch, or after. With a snapshot after each txn, none may hold what is not
-    /// committed.
+    /// I-PREFIX, I-SNAPSHOT: a former leader with an uncommitted txn is elected again, and is isolated before
+    /// it has a quorum. It rejoins before or after the others commit in their new epoch. Snapshots are taken
+    /// all the time, and none may contain the uncommitted txn.
     @ParameterizedTest
     @EnumSource
     void aWouldBeLeaderLeavesNothingBehind(Reached reached) {
@@ -302,7 +299,7 @@ final class InterruptionScenarioTest {
             int[] others = stage.others(orphaned);
             stage.crash(others);
 
-            // By its newer history it is elected, and then hears nothing more.
+            // The server is elected for its newer history, and then receives nothing more.
             Moment.Awaited lastWord = new Moment.Awaited(Moment.hears(reached.lastWord));
             stage.rule(orphaned, lastWord, Gate.Verdict.PASS);
             stage.lose(orphaned, Moment.hears(reached.lastWord));
@@ -325,9 +322,8 @@ final class InterruptionScenarioTest {
         }
     }
 
-    /// ZOOKEEPER-4394: a proposal comes before NEWLEADER, its commit after the acknowledgement of
-    /// NEWLEADER. ZOOKEEPER-4685: the leader needs this learner's acknowledgement of both, in whatever
-    /// order.
+    /// ZOOKEEPER-4394: a proposal arrives before NEWLEADER, and its commit after the ACK of NEWLEADER.
+    /// ZOOKEEPER-4685: the leader needs this learner's ACKs for both, in either order.
     @Test
     void aCommitMayComeAfterNewleaderIsAcknowledged() {
         Stage stage = Stage.of(3).startAll();
@@ -341,7 +337,8 @@ final class InterruptionScenarioTest {
         stage.fate().cut(mute, leader);
         Guest.Pending pending = guest.creating("/pending");
 
-        // The moment the learner acknowledges NEWLEADER the other can be heard again, and is heard first.
+        // When the learner acknowledges NEWLEADER, heal the other follower's link so that its ACK arrives
+        // first.
         Moment.Awaited acknowledged = new Moment.Awaited(Moment.says(PeerMessage.Ack.class));
         Moment.Awaited inStep = new Moment.Awaited(Moment.hears(PeerMessage.UpToDate.class));
         boolean[] between = {false};

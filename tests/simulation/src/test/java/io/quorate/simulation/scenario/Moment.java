@@ -5,12 +5,11 @@ import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import java.util.function.Predicate;
 
-/// Moments in the life of a server: one of the effects it is about to carry out, or of the events it hears
-/// of.
+/// Predicates that match a server's effects and events.
 final class Moment {
     private Moment() {}
 
-    /// Waits for a moment, as the moment of a rule that lets everything pass.
+    /// Records whether a predicate has matched. Always returns false, so its rule never applies.
     static final class Awaited implements Predicate<Object> {
         private final Predicate<Object> moment;
         private int times;
@@ -30,23 +29,23 @@ final class Moment {
         }
     }
 
-    /// Says something of this kind to a peer.
+    /// The server sends a peer message of this type.
     static Predicate<Object> says(Class<? extends PeerMessage> kind) {
         return what -> what instanceof Effect.Send(var _, var message) && kind.isInstance(message);
     }
 
-    /// Hears something of this kind from a peer.
+    /// The server receives a peer message of this type.
     static Predicate<Object> hears(Class<? extends PeerMessage> kind) {
         return what -> (what instanceof Event.FromLeader(var _, var fromLeader) && kind.isInstance(fromLeader))
                 || (what instanceof Event.FromLearner(var _, var fromLearner) && kind.isInstance(fromLearner));
     }
 
-    /// Wants this done.
+    /// The server emits an effect of this type.
     static Predicate<Object> wants(Class<? extends Effect> kind) {
         return kind::isInstance;
     }
 
-    /// Learns of this.
+    /// The server handles an event of this type.
     static Predicate<Object> learns(Class<? extends Event> kind) {
         return kind::isInstance;
     }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/// A state takes a minute to get from one server to another, and the servers' limits are ten seconds each: these
-/// are for silence.
+/// A snapshot transfer takes a minute, while `initLimit` and `syncLimit` are ten seconds. The limits apply to
+/// silence, not to the whole transfer.
 final class NarrowWaysScenarioTest {
     private static final String LARGE = "x".repeat(60_000);
 
@@ -27,7 +27,7 @@ final class NarrowWaysScenarioTest {
 
         stage.start(3);
         assertThat(stage.synchronisationOf(3)).isEqualTo("snap");
-        assertThat(stage.world().tally().of("synchronisation SNAP")).isEqualTo(1);
+        assertThat(stage.world().tally().of("synchronization SNAP")).isEqualTo(1);
         stage.allEndsWell();
         stage.allHave("/large1", "/large2");
     }
@@ -42,7 +42,7 @@ final class NarrowWaysScenarioTest {
         }
         stage.awaitServing(3);
 
-        assertThat(stage.world().tally().of("synchronisation resumed SNAP+DIFF"))
+        assertThat(stage.world().tally().of("synchronization resumed SNAP+DIFF"))
                 .isEqualTo(1);
         stage.allEndsWell();
         stage.allHave("/large1", "/meanwhile1", "/meanwhile2");
@@ -57,11 +57,11 @@ final class NarrowWaysScenarioTest {
         stage.heal();
         stage.awaitServing(3);
 
-        assertThat(stage.world().tally().of("synchronisation SNAP")).isEqualTo(1);
+        assertThat(stage.world().tally().of("synchronization SNAP")).isEqualTo(1);
         stage.allEndsWell();
     }
 
-    /// @return the leader, which has been sending its state to server 3 for some seconds
+    /// @return the leader, which has been sending a snapshot to server 3 for a few seconds
     private int beginTransfer() {
         stage.start(1, 2);
         int leader = stage.awaitLeader(1, 2);
@@ -69,8 +69,7 @@ final class NarrowWaysScenarioTest {
         guest.set("/large1", LARGE);
         guest.set("/large2", LARGE);
         stage.launch(3);
-        stage.until(
-                "it is being sent the state", () -> stage.synchronisationOf(3).equals("snap"));
+        stage.until("it receives a snapshot", () -> stage.synchronisationOf(3).equals("snap"));
         stage.pass(5);
         return leader;
     }
@@ -88,7 +87,7 @@ final class NarrowWaysScenarioTest {
         stage.allEndsWell();
     }
 
-    /// One of the two that have the state is gone, so the third has to load it before anything can go on.
+    /// One of the two up-to-date servers is down, so the third must load a snapshot before there is a quorum.
     @Test
     void aNewLeaderWaitsForAQuorumThatHasToLoad() {
         stage.startAll();
@@ -110,8 +109,7 @@ final class NarrowWaysScenarioTest {
         Guest guest = writer(stage.awaitLeader(1, 2));
         guest.set("/large1", LARGE);
         stage.launch(3);
-        stage.until(
-                "it is being sent the state", () -> stage.synchronisationOf(3).equals("snap"));
+        stage.until("it receives a snapshot", () -> stage.synchronisationOf(3).equals("snap"));
         stage.pass(5);
         stage.fate().freeze(3, 600_000);
         stage.pass(60);

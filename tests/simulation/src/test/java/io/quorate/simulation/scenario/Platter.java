@@ -23,8 +23,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// What is on a server's disk, taken away to be damaged exactly here or there, and to see what a start
-/// makes of it. The server itself goes on with its own.
+/// A copy of a server's disk, on which a test damages specific files and runs recovery. The server keeps its
+/// own disk.
 final class Platter {
     private static final Path DATA = Path.of("/data");
     private static final Path LOGS = Path.of("/logs");
@@ -43,7 +43,7 @@ final class Platter {
                 stage.machine(server).disk().copy(), stage.world().setting().storage());
     }
 
-    /// The state of a new server and one znode more, at the txn 5 of epoch 1.
+    /// The tree of a new server plus one znode, at txn 5 of epoch 1.
     static Tree stateWith(String path, StoredStat stat) {
         TreeBuilder builder = new TreeBuilder();
         Tree.fresh().znodes().forEachRemaining(builder::znode);
@@ -51,7 +51,7 @@ final class Platter {
         return builder.build(Zxid.of(1, 5));
     }
 
-    /// As started with `zookeeper.snapshot.trust.empty`.
+    /// The same disk with `zookeeper.snapshot.trust.empty` set.
     Platter trustingLogs() {
         return new Platter(
                 disk,
@@ -70,14 +70,14 @@ final class Platter {
         return DataDirectory.open(disk, DATA, LOGS, settings);
     }
 
-    /// What a start would make of it.
+    /// Runs recovery, as a start does.
     Recovered recover() {
         try (DataDirectory directory = open()) {
             return StorageWork.recover(directory);
         }
     }
 
-    /// As left by a server that had this state when it wrote a snapshot, and logged some more.
+    /// Writes a snapshot of `state`, followed by the txns in `log`.
     void fill(Tree state, LoggedTxn... log) {
         try (DataDirectory directory = open()) {
             StorageWork.recover(directory);
@@ -91,7 +91,7 @@ final class Platter {
         }
     }
 
-    /// Whether a snapshot or a log file has this text in it, whatever a start would make of that.
+    /// Whether any snapshot or log file contains this text.
     boolean mentions(String text) {
         return Stream.concat(snapshots().stream(), logs().stream())
                 .anyMatch(file -> new String(content(file), StandardCharsets.ISO_8859_1).contains(text));
@@ -160,14 +160,14 @@ final class Platter {
         }
     }
 
-    /// Changes a bit of the byte at this place.
+    /// Flips a bit in the byte at `offset`.
     void flipAt(Path file, int offset) {
         byte[] content = content(file);
         content[offset] ^= 1;
         put(file, content);
     }
 
-    /// Changes a bit of the first place at which `text` is found.
+    /// Flips a bit in the first occurrence of `text`.
     void flipIn(Path file, String text) {
         byte[] content = content(file);
         byte[] sought = text.getBytes(StandardCharsets.UTF_8);
@@ -181,7 +181,7 @@ final class Platter {
         throw new IllegalArgumentException(file + " does not contain " + text);
     }
 
-    /// Only the beginning of the file is there.
+    /// Truncates the file.
     void cutTo(Path file, int bytes) {
         put(file, Arrays.copyOf(content(file), bytes));
     }

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.model.ErrorCode;
 import org.junit.jupiter.api.Test;
 
-/// Servers that have lost their leader, and those who are content to read.
+/// Servers without a leader, and clients that allow read-only mode.
 final class ReadOnlyScenarioTest {
-    /// I-DURABLE: sessions begin and end where there is no leader. They leave no
-    /// trace in the history: when that server leads, nobody is told to cut off what is committed.
+    /// I-DURABLE: sessions are opened and closed on a read-only server. They add no txns, so when that server
+    /// leads again, it does not truncate committed txns on its followers.
     @Test
     void sessionsWithoutALeaderLeaveNoTrace() {
         Stage stage = Stage.readable(3).startAll();
@@ -31,8 +31,8 @@ final class ReadOnlyScenarioTest {
         stage.noneHas("/written");
     }
 
-    /// What a server shows that has no leader may be its own alone, and be taken back. Who has seen
-    /// it is let in by the others all the same, and told that its session is over.
+    /// A read-only server may expose a txn that is truncated later. The other servers still accept a handshake
+    /// from a client that has seen this txn, and report its session as expired.
     @Test
     void whatOnlyOneServerHasMayBeShownAndTakenBack() {
         Stage stage = Stage.readable(3).startAll();

@@ -14,8 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Members come and go while the ensemble runs, and leaders end in the middle of it. Of three
-/// servers the third leads.
+/// Reconfigurations of a running ensemble, and leader crashes during them. Server 3 leads at first.
 final class ReconfigurationScenarioTest {
     private static final int LEADER = 3;
 
@@ -26,7 +25,7 @@ final class ReconfigurationScenarioTest {
         return stage;
     }
 
-    /// I-QUORUM-COMMIT: two of three were a majority; of four they are none.
+    /// I-QUORUM-COMMIT: two servers are a majority of three, but not of four.
     @Test
     void whoJoinsCountsFromThenOn() {
         Stage stage = three(4);
@@ -41,8 +40,8 @@ final class ReconfigurationScenarioTest {
         assertThat(stage.members()).containsExactly(1, 2, 3, 4);
     }
 
-    /// I-CONFIG-HANDOVER: the leader is removed while writes are under way. It commits none of
-    /// those behind the change, and the others go on without it.
+    /// I-CONFIG-HANDOVER: the leader is removed while writes are in flight. It commits no write that follows
+    /// the reconfiguration, and the others continue without it.
     @Test
     void aLeaderThatIsRemovedCommitsNothingMore() {
         Stage stage = three();
@@ -60,8 +59,8 @@ final class ReconfigurationScenarioTest {
         assertThat(stage.members()).containsExactly(1, 2);
     }
 
-    /// I-SESSION-LIFE: a leader that has handed over begins no session any more, and so vouches for none
-    /// that it could not make known to the others.
+    /// I-SESSION-LIFE: a leader that has handed over does not upgrade a local session, so it never revalidates
+    /// a session that the others cannot know.
     @Test
     void aLeaderThatIsRemovedBeginsNoSession() {
         Stage stage = Stage.changingWithLocalSessions(3).start(1, 2, 3);
@@ -80,8 +79,8 @@ final class ReconfigurationScenarioTest {
         stage.allEndsWell();
     }
 
-    /// I-CONFIG-INTERSECT: two of three give way to others, whose disks are slow. As soon as that
-    /// is answered the two may be stopped, and then the third.
+    /// I-CONFIG-INTERSECT: two of three servers are replaced by servers with slow disks. After the reply, it is
+    /// safe to stop the two old servers, and later the third.
     @Test
     void whoReplacesAMajorityHoldsEverything() {
         Stage stage = three(4, 5);
@@ -99,7 +98,8 @@ final class ReconfigurationScenarioTest {
         assertThat(stage.members()).containsExactly(3, 4, 5);
     }
 
-    /// All servers get other ports while one of them is away. It comes back where it was, and is found there.
+    /// All servers get new ports while one is down. It restarts with its old ports, and the others still find
+    /// it.
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
     void whoMissesThatAllGetOtherPortsIsFoundWhereItWas(int away) {
@@ -113,7 +113,8 @@ final class ReconfigurationScenarioTest {
         stage.allHave("/without-it");
     }
 
-    /// I-CONFIG-CHAIN: the leader is lost before all get other ports, or when some have heard that they have.
+    /// I-CONFIG-CHAIN: the leader crashes during a change of all ports, when none, one or both followers have
+    /// received the commit.
     @ParameterizedTest
     @ValueSource(strings = {"", "1", "2", "1 2"})
     void serversFindOneAnotherWhicheverPortsTheyKnow(String heard) {
@@ -122,7 +123,7 @@ final class ReconfigurationScenarioTest {
         Moment.Awaited said = new Moment.Awaited(Moment.says(PeerMessage.CommitAndActivate.class));
         stage.rule(LEADER, said, Gate.Verdict.PASS);
         changingPorts(stage);
-        stage.until("the leader has said so", said::hasCome);
+        stage.until("the leader has sent the commit", said::hasCome);
         stage.passMillis(10);
         stage.crash(LEADER);
         stage.forgetRules();
@@ -140,11 +141,10 @@ final class ReconfigurationScenarioTest {
         return stage.guest(LEADER).changing(null, 1, 2, LEADER);
     }
 
-    /// I-CONFIG-CHAIN: the leader is lost when only some have the proposal that replaces a
-    /// majority. Whoever leads next has it, and ends what was begun, or has it not, and then nobody
-    /// remembers it.
+    /// I-CONFIG-CHAIN: the leader crashes when only some servers have a proposal that replaces a majority. If
+    /// the next leader has the proposal, it completes the reconfiguration. Otherwise all servers forget it.
     ///
-    /// @param heard who has the proposal
+    /// @param heard the servers that received the proposal
     @ParameterizedTest
     @ValueSource(strings = {"", "1", "5", "1 2", "4 5", "1 5", "1 2 4 5"})
     void aChangeThatItsLeaderDidNotCommitIsFinishedOrForgotten(String heard) {
@@ -162,7 +162,8 @@ final class ReconfigurationScenarioTest {
         stage.forgetRules();
         stage.guest(stage.awaitLeader(1, 2, 4, 5)).create("/after");
         if (stage.members().length == 3 && stage.members()[2] == 5) {
-            // The old members go for good, and the former leader does not know that it has succeeded.
+            // The old members stop permanently. The former leader does not know that its proposal was
+            // committed.
             stage.awaitLeader(4, 5);
             stage.crash(1, 2);
             stage.start(LEADER);
@@ -175,11 +176,11 @@ final class ReconfigurationScenarioTest {
         }
     }
 
-    /// I-CONFIG-CHAIN: the leader is lost when only some have heard that the change is committed.
-    /// The others find out: all of them come to the new configuration, without the leader. It comes
-    /// back when the old members are gone for good.
+    /// I-CONFIG-CHAIN: the leader crashes when only some servers have received the commit of a reconfiguration.
+    /// All others still activate the new configuration. The old leader returns after the old members have
+    /// stopped permanently.
     ///
-    /// @param heard who knows of the commit
+    /// @param heard the servers that received the commit
     @ParameterizedTest
     @ValueSource(strings = {"", "1", "5", "1 2", "4 5", "1 5", "2 4 5"})
     void whoHasHeardOfTheCommitAndWhoHasNotComeTogether(String heard) {
@@ -197,7 +198,9 @@ final class ReconfigurationScenarioTest {
         Moment.Awaited said = new Moment.Awaited(Moment.says(PeerMessage.CommitAndActivate.class));
         stage.rule(LEADER, said, Gate.Verdict.PASS);
         guest.changing("1,2", 4, 5);
-        stage.until("some have heard", () -> said.hasCome() && hearing.stream().allMatch(Moment.Awaited::hasCome));
+        stage.until(
+                "some servers have the commit",
+                () -> said.hasCome() && hearing.stream().allMatch(Moment.Awaited::hasCome));
         stage.crash(LEADER);
         stage.forgetRules();
         stage.awaitServing(4, 5);
@@ -209,9 +212,8 @@ final class ReconfigurationScenarioTest {
         assertThat(stage.members()).containsExactly(3, 4, 5);
     }
 
-    /// I-CONFIG-FILE: a leader has a change in its history and does not know whether it was committed.
-    /// It sends all it has to a follower, and ends before it can say which configuration it has
-    /// proposed.
+    /// I-CONFIG-FILE: a leader's history contains a reconfiguration that may be uncommitted. The leader sends a
+    /// snapshot to a follower, and crashes before NEWLEADER announces the proposed configuration.
     @Test
     void whoGetsAWholeStateKnowsOfTheChangeInIt() {
         Stage stage = Stage.changingForgetfully(3).start(1, 2, 3);
@@ -219,7 +221,7 @@ final class ReconfigurationScenarioTest {
         Guest guest = stage.guest(leader);
         stage.lose(leader, Moment.says(PeerMessage.Proposal.class));
         stage.killBefore(leader, Moment.learns(Event.LogFlushed.class));
-        // Nothing but the version changes.
+        // Only the version changes.
         guest.changing(null, 1);
         stage.awaitDown(leader);
         stage.forgetRules();
@@ -229,13 +231,14 @@ final class ReconfigurationScenarioTest {
         stage.rule(1, installed, Gate.Verdict.PASS);
         stage.launch(leader, 1);
         stage.awaitDown(leader);
-        stage.until("the whole state is on disk", installed::hasCome);
+        stage.until("the snapshot is on disk", installed::hasCome);
         stage.crash(1);
         stage.launch(1);
         stage.allEndsWell();
     }
 
-    /// A follower that is removed goes on without a vote until somebody stops it, and so do its observers.
+    /// A removed follower keeps running without a vote until it is stopped, and its observers stay connected to
+    /// it.
     @Test
     void observersStayWithAMasterThatIsRemovedUntilItIsStopped() {
         Stage stage = Stage.changingWithMasters(2, 2).startAll();
@@ -259,7 +262,7 @@ final class ReconfigurationScenarioTest {
                 .toList();
     }
 
-    /// Such messages get lost on their way to all but some, as they do when their sender ends.
+    /// Drops messages of this type for all but the given servers, as if the sender had crashed.
     private static void deafen(Stage stage, List<Integer> but, Class<? extends PeerMessage> kind) {
         for (int server : stage.others(LEADER)) {
             if (!but.contains(server)) {

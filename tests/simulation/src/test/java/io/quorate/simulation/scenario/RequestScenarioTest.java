@@ -25,10 +25,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// What clients may ask for without doing harm.
+/// Unusual requests and boundary values that must not harm the ensemble.
 final class RequestScenarioTest {
-    /// I-ZXID-UNIQUE: a write whose record cannot be read is answered, and takes no zxid that another
-    /// txn has. Writes go on.
+    /// I-ZXID-UNIQUE: a malformed write gets an error reply and does not reuse a zxid. Later writes succeed.
     @ParameterizedTest
     @EnumSource
     void aWriteThatCannotBeReadDisturbsNobody(OpCode op) {
@@ -48,8 +47,8 @@ final class RequestScenarioTest {
         stage.allHave("/after1", "/after2", "/after3");
     }
 
-    /// A txn is larger than what a server can read of another, or of its own log. It is
-    /// not proposed; whoever asked for it is told so, and nobody else notices.
+    /// A txn would be too large for peers or for log recovery to read. It is not proposed: its client gets an
+    /// error, and other clients are not affected.
     @Test
     void aTxnThatNoServerCouldReadIsNotProposed() {
         Stage stage = Stage.of(3).startAll();
@@ -67,7 +66,7 @@ final class RequestScenarioTest {
         stage.allHave("/a", "/after");
     }
 
-    /// ZOOKEEPER-2623: a client sends a bare check. It is no operation of its own, and becomes no txn.
+    /// ZOOKEEPER-2623: a check outside a multi is rejected and creates no txn.
     @Test
     void aBareCheckBecomesNoTxn() {
         Stage stage = Stage.of(3).startAll();
@@ -80,8 +79,8 @@ final class RequestScenarioTest {
         stage.allEndsWell();
     }
 
-    /// ZOOKEEPER-3127 from the other side, I-ATOMIC-MULTI: a multi whose last operation fails does nothing,
-    /// on no server.
+    /// Related to ZOOKEEPER-3127, I-ATOMIC-MULTI: a multi whose last operation fails changes nothing on any
+    /// server.
     @Test
     void aMultiThatFailsDoesNothing() {
         Stage stage = Stage.of(3).startAll();
@@ -96,8 +95,8 @@ final class RequestScenarioTest {
         stage.noneHas("/m");
     }
 
-    /// A proposal is lost on its way, as no link should lose it. The follower does
-    /// not follow blindly, nor does it end: it asks for everything.
+    /// A proposal is lost, which a real link never does. The follower neither skips it nor exits: it requests a
+    /// snapshot.
     @Test
     void aFollowerThatMissedAProposalAsksForASnapshot() {
         Stage stage = Stage.unjudged(3).startAll();
@@ -117,7 +116,7 @@ final class RequestScenarioTest {
         guest.create("/lost-on-one-link");
         guest.create("/next");
         stage.until(
-                "a follower is sent everything",
+                "a follower is sent a snapshot",
                 () -> stage.synchronisationOf(1).equals("snap")
                         || stage.synchronisationOf(2).equals("snap")
                         || stage.synchronisationOf(3).equals("snap"));
@@ -125,7 +124,7 @@ final class RequestScenarioTest {
         stage.allHave("/a", "/lost-on-one-link", "/next");
     }
 
-    /// The same with a commit.
+    /// The same for a lost commit.
     @Test
     void aFollowerThatMissedACommitAsksForASnapshot() {
         Stage stage = Stage.unjudged(3).startAll();
@@ -147,7 +146,7 @@ final class RequestScenarioTest {
         stage.allHave("/lost-on-one-link", "/next");
     }
 
-    /// ZOOKEEPER-4743: a version that has gone round does not become -1, which stands for any version.
+    /// ZOOKEEPER-4743: after an overflow, a version skips -1, which means any version.
     @Test
     void aVersionNeverMeansAnyVersion() {
         Stage stage = Stage.unjudged(3);
@@ -168,8 +167,8 @@ final class RequestScenarioTest {
         return body instanceof Response.StatOnly(var stat) ? stat.version() : Integer.MIN_VALUE;
     }
 
-    /// ZOOKEEPER-1277, 2789 and 4883: the history ends with the last counter that an epoch may use. The
-    /// next epoch goes on from there, and no zxid is mistaken for one of another epoch.
+    /// ZOOKEEPER-1277, 2789 and 4883: the history ends with the last counter of an epoch. The next epoch
+    /// continues from there, and no zxid spills into another epoch.
     @Test
     void anEpochThatUsedAllItsCountersIsFollowedByTheNext() {
         Zxid last = Zxid.of(1, Zxid.LAST_COUNTER);

@@ -1,31 +1,39 @@
 package io.quorate.simulation.scenario;
 
 import io.quorate.model.ServerId;
-import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
+import io.quorate.replica.LinkId;
 import io.quorate.simulation.world.Gate;
 import io.quorate.simulation.world.ServerView;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/// What a scenario has arranged for exact moments: the first rule that fits one decides what becomes of it.
+/// A scenario's rules for specific effects and events. The first matching rule decides.
 final class Rules implements Gate {
     private record Rule(int server, Predicate<Object> moment, Verdict verdict, boolean once) {}
 
-    private final List<Rule> rules = new ArrayList<>();
+    private record LeaderLink(ServerId leader, LinkId link) {}
 
-    /// How each server was brought in step the last time, in a leader's words.
+    private static final Map<Class<?>, String> MODES =
+            Map.of(PeerMessage.Diff.class, "diff", PeerMessage.Trunc.class, "trunc", PeerMessage.Snap.class, "snap");
+
+    private final List<Rule> rules = new ArrayList<>();
+    private final Map<LeaderLink, ServerId> learners = new HashMap<>();
+
+    /// The mode of each server's last synchronization.
     private final Map<ServerId, String> synchronisations = new TreeMap<>();
 
     void add(int server, Predicate<Object> moment, Verdict verdict) {
         rules.add(new Rule(server, moment, verdict, false));
     }
 
-    /// For the first time only.
+    /// Adds a rule that is removed after its first match.
     void addOnce(int server, Predicate<Object> moment, Verdict verdict) {
         rules.add(new Rule(server, moment, verdict, true));
     }
@@ -36,25 +44,31 @@ final class Rules implements Gate {
 
     /// `diff`, `trunc`, `snap` or `never`.
     String synchronisationOf(ServerId server) {
-        return synchronisations.getOrDefault(server, "never").split(" ", 2)[0];
+        return synchronisations.getOrDefault(server, "never");
     }
 
     @Override
     public Verdict effect(ServerView server, Effect effect) {
-        if (effect instanceof Effect.Synchronised(ServerId learner, String how, Zxid _)
-                && !learner.equals(server.id())) {
-            synchronisations.put(learner, how);
+        if (effect instanceof Effect.Send(LinkId link, PeerMessage message)) {
+            ServerId learner = learners.get(new LeaderLink(server.id(), link));
+            String mode = MODES.get(message.getClass());
+            if (learner != null && mode != null) {
+                synchronisations.put(learner, mode);
+            }
         }
         return decide(server, effect);
     }
 
     @Override
     public Verdict event(ServerView server, Event event) {
+        if (event instanceof Event.FromLearner(LinkId link, PeerMessage.LearnerInfo info)) {
+            learners.put(new LeaderLink(server.id(), link), info.server());
+        }
         return decide(server, event);
     }
 
     private Verdict decide(ServerView server, Object what) {
-        // A moment may add rules of its own.
+        // Iterate over a copy, because a predicate may add rules.
         for (Rule rule : List.copyOf(rules)) {
             if (rule.server() == server.id().value() && rule.moment().test(what)) {
                 if (rule.once()) {

@@ -8,17 +8,16 @@ import io.quorate.simulation.world.Others;
 import io.quorate.simulation.world.Setting;
 import io.quorate.storage.StorageSettings;
 
-/// How the servers of a stage are set up.
+/// The settings for scenarios.
 final class Scenery {
-    /// What a server can read that is configured as usual, and so what a txn may have.
+    /// The largest txn that a server with default settings can read.
     private static final int LARGEST_TXN_BYTES = 2_097_150;
 
     private static final int WATCH_HISTORY_BYTES = 10_000;
 
     private Scenery() {}
 
-    /// A snapshot after every `snapCount` txns; after a restart a leader remembers no more than
-    /// `recentTxns`.
+    /// Servers take a snapshot every `snapCount` txns, and cache at most `recentTxns` txns after a restart.
     static Setting of(int servers, int snapCount, int recentTxns) {
         return of(servers, snapCount, recentTxns, service(false, false));
     }
@@ -36,24 +35,24 @@ final class Scenery {
         return of(servers, 1000, 500).with(new Membership(true, 0, spares, 0));
     }
 
-    /// The same, and leaders soon have to send whole states, as they remember no more than two txns.
+    /// Reconfigurable. Leaders cache only two txns, so they often send snapshots.
     static Setting changingForgetfully(int servers) {
         return of(servers, 1000, 2).with(new Membership(true, 0, 0, 0));
     }
 
-    /// The same as the first, and sessions are known to one server only until they own something.
+    /// Reconfigurable, with upgradable local sessions.
     static Setting changingWithLocalSessions(int servers) {
         ServiceSettings service = new ServiceSettings(true, false, WATCH_HISTORY_BYTES, NewSessions.UPGRADABLE, false);
         return of(servers, 1000, 500, service).with(new Membership(true, 0, 0, 0));
     }
 
-    /// The ensemble may change, and observers follow followers.
+    /// Reconfigurable, with followers as observer masters.
     static Setting changingWithMasters(int voters, int observers) {
         return of(voters, 1000, 500).with(new Membership(true, observers, 0, true, 0));
     }
 
-    /// Only so many bytes a second get from one server to another, limits are five ticks, and leaders send whole
-    /// states.
+    /// Limited bandwidth between servers, `initLimit` and `syncLimit` of five ticks, and leaders that send
+    /// snapshots.
     static Setting narrow(int servers, long bytesPerSecond) {
         return of(servers, 1000, 2).with(bytesPerSecond, 5, 5);
     }

@@ -17,13 +17,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Sessions, what they own, and who may speak for them.
+/// Sessions, their ephemerals, and the ordering guarantees for their requests.
 final class SessionScenarioTest {
-    /// Long enough for a leader that is cut off to give up.
+    /// Long enough for an isolated leader to step down.
     private static final long PATIENCE_SECONDS = 30;
 
-    /// I-EPHEMERAL: a znode is owned by a session that nobody knows, as old faults leave it. The
-    /// leader ends that session by a txn, so that it is gone on all servers alike, and on their disks.
+    /// I-EPHEMERAL: an old bug has left an ephemeral whose session does not exist. The leader closes that
+    /// session with a txn, so the znode is deleted on all servers and disks.
     @Test
     void aSessionThatNobodyKnowsIsEndedByATxn() {
         StoredStat owned = new StoredStat(2, 2, 0, 0, 0, 0, 0, 0x100000000000077L, 2);
@@ -41,8 +41,7 @@ final class SessionScenarioTest {
         }
     }
 
-    /// I-SYNC: an old leader that is cut off does not answer a sync, though it does not
-    /// know yet that another one commits.
+    /// I-SYNC: an isolated leader does not reply to a sync, even before it learns that there is a new leader.
     @Test
     void aSyncIsNotAnsweredByALeaderThatIsCutOff() {
         Stage stage = Stage.of(3).startAll();
@@ -63,15 +62,15 @@ final class SessionScenarioTest {
         stage.allEndsWell();
     }
 
-    /// I-SYNC at its sharpest: the other servers find each other sooner than the old leader loses
-    /// patience, and what they commit is there before the sync is asked for.
+    /// I-SYNC, the hardest case: the others elect a leader and commit a write before the old leader times out.
+    /// The sync is sent after that commit.
     @Test
     void aSyncAfterAWriteElsewhereShowsItOrFails() {
         Stage stage = Stage.of(3).startAll();
         int old = stage.leader();
         int[] others = stage.others(old);
         Guest reader = stage.guest(old);
-        // What the others say still arrives at the old leader; what it says does not arrive there.
+        // The old leader's messages no longer arrive, and only the others notice that the links are broken.
         for (int other : others) {
             stage.fate().cut(old, other);
             stage.fate().breakLinks(old, other, other);
@@ -93,15 +92,15 @@ final class SessionScenarioTest {
         stage.allEndsWell();
     }
 
-    /// I-SYNC: what a follower has said before it left for another leader is still on its way, and
-    /// comes in after a sync was asked for. It confirms nothing.
+    /// I-SYNC: a follower's old ping reply arrives after the sync request, when the follower has already joined
+    /// another leader. It must not confirm the sync.
     @Test
     void aSyncIsNotConfirmedByWhatWasSaidBeforeIt() {
         Stage stage = Stage.of(3).startAll();
         int old = stage.leader();
         int[] others = stage.others(old);
         Guest reader = stage.guest(old, 40_000);
-        // Slow by steps, so that the leader does not lose patience.
+        // Slow the link down gradually, so that the leader does not time out.
         for (int times = 10_000; times <= 60_000; times += 10_000) {
             stage.fate().slowDown(others[1], old, times);
             stage.pass(4);
@@ -115,14 +114,14 @@ final class SessionScenarioTest {
         Moment.Awaited late = new Moment.Awaited(Moment.hears(PeerMessage.LearnerPing.class));
         stage.rule(old, late, Gate.Verdict.PASS);
         Guest.Pending sync = reader.syncing();
-        stage.until("something old comes in", late::hasCome);
+        stage.until("an old ping reply arrives", late::hasCome);
         stage.pass(PATIENCE_SECONDS);
         assertThat(sync.isAnswered()).isFalse();
         stage.allEndsWell();
     }
 
-    /// I-READ-LIN: where reads are confirmed, a leader that is cut off shows nothing, and a follower that is behind
-    /// shows what everybody else has seen, or nothing.
+    /// I-READ-LIN: with linearizable reads, an isolated leader does not reply. A lagging follower returns the
+    /// latest state or nothing.
     @Test
     void aReadIsNotAnsweredByWhoIsCutOff() {
         Stage stage = Stage.linearizable(3).startAll();
@@ -144,8 +143,8 @@ final class SessionScenarioTest {
         stage.allEndsWell();
     }
 
-    /// A session owns more than a txn can list. It ends all the same, all that it owns goes
-    /// with it, and every server can read what it has logged.
+    /// A session owns more ephemerals than one txn can list. Closing it still deletes all of them, and every
+    /// server can read its log afterwards.
     @Test
     void aSessionMayOwnMoreThanATxnCanList() {
         Stage stage = Stage.of(3).startAll();
@@ -172,8 +171,8 @@ final class SessionScenarioTest {
         }
     }
 
-    /// I-SESSION-EXPIRY: there is no leader for longer than a session lasts. The next leader gives it a
-    /// whole timeout; a client that comes back finds its session and what it owns.
+    /// I-SESSION-EXPIRY: there is no leader for longer than the session timeout. The next leader restarts the
+    /// timeout, so the client can resume its session and keeps its ephemerals.
     @Test
     void aSessionOutlivesALongElection() {
         Stage stage = Stage.of(3).startAll();
@@ -192,8 +191,8 @@ final class SessionScenarioTest {
         stage.allHave("/mine");
     }
 
-    /// A client that is silent for too long is told so when it comes back; what it owned is gone
-    /// everywhere.
+    /// A client that is silent for too long learns on reconnect that its session has expired. Its ephemerals
+    /// are deleted on all servers.
     @Test
     void aSessionEndsWhoseClientIsSilent() {
         Stage stage = Stage.of(3).startAll();
@@ -208,8 +207,7 @@ final class SessionScenarioTest {
         stage.noneHas("/mine");
     }
 
-    /// Clocks that stop, drift and are set: a session whose client goes on speaking does not end, and none
-    /// is given out twice.
+    /// Clock jumps, drift and pauses neither expire an active session nor cause duplicate session ids.
     @ParameterizedTest
     @ValueSource(longs = {-3_600_000, 3_600_000})
     void clocksThatJumpEndNoSession(long millis) {
@@ -234,8 +232,8 @@ final class SessionScenarioTest {
         stage.allEndsWell();
     }
 
-    /// I-MOVED: a client goes to another server while the end of its session is on its way through the
-    /// first. It is told that the session is over, and nothing it asks for there happens.
+    /// I-MOVED: a client moves to another server while its closeSession is in flight through the first one. The
+    /// session is closed, and requests at the new server cannot keep it alive.
     @Test
     void aSessionThatEndsOnOneServerDoesNotGoOnAtAnother() {
         Stage stage = Stage.of(3).startAll();
@@ -260,8 +258,8 @@ final class SessionScenarioTest {
         assertThat(stage.tree(1).sessions().get(session)).isNull();
     }
 
-    /// I-MOVED: a write that is still on its way through the server the client has left is not carried out
-    /// after the client has begun to write elsewhere.
+    /// I-MOVED: a write that is in flight through the previous server is rejected once the client has written
+    /// through the new one.
     @Test
     void aWriteThroughTheFormerServerComesTooLate() {
         Stage stage = Stage.of(3).startAll();
@@ -279,8 +277,8 @@ final class SessionScenarioTest {
         stage.noneHas("/left-behind");
     }
 
-    /// ZOOKEEPER-2355 and 4541 as a user sees them: whatever happens between, an ephemeral znode whose
-    /// session has ended is nowhere.
+    /// ZOOKEEPER-2355 and 4541 from the user's view: despite crashes, no server keeps an ephemeral of a closed
+    /// session.
     @Test
     void noEphemeralOutlivesItsSessionOnAnyServer() {
         for (long seed = 1; seed <= 4; seed++) {
@@ -298,9 +296,8 @@ final class SessionScenarioTest {
         }
     }
 
-    /// I-SESSION-ID: of the sessions that a server has begun the last ones are over when its clock
-    /// is set back and it starts again. Nothing on its disk tells of them, and new sessions still
-    /// get other ids.
+    /// I-SESSION-ID: a server restarts with its clock set back, after its newest session was closed. Its state
+    /// no longer contains that session, but new sessions still get different ids.
     @Test
     void anIdDoesNotComeBackWithTheTimeOfDay() {
         Stage stage = Stage.of(3).startAll();
@@ -319,8 +316,8 @@ final class SessionScenarioTest {
         stage.allEndsWell();
     }
 
-    /// I-SESSION-ID: the clock of a server is set back, and its disk is replaced, twice. Of the ids
-    /// that it has given only those are known whose sessions still live, each time the same.
+    /// I-SESSION-ID: a server's clock is set back, and its disk is replaced twice. Each time it knows only the
+    /// same live sessions, but must not reuse an id.
     @Test
     void anIdDoesNotComeBackWithAnEmptyDisk() {
         Stage stage = Stage.of(3).startAll();

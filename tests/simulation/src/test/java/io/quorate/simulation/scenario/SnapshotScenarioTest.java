@@ -12,24 +12,24 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/// Snapshots that are written while the state goes on changing, and what is loaded from them. The judges
-/// load every server's disk again and again and hold it against what was committed.
+/// Snapshots that are written while the state keeps changing. The checkers repeatedly reload each server's disk
+/// and compare it with the committed state.
 final class SnapshotScenarioTest {
     private static final int SESSIONS = 20;
     private static final int STRIDE = 7;
 
-    /// A snapshot after each txn or two, which takes its time.
+    /// Servers start a snapshot after every one or two txns.
     private static Stage withSnapshotsAllTheTime() {
         return Stage.of(3, 2, 500).startAll();
     }
 
-    /// Every server is started again from what it has.
+    /// Restarts all servers from their disks.
     private static void restart(Stage stage) {
         stage.crashAll();
         stage.allEndsWell();
     }
 
-    /// ZOOKEEPER-3127, I-ATOMIC-MULTI: no snapshot holds half of a multi.
+    /// ZOOKEEPER-3127, I-ATOMIC-MULTI: no snapshot contains part of a multi.
     @Test
     void aMultiIsInASnapshotAsAWholeOrNotAtAll() {
         Stage stage = withSnapshotsAllTheTime();
@@ -47,8 +47,8 @@ final class SnapshotScenarioTest {
         stage.noneHas("/m29/a");
     }
 
-    /// ZOOKEEPER-3144, I-SNAPSHOT: sessions begin and end while snapshots are written; a snapshot knows the
-    /// sessions of its zxid.
+    /// ZOOKEEPER-3144, I-SNAPSHOT: sessions are opened and closed while snapshots are written. A snapshot
+    /// contains exactly the sessions at its zxid.
     @Test
     void aSnapshotKnowsTheSessionsOfItsZxid() {
         Stage stage = withSnapshotsAllTheTime();
@@ -66,9 +66,9 @@ final class SnapshotScenarioTest {
         assertThat(stage.tree(1).sessionCount()).isEqualTo(15);
     }
 
-    /// ZOOKEEPER-3145, I-REPLAY-IDEMPOTENT: sessions end while a snapshot is written; after a restart
-    /// the parents' pzxids tell of it, and a watch that is set again fires. Each parent has one child,
-    /// so that nothing that comes later hides what is missing.
+    /// ZOOKEEPER-3145, I-REPLAY-IDEMPOTENT: sessions are closed while a snapshot is written. After a restart,
+    /// the parents' pzxids reflect the deletions. Each parent has one child, so no later change can hide an
+    /// error.
     @Test
     void theEndOfASessionDuringASnapshotShowsInItsParent() {
         for (long seed = 1; seed <= 4; seed++) {
@@ -81,7 +81,7 @@ final class SnapshotScenarioTest {
                 owners.add(stage.guest(leader));
                 owners.get(i).createEphemeral("/p" + i + "/e");
             }
-            // In another order than that in which a snapshot comes to them.
+            // Close the sessions in an order that differs from the snapshot's.
             for (int i = 0; i < SESSIONS; i++) {
                 owners.get(STRIDE * i % SESSIONS).leave();
                 stage.passMillis(30);
@@ -101,8 +101,8 @@ final class SnapshotScenarioTest {
                 .toList();
     }
 
-    /// ZOOKEEPER-3125 and 3249, I-STATE: znodes are deleted and created again under a parent while
-    /// snapshots are written; replaying the old changes lowers neither pzxid nor cversion.
+    /// ZOOKEEPER-3125 and 3249, I-STATE: children are deleted and recreated while snapshots are written.
+    /// Replaying old txns lowers neither the parent's pzxid nor its cversion.
     @Test
     void replayingOldChangesDoesNotTakeAParentBack() {
         Stage stage = withSnapshotsAllTheTime();
@@ -121,13 +121,12 @@ final class SnapshotScenarioTest {
         assertThat(guest.stat("/p", false)).isEqualTo(before);
     }
 
-    /// Its txn does not mend the parent of what is there already, so it hides nothing.
+    /// Replaying a create2 for an existing znode does not update the parent, so it cannot hide an error.
     private static Request creationWithStat(String path) {
         return new Request.Create(OpCode.CREATE2, path, new byte[0], new ArrayList<>(Acl.OPEN), 0, 0);
     }
 
-    /// ZOOKEEPER-3306 and 4846: ACLs that nobody has used before come and go while snapshots are
-    /// written. Every znode keeps its own.
+    /// ZOOKEEPER-3306 and 4846: new ACLs come into use while snapshots are written. Every znode keeps its ACL.
     @Test
     void aclsSurviveSnapshotsThatAreWrittenMeanwhile() {
         Stage stage = withSnapshotsAllTheTime();
@@ -149,8 +148,7 @@ final class SnapshotScenarioTest {
         }
     }
 
-    /// I-SNAPSHOT: nothing is in a snapshot that could still be
-    /// taken away.
+    /// I-SNAPSHOT: a snapshot contains no txn that could still be truncated.
     @Test
     void aTxnThatIsNotCommittedIsInNoSnapshot() {
         Stage stage = withSnapshotsAllTheTime();
@@ -172,8 +170,8 @@ final class SnapshotScenarioTest {
         stage.noneHas("/orphan1");
     }
 
-    /// I-PURGE: old files are purged while snapshots are written and the power fails. What is
-    /// left is enough.
+    /// I-PURGE: old files are purged while snapshots are written, and then the power fails. The remaining files
+    /// are enough for recovery.
     @Test
     void aPurgeLeavesEnoughToStartFrom() {
         for (long seed = 1; seed <= 5; seed++) {

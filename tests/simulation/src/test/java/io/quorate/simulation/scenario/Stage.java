@@ -39,13 +39,13 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// A judged world in which a schedule is played. Servers are called by their numbers. Whatever
-/// waits does so in the world's time, and fails if that takes too long.
+/// A simulated ensemble with checkers, for scripted scenarios. Servers are identified by their ids. All waits
+/// use virtual time, and fail after a timeout.
 final class Stage {
     private static final long PATIENCE_SECONDS = 300;
     private static final int SESSION_TIMEOUT_MILLIS = 20_000;
 
-    /// An operation that no disk comes to.
+    /// A disk operation number that is never reached.
     private static final int NEVER = Integer.MAX_VALUE;
 
     private static final int TRACED_STEPS = 150;
@@ -67,7 +67,7 @@ final class Stage {
         world.setGate(rules);
     }
 
-    /// Without judges.
+    /// Without checkers.
     private Stage(Setting setting) {
         judged = null;
         List<Witness> all = new ArrayList<>();
@@ -87,33 +87,33 @@ final class Stage {
         world.setGate(rules);
     }
 
-    /// Where nobody judges, as for servers that begin with a past, or hear what no server says.
+    /// An ensemble without checkers, for servers that start with existing data or receive illegal messages.
     static Stage unjudged(int servers) {
         return new Stage(Scenery.of(servers, 1000, 500));
     }
 
-    /// Some servers are of another make, and do wrong what is said.
+    /// A mixed ensemble whose ZooKeeper models have the given bugs.
     ///
-    /// @param others bit 0 is server 1
+    /// @param others a bit mask of the models; bit 0 is server 1
     static Stage inCompany(int servers, long others, Misdeed... misdeeds) {
         Setting setting =
                 Scenery.of(servers, 1000, 500).with(new Others(others, Set.of(misdeeds), Others.LEAST_LEVELS));
         return new Stage(setting.inCompany(), 1);
     }
 
-    /// The same with members that may change, and without judges. Only the servers of another make judge themselves.
+    /// A reconfigurable mixed ensemble without checkers. Only the models check their own limits.
     ///
-    /// @param spares how many more machines there are; their numbers follow
+    /// @param spares the number of spare machines; their ids follow those of the servers
     static Stage changingInCompany(int servers, int spares, long others) {
         return new Stage(Scenery.changing(servers, spares).with(new Others(others, Set.of(), Others.LEAST_LEVELS)));
     }
 
-    /// Epochs that end early.
+    /// An ensemble with a low limit on the txns per epoch.
     static Stage of(int servers, EpochLimits epoch) {
         return new Stage(Scenery.of(servers, 1000, 500).with(0, epoch), 1);
     }
 
-    /// Nobody runs yet.
+    /// All servers are stopped at first.
     static Stage of(int servers) {
         return of(servers, 1);
     }
@@ -127,14 +127,14 @@ final class Stage {
         return new Stage(Scenery.linearizable(servers), 1);
     }
 
-    /// Servers that have lost their leader let those in who are content to read.
+    /// An ensemble with read-only mode enabled.
     static Stage readable(int servers) {
         return new Stage(Scenery.readable(servers), 1);
     }
 
-    /// The ensemble may change.
+    /// A reconfigurable ensemble.
     ///
-    /// @param spares how many more machines there are; their numbers follow
+    /// @param spares the number of spare machines; their ids follow those of the servers
     static Stage changing(int servers, int spares) {
         return new Stage(Scenery.changing(servers, spares), 1);
     }
@@ -143,7 +143,7 @@ final class Stage {
         return new Stage(Scenery.changingWithMasters(voters, observers), 1);
     }
 
-    /// What is sent from one server to another shares so many bytes a second.
+    /// An ensemble with limited bandwidth between its servers.
     static Stage narrow(int servers, long bytesPerSecond) {
         return new Stage(Scenery.narrow(servers, bytesPerSecond), 1);
     }
@@ -156,8 +156,7 @@ final class Stage {
         return new Stage(Scenery.changingWithLocalSessions(servers), 1);
     }
 
-    /// A snapshot after every `snapCount` txns; after a restart a leader remembers no more than
-    /// `recentTxns`.
+    /// Servers take a snapshot every `snapCount` txns, and cache at most `recentTxns` txns after a restart.
     static Stage of(int servers, int snapCount, int recentTxns) {
         return of(servers, snapCount, recentTxns, 1);
     }
@@ -180,13 +179,13 @@ final class Stage {
 
     // ---- time
 
-    /// Lets happen what happens until something is so.
+    /// Runs the simulation until the condition holds.
     void until(String what, BooleanSupplier condition) {
         long end = world().timeline().nowNanos() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
         play(() -> {
             while (!condition.getAsBoolean()) {
                 if (world().timeline().nowNanos() > end) {
-                    throw new AssertionError("waited in vain until " + what);
+                    throw new AssertionError("timed out waiting until " + what);
                 }
                 world().step();
             }
@@ -205,7 +204,7 @@ final class Stage {
         try {
             what.run();
         } catch (RuntimeException | Error failure) {
-            failure.addSuppressed(new Throwable("what happened last:\n" + trace));
+            failure.addSuppressed(new Throwable("last events:\n" + trace));
             throw failure;
         }
     }
@@ -234,7 +233,7 @@ final class Stage {
                 .toArray();
     }
 
-    /// The power of servers fails.
+    /// Cuts the power of these servers.
     void crash(int... servers) {
         Arrays.stream(servers).forEach(fate::powerOff);
     }
@@ -243,13 +242,13 @@ final class Stage {
         fate.powerOffAll();
     }
 
-    /// Machines that stood by find the others and follow, without a vote.
+    /// Starts servers on spare machines, and waits until they follow as non-voters.
     void install(int... servers) {
         Arrays.stream(servers).forEach(fate::install);
         awaitServing(servers);
     }
 
-    /// Those whom the newest configuration names.
+    /// The ids of the members of the newest configuration.
     int[] members() {
         return world.roster().newest().members().keySet().stream()
                 .mapToInt(member -> (int) member.value())
@@ -290,19 +289,19 @@ final class Stage {
         return awaitLeader(everybody());
     }
 
-    /// Those who are not the leader.
+    /// All servers except the leader.
     int[] followers() {
         return others(leader());
     }
 
-    /// All servers but some.
+    /// All servers except the given ones.
     int[] others(int... but) {
         return Arrays.stream(everybody())
                 .filter(server -> Arrays.stream(but).noneMatch(one -> one == server))
                 .toArray();
     }
 
-    /// Nothing gets through between these servers and the others.
+    /// Partitions these servers from the others.
     void isolate(Integer... servers) {
         fate.partition(List.of(servers));
     }
@@ -311,14 +310,13 @@ final class Stage {
         fate.heal();
     }
 
-    /// From now on the server's disk fails at operations of one kind, until it is repaired or the
-    /// server is started again.
+    /// Fails all disk operations of one kind, until the disk is repaired.
     void failDisk(int server, DiskOperation kind) {
         fate.failDisk(server, NEVER);
         machine(server).disk().failFromOperation(1, EnumSet.of(kind));
     }
 
-    /// Waits until a server that was cut off has given up its role.
+    /// Waits until a server is in the LOOKING state.
     void awaitLooking(int server) {
         until(
                 "server " + server + " looks for a leader",
@@ -337,7 +335,7 @@ final class Stage {
         return machine(server).tree();
     }
 
-    /// What a restart of the server would find.
+    /// The state that a restart of the server would recover.
     Recovered disk(int server) {
         return machine(server).reload();
     }
@@ -346,19 +344,19 @@ final class Stage {
         return disk(server).tree().find(path) != null;
     }
 
-    /// How the leader has brought a server in step, or begun to: `diff`, `trunc` or `snap`.
+    /// The mode of the last synchronization that a leader began with this server: `diff`, `trunc` or `snap`.
     String synchronisationOf(int server) {
         return rules.synchronisationOf(new ServerId(server));
     }
 
-    /// Before anything runs: every server has this past on its disk.
+    /// Writes the same initial state to all disks. Call this before any server starts.
     void beginWith(Tree past, LoggedTxn... log) {
         for (int server : everybody()) {
             beginWith(server, past, log);
         }
     }
 
-    /// One server has another past than the others.
+    /// Writes an initial state to one server's disk.
     void beginWith(int server, Tree past, LoggedTxn... log) {
         Foreign foreign = machine(server).foreign();
         if (foreign != null) {
@@ -370,14 +368,14 @@ final class Stage {
         new Platter(disk, world.setting().storage()).fill(past, log);
     }
 
-    // ---- exact moments
+    // ---- rules for specific effects and events
 
-    /// From now on such things do not happen at a server.
+    /// From now on, drops the matching effects and events of a server.
     void lose(int server, Predicate<Object> moment) {
         rules.add(server, moment, Gate.Verdict.LOSE);
     }
 
-    /// The server ends right before the first such thing.
+    /// Kills the server right before the first matching effect or event.
     void killBefore(int server, Predicate<Object> moment) {
         rules.addOnce(server, moment, Gate.Verdict.KILL_BEFORE);
     }
@@ -386,12 +384,12 @@ final class Stage {
         rules.addOnce(server, moment, Gate.Verdict.KILL_AFTER);
     }
 
-    /// Tells `moment` of everything that a server does or hears, with a verdict for what it picks.
+    /// Tests every effect and event of a server against `moment`, and applies `verdict` to those that match.
     void rule(int server, Predicate<Object> moment, Gate.Verdict verdict) {
         rules.add(server, moment, verdict);
     }
 
-    /// Everything takes its course again.
+    /// Removes all rules.
     void forgetRules() {
         rules.forget();
     }
@@ -409,16 +407,16 @@ final class Stage {
         return guest.comeTo(server);
     }
 
-    /// The same, and it is content to read.
+    /// A client that allows read-only mode, with a new session on a server.
     Guest reader(int server) {
         Guest reader = new Guest(this, guests.size() + 1, SESSION_TIMEOUT_MILLIS).contentToRead();
         guests.add(reader);
         return reader.comeTo(server);
     }
 
-    // ---- schedules that many scenarios begin with
+    // ---- common setups
 
-    /// The leader logs what `guest` asks it to create, tells nobody, and is down.
+    /// The leader logs a create from `guest` without sending the proposal, and is killed.
     void logsAloneAndCrashes(int leader, Guest guest, String path) {
         lose(leader, Moment.says(PeerMessage.Proposal.class));
         killBefore(leader, Moment.learns(Event.LogFlushed.class));
@@ -428,8 +426,8 @@ final class Stage {
         assertThat(diskHas(leader, path)).as("the orphan is on disk").isTrue();
     }
 
-    /// A server is down while the others go on, so long that a leader which was started again
-    /// cannot tell it txn by txn what it missed: `/missed1` to `/missed9`.
+    /// Stops a server, creates `/missed1` to `/missed9`, and restarts the others, which clears their cached
+    /// txns.
     ///
     /// @return the leader of the others
     int fallBehind(int server) {
@@ -443,9 +441,9 @@ final class Stage {
         return awaitLeader(others(server));
     }
 
-    // ---- the end
+    // ---- final checks
 
-    /// Nothing is wrong any more: all servers must come to hold the same, and nothing may be missing.
+    /// Ends all faults, and asserts that all members converge to the same state in memory and on disk.
     void allEndsWell() {
         forgetRules();
         if (judged == null) {
@@ -470,7 +468,7 @@ final class Stage {
         }
     }
 
-    /// And every server has this znode.
+    /// Asserts that every member has these znodes.
     void allHave(String... paths) {
         for (int server : members()) {
             if (machine(server).isForeign() && world.setting().others().areFaulty()) {

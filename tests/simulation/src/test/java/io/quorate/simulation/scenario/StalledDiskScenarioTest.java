@@ -6,12 +6,12 @@ import io.quorate.protocol.peer.ServerState;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A disk that takes hours for a flush, without any error.
+/// A disk that needs hours for a flush, but reports no error.
 final class StalledDiskScenarioTest {
     private static final int HANGING = 10_000_000;
 
-    /// I-STALE-BOUND: the followers commit without the leader, whose clients would read the old
-    /// state for as long as the disk hangs.
+    /// I-STALE-BOUND: the followers' ACKs commit txns that the leader cannot apply. Unless it steps down, its
+    /// clients read stale data for as long as its disk stalls.
     @ParameterizedTest
     @ValueSource(ints = {3, 5})
     void aLeaderWhoseDiskHangsIsReplacedAndComesBackWithItsDisk(int servers) {
@@ -29,7 +29,7 @@ final class StalledDiskScenarioTest {
         stage.awaitServing(others);
         assertThat(reader.comeTo(next).sees("/committed")).isTrue();
 
-        // It has the highest id, and still takes no part in the next election.
+        // The former leader has the highest id, but takes no part in the next election.
         stage.crash(next);
         stage.launch(next);
         stage.awaitServing(others);

@@ -16,12 +16,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Disks that fail, forget, or come back damaged.
+/// Disk errors, power failures and corrupt files.
 final class StorageScenarioTest {
-    /// Of a snapshot: behind a header of 16 bytes and the number of sessions.
+    /// In a snapshot file: after the header of 16 bytes and the session count.
     private static final int FIRST_SESSION_OFFSET = 20;
 
-    /// A server with several log files and snapshots, and a copy of its disk.
+    /// A copy of a follower's disk, with several log files and snapshots.
     private static Platter usedDisk(int snapCount) {
         Stage stage = Stage.of(3, snapCount, 500).startAll();
         Guest guest = stage.guest(stage.leader());
@@ -43,8 +43,8 @@ final class StorageScenarioTest {
         return Platter.copyOf(stage, follower);
     }
 
-    /// I-DURABLE: the power fails right after the first txn of a new log file was
-    /// acknowledged. The name of the file is as durable as what is in it.
+    /// I-DURABLE: the power fails right after the first txn of a new log file is acknowledged. The file's
+    /// directory entry must be durable too.
     @Test
     void theFirstTxnOfANewLogFileSurvivesThePower() {
         for (long seed = 1; seed <= 6; seed++) {
@@ -60,8 +60,8 @@ final class StorageScenarioTest {
         }
     }
 
-    /// I-RECOVERY: a record in an older log file is damaged. A state with a hole is not
-    /// served.
+    /// I-RECOVERY: a record in an older log file is corrupt. The server refuses to start instead of serving a
+    /// state with a gap.
     @Test
     void aDamagedRecordInAnOldLogFileIsNotPassedOver() {
         Platter platter = usedDisk(1000);
@@ -71,16 +71,16 @@ final class StorageScenarioTest {
         platter.refusesToStart(logs.getFirst().getFileName().toString());
     }
 
-    /// What is wrong with a snapshot.
+    /// How a snapshot is damaged.
     enum Damage {
         CUT,
-        /// It seems to know a session that never was.
+        /// A bit is flipped in a session id.
         SESSION,
         ZNODE
     }
 
-    /// ZOOKEEPER-3231: the newest snapshot is damaged. A start takes the one
-    /// before and the log, nothing of the damaged one is left in the state, and a purge does not count it.
+    /// ZOOKEEPER-3231: the newest snapshot is damaged. Recovery uses the previous snapshot and the log, and
+    /// keeps nothing from the damaged one. A purge does not count it as retained.
     @ParameterizedTest
     @EnumSource
     void aDamagedSnapshotDoesNotCount(Damage damage) {
@@ -101,26 +101,26 @@ final class StorageScenarioTest {
         assertSameHistory(platter.recover(), before);
     }
 
-    /// When the configuration was shown for the first time is a server's own business.
+    /// Ignores `/zookeeper/config`, whose timestamps are local to a server.
     private static void assertSameHistory(Recovered one, Recovered other) {
         assertThat(one.tree().zxid()).isEqualTo(other.tree().zxid());
         assertThat(one.tree().digest()).isEqualTo(other.tree().digest());
         assertThat(one.tree().sessionCount()).isEqualTo(other.tree().sessionCount());
     }
 
-    /// ZOOKEEPER-2325 and 3644: there are logs and no snapshot. Without being told to, no server takes that
-    /// for a history; if it is told to, it replays the logs.
+    /// ZOOKEEPER-2325 and 3644: there are logs but no snapshot. A server refuses to start, unless
+    /// `snapshot.trust.empty` is set; then it replays the logs.
     @Test
     void aLogWithoutASnapshotIsRefused() {
         Platter platter = usedDisk(1000);
         Recovered before = platter.recover();
         platter.snapshots().forEach(platter::delete);
-        platter.refusesToStart("there is no snapshot");
+        platter.refusesToStart("snapshot.trust.empty");
         assertThat(platter.trustingLogs().recover().tree().sameAs(before.tree()))
                 .isTrue();
     }
 
-    /// I-RECOVERY: a file in which an epoch was being written is not believed, whatever it says.
+    /// I-RECOVERY: a temporary epoch file is ignored, regardless of its content.
     @Test
     void anUnfinishedEpochFileIsNotBelieved() {
         Platter platter = usedDisk(1000);
@@ -132,9 +132,9 @@ final class StorageScenarioTest {
         assertThat(after.acceptedEpoch()).isEqualTo(before.acceptedEpoch());
     }
 
-    /// ZOOKEEPER-1653, 2354 and 2307, I-EPOCH-PROMISE: epoch files that are missing, behind or ahead. The
-    /// current epoch may be behind the history, as after a crash while a new one was adopted; a promise may
-    /// not.
+    /// ZOOKEEPER-1653, 2354 and 2307, I-EPOCH-PROMISE: epoch files are missing, too low or too high.
+    /// currentEpoch may be lower than the last txn's epoch, as after a crash during synchronization.
+    /// acceptedEpoch may not.
     @Test
     void epochFilesThatDoNotFitTheHistoryAreMendedOrRefused() {
         Platter behind = usedDisk(1000);
@@ -158,7 +158,7 @@ final class StorageScenarioTest {
         broken.refusesToStart("acceptedEpoch");
     }
 
-    /// ZOOKEEPER-2332: the last log file was created, and nothing was written to it.
+    /// ZOOKEEPER-2332: the last log file was created, but is still empty.
     @Test
     void anEmptyLastLogFileDoesNotStopTheStart() {
         for (int bytes : new int[] {0, 7, 16, 4096}) {
@@ -171,7 +171,7 @@ final class StorageScenarioTest {
         }
     }
 
-    /// ZOOKEEPER-2249: txns that are larger than what the log grows by.
+    /// ZOOKEEPER-2249: txns that are larger than the log's preallocation step.
     @Test
     void aTxnMayBeLargerThanTheRoomPreparedForIt() {
         Stage stage = Stage.of(3).startAll();
@@ -186,8 +186,8 @@ final class StorageScenarioTest {
         assertThat(Objects.requireNonNull(stage.tree(1).find("/a")).data()).hasSize(4096);
     }
 
-    /// ZOOKEEPER-3701, I-PREFIX: the disk fails, or is full, just when the log must be cut. The server
-    /// ends, and does not go on with the uncut log.
+    /// ZOOKEEPER-3701, I-PREFIX: the disk fails or is full during a truncation. The server exits instead of
+    /// continuing with the untruncated log.
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
     void aCutThatFailsEndsTheServer(int operation) {
@@ -211,7 +211,7 @@ final class StorageScenarioTest {
                 },
                 Gate.Verdict.PASS);
         stage.launch(cut);
-        stage.until("server " + cut + " is told to cut its log", trunc::hasCome);
+        stage.until("server " + cut + " receives TRUNC", trunc::hasCome);
         stage.pass(5);
         if (stage.isServing(cut)) {
             assertThat(stage.diskHas(cut, "/orphan")).isFalse();
@@ -222,8 +222,8 @@ final class StorageScenarioTest {
         stage.noneHas("/orphan");
     }
 
-    /// ZOOKEEPER-3701 again: nothing fails but what cuts the log. The disk is well otherwise, so that a
-    /// server which took no notice could go on.
+    /// ZOOKEEPER-3701: only the truncation itself fails. All other disk operations work, so a server that
+    /// ignored the error could continue.
     @Test
     void aServerDoesNotGoOnWithALogThatCouldNotBeCut() {
         Stage stage = Stage.of(3).startAll();
@@ -242,15 +242,14 @@ final class StorageScenarioTest {
                 Gate.Verdict.PASS);
         stage.launch(cut);
         stage.until(
-                "the server is told to cut its log",
-                () -> stage.synchronisationOf(cut).equals("trunc"));
+                "the server receives TRUNC", () -> stage.synchronisationOf(cut).equals("trunc"));
         stage.awaitDown(cut);
         stage.allEndsWell();
         stage.noneHas("/orphan");
     }
 
-    /// There is no more room: for a txn, a snapshot, a new log file or an epoch. The server ends, and
-    /// what it had acknowledged is there.
+    /// The disk becomes full while a txn, a snapshot, a new log file or an epoch is written. The server exits,
+    /// and no acknowledged write is lost.
     @ParameterizedTest
     @ValueSource(longs = {0, 1, 600, 3000, 5000, 9000})
     void aFullDiskEndsTheServerAndLosesNothing(long bytesLeft) {
@@ -274,8 +273,8 @@ final class StorageScenarioTest {
         }
     }
 
-    /// Disk errors at append, sync, rename and directory sync, one after the other, while snapshots are
-    /// written and an epoch begins: the server ends, and what it had acknowledged is there.
+    /// A disk error in each append, sync, rename and directory sync, during snapshots and the start of an
+    /// epoch. The server exits, and no acknowledged write is lost.
     @Test
     void anErrorInAnyDiskOperationIsSurvivedByARestart() {
         for (int operation = 1; operation <= 30; operation++) {
@@ -295,8 +294,7 @@ final class StorageScenarioTest {
         }
     }
 
-    /// Records, headers, snapshots and epoch files that are torn by a loss of power inside the operation
-    /// that writes them.
+    /// A power failure during each disk operation, which tears records, headers, snapshots and epoch files.
     @Test
     void theLossOfPowerInAnyDiskOperationIsSurvivedByARestart() {
         for (int operation = 1; operation <= 40; operation++) {
@@ -319,7 +317,8 @@ final class StorageScenarioTest {
         }
     }
 
-    /// Of the simulation itself: otherwise a storm would demand that servers are in step while one still waits.
+    /// Tests the simulation itself. Without this, a storm would expect convergence while a flush is still
+    /// stalled.
     @Test
     void aRepairedDiskFinishesWhatASlowOneHadBegun() {
         Stage stage = Stage.of(3).startAll();
@@ -333,8 +332,8 @@ final class StorageScenarioTest {
         assertThat(stage.diskHas(follower, "/written")).isTrue();
     }
 
-    /// ZOOKEEPER-4712 and 4541, I-PREFIX: the role ends while the log is still being written. Nothing that
-    /// comes to the disk later is missing in the tree, or there twice.
+    /// ZOOKEEPER-4712 and 4541, I-PREFIX: a leader steps down while log writes are pending. Txns that reach the
+    /// disk later are applied exactly once.
     @Test
     void whatIsStillOnItsWayToTheDiskBelongsToTheHistory() {
         Stage stage = Stage.of(3).startAll();
@@ -350,7 +349,9 @@ final class StorageScenarioTest {
         stage.isolate(old);
         stage.awaitLeader(stage.others(old));
         stage.awaitLooking(old);
-        assertThat(stage.diskHas(old, "/slow1")).as("it is still on its way").isFalse();
+        assertThat(stage.diskHas(old, "/slow1"))
+                .as("the write is still pending")
+                .isFalse();
         stage.heal();
         stage.fate().repairDisk(old);
         stage.awaitServing(old);
@@ -361,8 +362,8 @@ final class StorageScenarioTest {
         stage.noneHas("/ephemeral");
     }
 
-    /// ZOOKEEPER-4925 and 2418, I-LOG-CONTIGUOUS: a stale follower catches up and leads; what it hands to
-    /// another stale server has no hole, neither from memory nor after a restart from the log.
+    /// ZOOKEEPER-4925 and 2418, I-LOG-CONTIGUOUS: a stale follower catches up and becomes leader. The history
+    /// that it sends to another stale server has no gap, whether it comes from memory or from the log.
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void whoHasJustCaughtUpHandsOnEverything(boolean restarted) {
@@ -370,7 +371,7 @@ final class StorageScenarioTest {
         int leader = stage.leader();
         Guest guest = stage.guest(leader);
         guest.create("/before");
-        // Whose id is larger leads, if both know as much.
+        // With equal histories, the higher id wins the election.
         int[] stale = {stage.followers()[0], stage.followers()[3]};
         stage.crash(stale);
         for (int i = 0; i < 5; i++) {
@@ -383,7 +384,7 @@ final class StorageScenarioTest {
             stage.crash(stale[1]);
             stage.start(stale[1]);
         }
-        // Only this one and one more are left of those who know.
+        // Of the up-to-date servers, only this one and one other restart.
         int[] full = stage.others(stale[0], stale[1]);
         stage.crash(full);
         stage.launch(stale[1], full[0]);

@@ -10,10 +10,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// How a server that was away comes to have what the others have, and nothing else.
+/// A lagging server gets exactly the leader's history.
 final class SynchronisationScenarioTest {
-    /// I-DURABLE: what a follower cannot log it does not apply, whatever the leader has
-    /// committed.
+    /// I-DURABLE: a follower does not apply a txn that it cannot log, even if the txn is committed.
     @Test
     void aFollowerWhoseDiskFailsNeverGetsAheadOfIt() {
         Stage stage = Stage.of(3).startAll();
@@ -35,8 +34,7 @@ final class SynchronisationScenarioTest {
         stage.allHave("/before", "/z1", "/z2", "/z3");
     }
 
-    /// I-NO-APPLY-AHEAD: with a slow disk the commit comes long before the log is
-    /// flushed.
+    /// I-NO-APPLY-AHEAD: with a slow disk, the commit arrives long before the flush ends.
     @Test
     void aFollowerWithASlowDiskAppliesOnlyWhatIsDurable() {
         Stage stage = Stage.of(3).startAll();
@@ -54,8 +52,8 @@ final class SynchronisationScenarioTest {
         stage.allHave("/committed");
     }
 
-    /// I-LOG-CONTIGUOUS: after a cut, proposals arrive, and then the link breaks before
-    /// NEWLEADER, or right after it. What had arrived is in the log as well as in the tree, or in neither.
+    /// I-LOG-CONTIGUOUS: proposals follow a TRUNC, and the learner is killed right before or after NEWLEADER.
+    /// Each received txn is in both the log and the tree, or in neither.
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aServerThatIsCutBackLogsWhatFollows(boolean newLeaderIsHeard) {
@@ -69,7 +67,7 @@ final class SynchronisationScenarioTest {
         int witness = stage.others(cut, leader)[0];
         guest.comeTo(leader);
 
-        // What is proposed now stays pending: nobody's acknowledgement arrives.
+        // No ACK reaches the leader, so the next proposals stay uncommitted.
         stage.fate().cut(witness, leader);
         guest.creating("/y1");
         guest.creating("/y2");
@@ -92,8 +90,8 @@ final class SynchronisationScenarioTest {
         stage.noneHas("/orphan");
     }
 
-    /// I-NO-APPLY-AHEAD: the link breaks behind a cut, after txns that are committed and before
-    /// NEWLEADER, and the process lives. What it tells the next leader is what its log has.
+    /// I-NO-APPLY-AHEAD: committed txns follow a TRUNC, and the link breaks before NEWLEADER. The learner keeps
+    /// running, and reports to the next leader only the txns in its log.
     @Test
     void whatFollowsACutIsLoggedBeforeItCounts() {
         Stage stage = Stage.of(5).startAll();
@@ -104,7 +102,8 @@ final class SynchronisationScenarioTest {
         int leader = stage.awaitLeader(stage.others(cut));
         guest.comeTo(leader);
 
-        // The others' disks commit for the leader, whose own is slow: what it has not applied follows the cut.
+        // The followers' ACKs commit these txns. The slow leader has not applied them, so they follow the
+        // TRUNC.
         stage.fate().slowDisk(leader, 30_000);
         guest.creating("/y1");
         guest.creating("/y2");
@@ -118,7 +117,7 @@ final class SynchronisationScenarioTest {
                 },
                 Gate.Verdict.LOSE);
         stage.launch(cut);
-        stage.until("the server hears what follows the cut", () -> commits[0] >= 2);
+        stage.until("the server receives the commits after the TRUNC", () -> commits[0] >= 2);
         assertThat(stage.synchronisationOf(cut)).isEqualTo("trunc");
         stage.passMillis(50);
         stage.fate().breakLinks(cut, leader, 0);
@@ -134,9 +133,9 @@ final class SynchronisationScenarioTest {
         stage.noneHas("/orphan");
     }
 
-    /// I-DURABLE, I-PREFIX: a snapshot from the leader covers an orphan in the log. The
-    /// orphan is gone for good, and a learner that asks for what came before is not given a history with a
-    /// hole. Nothing is left of the orphan's epoch, so nobody can tell where to cut.
+    /// I-DURABLE, I-PREFIX: a snapshot from the leader replaces a log with an uncommitted txn. That txn is gone
+    /// permanently, and later learners get no history with a gap. A SNAP is needed because the leader has no
+    /// txn of that epoch to truncate to.
     @Test
     void aSnapshotFromTheLeaderLeavesNoOrphanThatCouldBeHandedOn() {
         Stage stage = Stage.of(5).start(3, 4, 5, 1, 2);
@@ -152,7 +151,7 @@ final class SynchronisationScenarioTest {
         theOrphanIsNotHandedOn(stage, guest, orphaned, away, "snap");
     }
 
-    /// The same where the epoch has ended right before the orphan.
+    /// The same with a TRUNC: the leader has the txn right before the uncommitted one.
     @Test
     void anOrphanBehindTheEndOfItsEpochIsCutOffAndNotHandedOn() {
         Stage stage = Stage.of(5).start(3, 4, 5, 1, 2);
@@ -185,8 +184,8 @@ final class SynchronisationScenarioTest {
         stage.noneHas("/orphan");
     }
 
-    /// ZOOKEEPER-2845, I-PREFIX: a leader logs a txn, loses its quorum before it is applied, and follows
-    /// another that never had it. The txn is in the log, not in the tree: it is the log that must be cut.
+    /// ZOOKEEPER-2845, I-PREFIX: a leader logs a txn, loses its quorum, and follows a leader that lacks the
+    /// txn. The txn is in its log but not in its tree, so the log must be truncated.
     @Test
     void aLeaderThatLosesItsQuorumGivesUpWhatItLoggedAlone() {
         Stage stage = Stage.of(3).startAll();
@@ -210,8 +209,8 @@ final class SynchronisationScenarioTest {
         stage.noneHas("/orphan");
     }
 
-    /// ZOOKEEPER-3642, I-DURABLE: a snapshot arrives and NEWLEADER does not. What the server tells the next
-    /// leader is what it has on disk.
+    /// ZOOKEEPER-3642, I-DURABLE: a snapshot arrives, but NEWLEADER does not. The server reports to the next
+    /// leader only what is on its disk.
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aSnapshotWithoutNewleaderCountsOnlyIfItIsOnDisk(boolean installed) {
@@ -239,9 +238,8 @@ final class SynchronisationScenarioTest {
         stage.allHave("/missed1", "/missed9", "/c");
     }
 
-    /// ZOOKEEPER-4925 and 2418, I-LOG-CONTIGUOUS: a stale server is sent a snapshot and leads. What it
-    /// remembers from before does not join what it has heard since: another stale server is sent
-    /// everything.
+    /// ZOOKEEPER-4925 and 2418, I-LOG-CONTIGUOUS: a stale server receives a snapshot and becomes leader. There
+    /// is a gap after the txns that it cached earlier, so another stale server must get a snapshot.
     @Test
     void whoWasSentASnapshotHandsOnNothingFromBeforeIt() {
         Stage stage = Stage.of(5, 1000, 2).startAll();
@@ -262,7 +260,7 @@ final class SynchronisationScenarioTest {
         stage.guest(stage.awaitLeader(full)).create("/later");
         stage.passMillis(500);
 
-        // Of those who know, only this one, which goes on, and a lesser one are left.
+        // Of the up-to-date servers, only this one, which keeps running, and one with a lower id remain.
         stage.crash(full);
         stage.launch(full[0], stale);
         assertThat(stage.awaitLeader(caughtUp, full[0])).isEqualTo(caughtUp);
@@ -272,8 +270,8 @@ final class SynchronisationScenarioTest {
         stage.allHave("/before", "/missed1", "/missed9", "/later");
     }
 
-    /// What old faults have left: a server's tree is not that of the others, at the same zxid. It
-    /// notices by the next txn's digest and asks for everything, and its own state goes.
+    /// An old bug has left a server with a different tree at the same zxid. The server detects that from the
+    /// next txn's digest, and replaces its state with a snapshot.
     @Test
     void aServerWhoseTreeDiffersAsksForASnapshot() {
         Stage stage = Stage.unjudged(3);
@@ -285,7 +283,7 @@ final class SynchronisationScenarioTest {
 
         stage.guest(stage.leader()).create("/a");
         stage.until(
-                "the server asks for everything",
+                "the server requests a snapshot",
                 () -> stage.synchronisationOf(1).equals("snap"));
         stage.allEndsWell();
         stage.allHave("/same", "/a");
@@ -293,9 +291,8 @@ final class SynchronisationScenarioTest {
         assertThat(Platter.copyOf(stage, 1).mentions("/different")).isFalse();
     }
 
-    /// ZOOKEEPER-2872, 3911, 3023, 4646 and 4785, I-DURABLE, I-INITIAL-HISTORY: the power fails right after
-    /// a learner has acknowledged NEWLEADER. Whatever it was given, by difference or as a snapshot, is on
-    /// its disk.
+    /// ZOOKEEPER-2872, 3911, 3023, 4646 and 4785, I-DURABLE, I-INITIAL-HISTORY: the power fails right after a
+    /// learner acknowledges NEWLEADER. All that it received by DIFF or SNAP is on its disk.
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void whatIsAcknowledgedWithNewleaderSurvivesThePower(boolean bySnapshot) {
@@ -324,8 +321,8 @@ final class SynchronisationScenarioTest {
         }
     }
 
-    /// ZOOKEEPER-3911, I-DURABLE: the leader has its quorum and serves, and at that moment the power of all
-    /// fails. The leader does not come back; its followers have everything it was allowed to show.
+    /// ZOOKEEPER-3911, I-DURABLE: all servers lose power at the moment when the leader starts to serve. The
+    /// others restart without that leader, and have all txns that it could have exposed.
     @Test
     void followersHoldTheHistoryByTheTimeTheLeaderServes() {
         for (long seed = 1; seed <= 5; seed++) {
@@ -348,7 +345,7 @@ final class SynchronisationScenarioTest {
         }
     }
 
-    /// ZOOKEEPER-3104 and 3589, I-INITIAL-HISTORY: writes go on while a learner is sent a snapshot.
+    /// ZOOKEEPER-3104 and 3589, I-INITIAL-HISTORY: writes continue while a learner receives a snapshot.
     @Test
     void writesDuringASnapshotReachTheLearnerOnce() {
         Stage stage = Stage.of(3).startAll();

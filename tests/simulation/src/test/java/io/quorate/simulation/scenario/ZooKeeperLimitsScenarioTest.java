@@ -10,14 +10,14 @@ import io.quorate.model.StoredStat;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.snapshot.ZnodeImage;
-import io.quorate.simulation.Violation;
+import io.quorate.simulation.report.Violation;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TreeBuilder;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// I-ZOOKEEPER: what would end a ZooKeeper does not reach it, whatever the way. The last server is one; here it ends in
-/// trees of more than four levels.
+/// I-ZOOKEEPER: no txn that would crash a ZooKeeper server reaches it. The last server is a ZooKeeper model,
+/// which crashes if the tree is more than four levels deep.
 final class ZooKeeperLimitsScenarioTest {
     private static final long THIRD = 0b100;
     private static final long FOURTH = 0b1000;
@@ -53,7 +53,7 @@ final class ZooKeeperLimitsScenarioTest {
         assertThat(stage.tree(3).find(LIMITS)).isNotNull();
     }
 
-    /// It follows before it is a member, so that it can become one.
+    /// A joining server follows before it becomes a member.
     @Test
     void aZooKeeperThatIsToJoinIsSparedAlready() {
         Stage stage = Stage.changingInCompany(3, 1, FOURTH);
@@ -68,7 +68,7 @@ final class ZooKeeperLimitsScenarioTest {
         stage.until("the new member has it", () -> stage.tree(4).find("/b") != null);
     }
 
-    /// Nobody can help that; operators are warned before they go back to ZooKeeper.
+    /// This cannot be prevented. Operators are warned before they migrate back to ZooKeeper.
     @Test
     void aZooKeeperThatComesToADeepTreeEnds() {
         Stage stage = Stage.changingInCompany(3, 1, FOURTH);

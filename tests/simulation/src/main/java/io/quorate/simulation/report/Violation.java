@@ -1,4 +1,4 @@
-package io.quorate.simulation;
+package io.quorate.simulation.report;
 
 /// An invariant does not hold.
 public final class Violation extends RuntimeException {
@@ -6,8 +6,8 @@ public final class Violation extends RuntimeException {
 
     private final String invariant;
 
-    /// @param invariant its id, such as `I-DURABLE`
-    /// @param what what was found, with the values, in one sentence
+    /// @param invariant the name of the invariant, such as `I-DURABLE`
+    /// @param what a format string that describes the violation
     public Violation(String invariant, String what, Object... values) {
         super(invariant + ": " + what.formatted(values));
         this.invariant = invariant;

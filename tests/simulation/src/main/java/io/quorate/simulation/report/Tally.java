@@ -1,10 +1,10 @@
-package io.quorate.simulation;
+package io.quorate.simulation.report;
 
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// How often things have happened, by their names; always told in the order of the names.
+/// Event counters, sorted by name.
 public final class Tally {
     private final SortedMap<String, Long> counts = new TreeMap<>();
 
@@ -16,19 +16,19 @@ public final class Tally {
         counts.merge(what, times, Long::sum);
     }
 
-    /// 0 for what has never happened.
+    /// Returns 0 for an event that was never counted.
     public long of(String what) {
         return counts.getOrDefault(what, 0L);
     }
 
-    /// Takes over what another has counted.
+    /// Adds all counters of `other`.
     public void add(Tally other) {
         for (Map.Entry<String, Long> entry : other.counts.entrySet()) {
             count(entry.getKey(), entry.getValue());
         }
     }
 
-    /// A copy, in the order of the names.
+    /// A copy, sorted by name.
     public SortedMap<String, Long> counts() {
         return new TreeMap<>(counts);
     }

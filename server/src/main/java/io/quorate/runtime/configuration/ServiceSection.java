@@ -4,6 +4,7 @@ import io.quorate.operation.ReadSettings;
 import io.quorate.replica.Audit;
 import io.quorate.replica.NewSessions;
 import io.quorate.replica.ServiceSettings;
+import io.quorate.runtime.backpressure.UnreadAnswers;
 
 /// Reads the keys that define how clients are served. A standalone server always serves clients, and all its
 /// sessions are global.

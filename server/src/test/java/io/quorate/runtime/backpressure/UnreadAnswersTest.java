@@ -1,4 +1,4 @@
-package io.quorate.runtime.configuration;
+package io.quorate.runtime.backpressure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

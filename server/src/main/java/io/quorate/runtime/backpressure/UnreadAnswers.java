@@ -1,4 +1,4 @@
-package io.quorate.runtime.configuration;
+package io.quorate.runtime.backpressure;
 
 import io.quorate.operation.ResponseMemory;
 import java.util.concurrent.TimeUnit;

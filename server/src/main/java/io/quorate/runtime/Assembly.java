@@ -24,6 +24,8 @@ import io.quorate.runtime.disk.TreeRecovery;
 import io.quorate.runtime.http.AdminPorts;
 import io.quorate.runtime.http.SnapshotPages;
 import io.quorate.runtime.http.SnapshotRestorer;
+import io.quorate.runtime.lifecycle.ComponentStartException;
+import io.quorate.runtime.lifecycle.FailureKind;
 import io.quorate.runtime.lifecycle.FatalErrorHandler;
 import io.quorate.runtime.lifecycle.ShutdownSequence;
 import io.quorate.runtime.loop.EffectExecutor;
@@ -222,7 +224,7 @@ final class Assembly {
                     login.principal() == null ? "passwords" : "the Kerberos principal " + login.principal());
             return new SaslExchanges(login, sasl, inbox::postAtOnce);
         } catch (LoginFailure e) {
-            throw new StartFailedException(ExitCode.INVALID_INVOCATION, e);
+            throw new ComponentStartException(FailureKind.INVALID_CONFIGURATION, e);
         }
     }
 
@@ -250,7 +252,7 @@ final class Assembly {
         try {
             peers.start();
         } catch (PortUnavailableException e) {
-            throw new StartFailedException(ExitCode.QUORUM_PORT, e);
+            throw new ComponentStartException(FailureKind.QUORUM_PORT, e);
         }
         return peers;
     }
@@ -259,7 +261,7 @@ final class Assembly {
         if (config.membership().service().audit() == Audit.NOTHING) {
             return null;
         }
-        AuditLog log = new AuditLog(work -> fatalErrors.thread("audit", ExitCode.UNEXPECTED, work));
+        AuditLog log = new AuditLog(work -> fatalErrors.thread("audit", FailureKind.UNEXPECTED, work));
         shutdown.add(log::close);
         return log;
     }

@@ -2,6 +2,8 @@ package io.quorate.runtime;
 
 import io.quorate.replica.Status;
 import io.quorate.runtime.configuration.ServerConfig;
+import io.quorate.runtime.lifecycle.ComponentStartException;
+import io.quorate.runtime.lifecycle.FailureKind;
 import io.quorate.runtime.lifecycle.FatalErrorHandler;
 import io.quorate.runtime.lifecycle.ShutdownSequence;
 import io.quorate.runtime.monitoring.LiveServerStats;
@@ -32,8 +34,20 @@ public final class Server implements AutoCloseable {
             return new Server(shutdown, new Assembly(config, new FatalErrorHandler(halt), shutdown).assemble());
         } catch (RuntimeException e) {
             shutdown.stop();
+            if (e instanceof ComponentStartException failure) {
+                throw new StartFailedException(exitCodeOf(failure.kind()), failure.reason());
+            }
             throw e;
         }
+    }
+
+    private static ExitCode exitCodeOf(FailureKind kind) {
+        return switch (kind) {
+            case UNEXPECTED -> ExitCode.UNEXPECTED;
+            case INVALID_CONFIGURATION -> ExitCode.INVALID_INVOCATION;
+            case SNAPSHOT -> ExitCode.SNAPSHOT;
+            case QUORUM_PORT -> ExitCode.QUORUM_PORT;
+        };
     }
 
     /// The port clients connect to; -1 for none.

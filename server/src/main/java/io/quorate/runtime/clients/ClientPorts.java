@@ -1,11 +1,11 @@
 package io.quorate.runtime.clients;
 
 import io.quorate.admin.words.FourLetterAnswers;
-import io.quorate.runtime.ExitCode;
-import io.quorate.runtime.StartFailedException;
 import io.quorate.runtime.backpressure.UnreadAnswers;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.configuration.TlsKeys;
+import io.quorate.runtime.lifecycle.ComponentStartException;
+import io.quorate.runtime.lifecycle.FailureKind;
 import io.quorate.runtime.lifecycle.ShutdownSequence;
 import io.quorate.runtime.monitoring.ConnectionTranslation;
 import io.quorate.runtime.monitoring.LiveServerStats;
@@ -86,7 +86,7 @@ public final class ClientPorts {
     private Encryption encryption(ServerConfig.ClientTls tls) {
         try {
             return Encryption.required(TlsKeys.read(tls.settings()));
-        } catch (StartFailedException e) {
+        } catch (ComponentStartException e) {
             Member own = own();
             if (tls.unified() || (tls.port() >= 0 && (own == null || own.secureClientAddress() == null))) {
                 throw e;
@@ -145,7 +145,7 @@ public final class ClientPorts {
         try {
             return door.open(address);
         } catch (PortUnavailableException e) {
-            throw new StartFailedException(ExitCode.UNEXPECTED, e);
+            throw new ComponentStartException(FailureKind.UNEXPECTED, e);
         }
     }
 

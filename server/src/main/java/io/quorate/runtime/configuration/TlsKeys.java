@@ -1,7 +1,7 @@
 package io.quorate.runtime.configuration;
 
-import io.quorate.runtime.ExitCode;
-import io.quorate.runtime.StartFailedException;
+import io.quorate.runtime.lifecycle.ComponentStartException;
+import io.quorate.runtime.lifecycle.FailureKind;
 import io.quorate.transport.tls.Certificates;
 import io.quorate.transport.tls.TlsSettings;
 import io.quorate.transport.tls.UnusableKeysException;
@@ -14,7 +14,7 @@ public final class TlsKeys {
         try {
             return Certificates.of(settings);
         } catch (UnusableKeysException e) {
-            throw new StartFailedException(ExitCode.INVALID_INVOCATION, e);
+            throw new ComponentStartException(FailureKind.INVALID_CONFIGURATION, e);
         }
     }
 }

@@ -2,7 +2,7 @@ package io.quorate.runtime.disk;
 
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
-import io.quorate.runtime.ExitCode;
+import io.quorate.runtime.lifecycle.FailureKind;
 import io.quorate.runtime.lifecycle.FatalErrorHandler;
 import io.quorate.storage.log.TxnLog;
 import java.util.concurrent.ExecutorService;
@@ -34,7 +34,7 @@ public final class LogSurveyor {
     public void survey(Effect.SurveyLog order, BooleanSupplier isWanted) {
         Runnable work = () -> done.accept(MissedTxns.survey(log, order, isWanted));
         try {
-            executor.execute(() -> fatalErrors.guarded("log survey", ExitCode.UNEXPECTED, work));
+            executor.execute(() -> fatalErrors.guarded("log survey", FailureKind.UNEXPECTED, work));
         } catch (RejectedExecutionException e) {
             LOG.info("Not reading the log for a learner: the server is stopping");
         }

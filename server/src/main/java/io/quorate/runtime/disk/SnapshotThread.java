@@ -6,7 +6,7 @@ import io.quorate.metrics.Measurements;
 import io.quorate.metrics.Metric;
 import io.quorate.model.Invariant;
 import io.quorate.replica.Event;
-import io.quorate.runtime.ExitCode;
+import io.quorate.runtime.lifecycle.FailureKind;
 import io.quorate.runtime.lifecycle.FatalErrorHandler;
 import io.quorate.storage.DataDirectory;
 import io.quorate.storage.StorageFailure;
@@ -66,7 +66,7 @@ public final class SnapshotThread {
             return;
         }
         purging = executor.scheduleWithFixedDelay(
-                () -> fatalErrors.guarded("snapshot", ExitCode.SNAPSHOT, () -> purge(retainedSnapshots)),
+                () -> fatalErrors.guarded("snapshot", FailureKind.SNAPSHOT, () -> purge(retainedSnapshots)),
                 0,
                 interval.toMillis(),
                 TimeUnit.MILLISECONDS);
@@ -94,7 +94,7 @@ public final class SnapshotThread {
 
     void take(Tree tree) {
         try {
-            executor.execute(() -> fatalErrors.guarded("snapshot", ExitCode.SNAPSHOT, () -> write(tree)));
+            executor.execute(() -> fatalErrors.guarded("snapshot", FailureKind.SNAPSHOT, () -> write(tree)));
         } catch (RejectedExecutionException e) {
             // The server is stopping, and the log has every txn.
             LOG.info("Skipped the snapshot at {}: the server is stopping", tree.zxid());

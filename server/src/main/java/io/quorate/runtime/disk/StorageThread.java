@@ -7,7 +7,7 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
-import io.quorate.runtime.ExitCode;
+import io.quorate.runtime.lifecycle.FailureKind;
 import io.quorate.runtime.lifecycle.FatalErrorHandler;
 import io.quorate.storage.DataDirectory;
 import io.quorate.tree.TtlForms;
@@ -74,7 +74,7 @@ public final class StorageThread {
         this.directory = directory;
         this.storageWork = new StorageWork(directory, membership, forms, this::flush, snapshots::take, done);
         this.measurements = measurements;
-        this.thread = fatalErrors.thread("storage", ExitCode.UNEXPECTED, this::work);
+        this.thread = fatalErrors.thread("storage", FailureKind.UNEXPECTED, this::work);
         warnAfter(flushWarningMillis);
     }
 

@@ -1,7 +1,7 @@
 package io.quorate.runtime.http;
 
-import io.quorate.runtime.ExitCode;
-import io.quorate.runtime.StartFailedException;
+import io.quorate.runtime.lifecycle.ComponentStartException;
+import io.quorate.runtime.lifecycle.FailureKind;
 import io.quorate.transport.web.WebAnswers;
 import io.quorate.transport.web.WebRequest;
 import io.quorate.transport.web.WebResponse;
@@ -52,7 +52,7 @@ final class TokenAuthenticator implements WebAnswers {
             }
             return new TokenAuthenticator(file, secret, behind);
         } catch (IOException e) {
-            throw new StartFailedException(ExitCode.INVALID_INVOCATION, e);
+            throw new ComponentStartException(FailureKind.INVALID_CONFIGURATION, e);
         }
     }
 

@@ -1,7 +1,6 @@
 package io.quorate.runtime.lifecycle;
 
 import io.quorate.model.Invariant;
-import io.quorate.runtime.ExitCode;
 import io.quorate.storage.StorageFailure;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntConsumer;
@@ -22,15 +21,15 @@ public final class FatalErrorHandler {
     }
 
     /// Returns an unstarted thread that stops the server if `work` throws.
-    public Thread thread(String name, ExitCode otherwise, Runnable work) {
+    public Thread thread(String name, FailureKind otherwise, Runnable work) {
         return Thread.ofPlatform().name(name).unstarted(() -> guarded(name, otherwise, work));
     }
 
     /// Runs `work`, and stops the server if it throws.
     ///
-    /// @param otherwise the exit code for failures that have none of their own
+    /// @param otherwise determines the exit code, unless the failure is a `StorageFailure`
     @SuppressWarnings("CatchAndPrintStackTrace")
-    public void guarded(String where, ExitCode otherwise, Runnable work) {
+    public void guarded(String where, FailureKind otherwise, Runnable work) {
         try {
             work.run();
         } catch (Throwable e) { // top of the thread: no failure may go unnoticed, especially no Error
@@ -38,12 +37,12 @@ public final class FatalErrorHandler {
         }
     }
 
-    private void end(String where, ExitCode otherwise, Throwable cause) {
+    private void end(String where, FailureKind otherwise, Throwable cause) {
         if (!ended.compareAndSet(false, true)) {
             // Later failures are only consequences of the first.
             return;
         }
-        int code = cause instanceof StorageFailure failure ? failure.exitCode() : otherwise.number();
+        int code = cause instanceof StorageFailure failure ? failure.exitCode() : otherwise.exitCode();
         try {
             explain(where, code, cause);
         } finally {

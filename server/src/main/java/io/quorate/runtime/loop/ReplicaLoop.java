@@ -4,7 +4,7 @@ import io.quorate.replica.Effects;
 import io.quorate.replica.Event;
 import io.quorate.replica.Replica;
 import io.quorate.replica.Status;
-import io.quorate.runtime.ExitCode;
+import io.quorate.runtime.lifecycle.FailureKind;
 import io.quorate.runtime.lifecycle.FatalErrorHandler;
 import io.quorate.runtime.monitoring.LiveServerStats;
 import io.quorate.runtime.monitoring.ReplicaAccess;
@@ -112,7 +112,7 @@ public final class ReplicaLoop implements ReplicaAccess {
     private void guarded(Runnable work) {
         if (!stopped) {
             stopped = true;
-            fatalErrors.guarded("replica", ExitCode.UNEXPECTED, () -> {
+            fatalErrors.guarded("replica", FailureKind.UNEXPECTED, () -> {
                 work.run();
                 stopped = false;
             });

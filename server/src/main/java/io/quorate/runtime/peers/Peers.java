@@ -6,11 +6,11 @@ import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
-import io.quorate.runtime.ExitCode;
-import io.quorate.runtime.StartFailedException;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.disk.LogSurveyor;
 import io.quorate.runtime.disk.TreeReceiver;
+import io.quorate.runtime.lifecycle.ComponentStartException;
+import io.quorate.runtime.lifecycle.FailureKind;
 import io.quorate.sasl.LoginFailure;
 import io.quorate.sasl.LoginListener;
 import io.quorate.transport.Inbox;
@@ -118,7 +118,7 @@ public final class Peers {
         try {
             return PeerSecurityFactory.of(config.peerTls(), config.peerSasl(), host -> hosts.contains(host), logins);
         } catch (UnusableKeysException | LoginFailure e) {
-            throw new StartFailedException(ExitCode.INVALID_INVOCATION, e);
+            throw new ComponentStartException(FailureKind.INVALID_CONFIGURATION, e);
         }
     }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.model.Invariant;
-import io.quorate.runtime.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -16,14 +15,14 @@ final class FatalErrorHandlerTest {
 
     @Test
     void workThatSucceedsEndsNothing() {
-        fatalErrors.guarded("work", ExitCode.UNEXPECTED, () -> {});
+        fatalErrors.guarded("work", FailureKind.UNEXPECTED, () -> {});
 
         assertThat(codes).isEmpty();
     }
 
     @Test
     void whateverIsThrownEndsTheProcess() {
-        fatalErrors.guarded("work", ExitCode.SNAPSHOT, () -> {
+        fatalErrors.guarded("work", FailureKind.SNAPSHOT, () -> {
             throw new AssertionError("unforeseen");
         });
 
@@ -33,7 +32,7 @@ final class FatalErrorHandlerTest {
     /// Simulates running out of memory while the failure is logged.
     @Test
     void whatCannotBeLoggedEndsTheProcessToo() {
-        assertThatThrownBy(() -> fatalErrors.guarded("work", ExitCode.SNAPSHOT, () -> {
+        assertThatThrownBy(() -> fatalErrors.guarded("work", FailureKind.SNAPSHOT, () -> {
                     throw new Unspeakable();
                 }))
                 .isInstanceOf(OutOfMemoryError.class);
@@ -52,10 +51,10 @@ final class FatalErrorHandlerTest {
 
     @Test
     void onlyTheFirstFailureCounts() {
-        fatalErrors.guarded("work", ExitCode.UNEXPECTED, () -> {
+        fatalErrors.guarded("work", FailureKind.UNEXPECTED, () -> {
             throw Invariant.broken("first");
         });
-        fatalErrors.guarded("work", ExitCode.SNAPSHOT, () -> {
+        fatalErrors.guarded("work", FailureKind.SNAPSHOT, () -> {
             throw Invariant.broken("second");
         });
 

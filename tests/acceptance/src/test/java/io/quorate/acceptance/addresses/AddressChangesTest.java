@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// An ensemble goes on by itself wherever its servers are sent by `reconfig`.
+/// An ensemble keeps serving, without a restart, when `reconfig` changes the addresses of its servers.
 final class AddressChangesTest {
     @RegisterExtension
     final Stage stage = new Stage();
@@ -30,7 +30,7 @@ final class AddressChangesTest {
         play(Collections.nCopies(3, Flavor.underTest()), List.of(Change.values()));
     }
 
-    /// Apache's servers try a client port once only, so they cannot exchange theirs.
+    /// ZooKeeper does not retry binding a client port, so its servers cannot swap them.
     @Tag("long")
     @Test
     void everyChangeBesideApachesServers() throws Exception {

@@ -4,7 +4,7 @@ import io.quorate.harness.Ports;
 import java.util.List;
 import java.util.function.Function;
 
-/// What operators may make of the addresses of an ensemble with one `reconfig`.
+/// Changes of addresses and roles, each made with one `reconfig`.
 enum Change {
     QUORUM_PORTS_OF_ALL(now -> now.all(place -> place.withQuorumPort(Ports.reserve()))),
     ELECTION_PORTS_OF_ALL(now -> now.all(place -> place.withElectionPort(Ports.reserve()))),
@@ -15,7 +15,7 @@ enum Change {
 
     QUORUM_PORTS_SWAPPED(now -> now.swapped((own, others) -> own.withQuorumPort(others.quorumPort()))),
     ELECTION_PORTS_SWAPPED(now -> now.swapped((own, others) -> own.withElectionPort(others.electionPort()))),
-    /// At each server the one becomes the other.
+    /// Each server swaps its quorum port and its election port.
     QUORUM_PORTS_FOR_ELECTIONS(
             now -> now.all(place -> place.withQuorumPort(place.electionPort()).withElectionPort(place.quorumPort()))),
 
@@ -36,7 +36,7 @@ enum Change {
     EVERYTHING(
             now -> now.all(place -> place.underOtherName().withNewPorts().withClientAddress(now.vacantAddress(place))));
 
-    @SuppressWarnings("ImmutableEnumChecker") // no change keeps anything
+    @SuppressWarnings("ImmutableEnumChecker") // the functions have no state
     private final Function<Situation, List<Place>> change;
 
     Change(Function<Situation, List<Place>> change) {

@@ -29,8 +29,8 @@ import java.util.stream.Stream;
 import org.apache.zookeeper.admin.ZooKeeperAdmin;
 import org.apache.zookeeper.data.Stat;
 
-/// Three servers whose addresses change while clients write. After each change all of them serve where they are
-/// now, and nobody listens where they were; clients keep their sessions, and what was acknowledged stays.
+/// Three servers whose addresses change while clients write. After each change all serve at their new addresses,
+/// the old ports are closed, clients keep their sessions, and no acknowledged write is lost.
 final class MovingEnsemble implements AutoCloseable {
     private static final Map<String, String> SETTINGS =
             Map.of("reconfigEnabled", "true", "standaloneEnabled", "false", "skipACL", "yes");
@@ -44,7 +44,7 @@ final class MovingEnsemble implements AutoCloseable {
     private final String connectString;
     private List<Place> places;
 
-    /// Where clients may be served, and are not.
+    /// Client ports that are in the connect string but not in use.
     private final List<Integer> vacant = new ArrayList<>(
             IntStream.range(0, SERVERS).mapToObj(_ -> Ports.reserve()).toList());
 
@@ -82,7 +82,7 @@ final class MovingEnsemble implements AutoCloseable {
         places.forEach(place -> former.removeAll(place.ports()));
     }
 
-    /// The connection may end with the change; then the configuration tells whether it has come about.
+    /// The change may close the connection. Then the configuration shows whether it was committed.
     private void reconfigure(List<Place> wanted) throws Exception {
         String members = wanted.stream().map(Place::line).collect(Collectors.joining(","));
         ZooKeeperAdmin admin = new ZooKeeperAdmin(connectString, SESSION_MILLIS, _ -> {});
@@ -130,7 +130,7 @@ final class MovingEnsemble implements AutoCloseable {
                         .isEmpty());
     }
 
-    /// Empty if it does not serve there.
+    /// Empty unless the server serves at this address.
     private static String mode(Place place) {
         try {
             if (FourLetterWord.ask(place.clientPort(), "conf").lines().noneMatch(("serverId=" + place.id())::equals)) {
@@ -156,7 +156,7 @@ final class MovingEnsemble implements AutoCloseable {
         }
     }
 
-    /// All servers have what was acknowledged, and come back with it to where they were, from what they have written.
+    /// All servers have every acknowledged write, and restart with the same tree at their new addresses.
     void verify() throws Exception {
         workload.pause();
         workload.verify(held());

@@ -6,9 +6,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Where a server is to be found and what it is, as its line in the configuration says.
+/// A server's line in the configuration.
 ///
-/// @param clientAddress `host:port`; null if the line does not name one
+/// @param clientAddress `host:port`; null if the line has none
 record Place(
         int id,
         String host,
@@ -63,7 +63,7 @@ record Place(
         return new Place(id, host, quorumPort, port, role, clientAddress);
     }
 
-    /// Those of servers.
+    /// With a new quorum port and a new election port.
     Place withNewPorts() {
         return withQuorumPort(Ports.reserve()).withElectionPort(Ports.reserve());
     }

@@ -5,14 +5,14 @@ import java.util.function.UnaryOperator;
 
 /// An ensemble before a change.
 ///
-/// @param leader the id of who leads
-/// @param vacant ports at which clients would look for a server, one for each
+/// @param leader the leader's id
+/// @param vacant for each server, an unused port that is in the clients' connect string
 record Situation(List<Place> places, int leader, List<Integer> vacant) {
     List<Place> all(UnaryOperator<Place> change) {
         return places.stream().map(change).toList();
     }
 
-    /// The leader changes, and nobody else.
+    /// Changes only the leader.
     List<Place> leader(UnaryOperator<Place> change) {
         return all(place -> place.id() == leader ? change.apply(place) : place);
     }
@@ -21,7 +21,7 @@ record Situation(List<Place> places, int leader, List<Integer> vacant) {
         return all(place -> place.id() == follower().id() ? change.apply(place) : place);
     }
 
-    /// The leader and a follower take something of each other.
+    /// The leader and a follower swap a value.
     List<Place> swapped(Exchange exchange) {
         Place one = places.stream()
                 .filter(place -> place.id() == leader)
@@ -41,7 +41,7 @@ record Situation(List<Place> places, int leader, List<Integer> vacant) {
         return "127.0.0.1:" + vacant.get(places.indexOf(place));
     }
 
-    /// One that has a vote.
+    /// A voting follower.
     private Place follower() {
         return places.stream()
                 .filter(place -> place.id() != leader && place.role().equals("participant"))

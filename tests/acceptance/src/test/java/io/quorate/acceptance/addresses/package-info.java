@@ -1,8 +1,7 @@
-/// Servers that get other addresses, ports and roles while the ensemble serves.
+/// Changes the addresses, ports and roles of servers while the ensemble serves clients.
 ///
-/// Relies on {@link io.quorate.acceptance.harness}. {@link io.quorate.acceptance.addresses.Change} is the table
-/// of what is tried, {@link io.quorate.acceptance.addresses.MovingEnsemble} the judge. What a newcomer gets
-/// wrong: a member's own ports are those it was started with; where it is now, its place says.
+/// `Change` lists the changes, and `MovingEnsemble` applies and checks them. A `Member` keeps the ports it was
+/// started with; its `ServerSpec` has the current ones.
 @NullMarked
 package io.quorate.acceptance.addresses;
 

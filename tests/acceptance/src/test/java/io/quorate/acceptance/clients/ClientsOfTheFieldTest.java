@@ -28,15 +28,14 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Clients as their makers ship them, each in a process of its own, with three servers of which some are
-/// lost in the middle.
+/// Unmodified clients, each in its own process, with three servers of which some are killed.
 final class ClientsOfTheFieldTest {
     @RegisterExtension
     static final Stage STAGE = new Stage();
 
     private static Ensemble ensemble;
 
-    /// What Java clients do, by the generation that brought it.
+    /// The steps of the Java program, by the version that added their API.
     private static final Map<String, List<String>> JAVA_STEPS = new LinkedHashMap<>();
 
     static {
@@ -163,7 +162,7 @@ final class ClientsOfTheFieldTest {
                         "done: outlives a session");
     }
 
-    /// Its other recipes have tests of their own; these are about what goes on while a server is lost.
+    /// Recipes during the loss of a server. Other classes test them without faults.
     @Test
     void curatorKeepsWhatItHasWhenAServerIsLost() throws Exception {
         var patron = patron();

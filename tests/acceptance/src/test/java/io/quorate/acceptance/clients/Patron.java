@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Grants client programs what they ask for, and writes down what they say otherwise.
+/// Runs a client program, injects the faults that it asks for, and collects its other output.
 final class Patron {
     private static final String WISH = "ask: ";
     private static final String LOSE = "lose the server of ";
@@ -26,7 +26,7 @@ final class Patron {
         this.directory = directory;
     }
 
-    /// Blocks until the program has ended; returns what it said but did not ask for.
+    /// Blocks until the program exits. Returns its output without the requests for faults.
     List<String> listenTo(Command program) {
         var said = new ArrayList<String>();
         try (Conversation conversation = Conversation.with(program, directory)) {
@@ -50,7 +50,7 @@ final class Patron {
         } else if (wish.startsWith(HOLD)) {
             holdUntilThereIsNo(wish.substring(HOLD.length()), asking);
         } else {
-            throw new AssertionError("nobody knows how to '" + wish + "'");
+            throw new AssertionError("unknown request: " + wish);
         }
     }
 

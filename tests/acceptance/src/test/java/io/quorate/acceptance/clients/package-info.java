@@ -1,11 +1,8 @@
-/// Clients of the field, as their makers ship them, against an ensemble that loses servers.
+/// Unmodified clients in several languages, against an ensemble that loses servers.
 ///
-/// Relies on {@link io.quorate.acceptance.harness}. A client is a program of its own: it prints
-/// `done: STEP` for whatever has gone as expected, `ask: WISH` for what an application cannot do to
-/// servers, and ends at its first surprise. What a newcomer gets wrong: with
-/// `-Dacceptance.flavor=APACHE` the same programs run against Apache's servers; that is how to tell what
-/// they expect of a server from what we imagine. (Those take `znode.container.checkIntervalMs` as a system
-/// property only: `JDK_JAVA_OPTIONS=-Dznode.container.checkIntervalMs=500` has them pass.)
+/// Each client is a separate program. It prints `done: STEP` after each step and `ask: ACTION` to request a fault,
+/// and exits at the first failure. To confirm the programs' expectations, run them against ZooKeeper with
+/// `-Dacceptance.flavor=APACHE`.
 @NullMarked
 package io.quorate.acceptance.clients;
 

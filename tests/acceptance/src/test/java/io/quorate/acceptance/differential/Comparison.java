@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Two transcripts of one script, side by side.
+/// Compares the transcripts of one script on the two servers.
 final class Comparison {
     private static final Heard NOTHING = Heard.of("(nothing)");
 
@@ -27,14 +27,13 @@ final class Comparison {
         return comparison;
     }
 
-    /// The first difference that nobody intended, with everything that was heard around it; null if there is
-    /// none.
+    /// The first unintended difference, with both transcripts of its step; null if there is none.
     @Nullable
     String difference() {
         return difference;
     }
 
-    /// What kind of difference it is, roughly: which operation, which errors.
+    /// A summary of the difference: the operation and the errors.
     String signature() {
         return signature;
     }
@@ -81,8 +80,7 @@ final class Comparison {
         return true;
     }
 
-    /// Znodes that go with a session go in any order: Apache's server takes it from a hash table. So events of one such
-    /// txn are compared as if they came in alphabetic order.
+    /// ZooKeeper deletes a session's ephemeral znodes in hash order. So the events of such a txn are sorted.
     private List<Heard> inOrder(List<Heard> heard) {
         heard.stream()
                 .filter(Comparison::isEndOfSession)

@@ -64,7 +64,7 @@ final class Composer {
         return new Script(seed, List.copyOf(steps));
     }
 
-    /// Somebody keeps a znode to himself, and somebody else takes up watches on it: chance alone has that too rarely.
+    /// One session creates a private znode, and another restores watches on it. Random steps rarely do that.
     private List<Step> secret() {
         String path = "/d/b";
         List<Acl> own = List.of(new Acl(Acl.ALL, new Identity("auth", "")));
@@ -98,7 +98,7 @@ final class Composer {
         return new Step.Ask(session, List.of(Frame.of(requests.setWatches())));
     }
 
-    /// Such a request may not be distorted, lest a bad TTL with another mode come out, or a quota that is none.
+    /// These are not corrupted, as that could give an invalid TTL with another mode, or a malformed quota.
     private static boolean isDelicate(Request request) {
         return switch (request) {
             case Request.Create create -> create.op() == OpCode.CREATE_TTL || Words.isAboutQuota(create.path());
@@ -122,13 +122,13 @@ final class Composer {
             Frame frame = Frame.of(requests.any());
             frame = words.oneIn(40) && !isDelicate(frame.request()) ? distortion.of(frame) : frame;
             frames.add(frame);
-            // Apache's server checks permissions against an ACL that is on its way only once it has arrived, which is
-            // a matter of luck for what follows at once.
+            // ZooKeeper checks permissions against a new ACL only after its commit, so the next request would race
+            // with it.
             if (frame.mayClose() || frame.op() == OpCode.SET_ACL) {
                 break;
             }
         }
-        // Apache's server answers these before what was asked earlier, which a burst would turn into a race.
+        // ZooKeeper answers these ahead of earlier requests, so they would race in a batch.
         if (overtakes(frames.getLast())) {
             return new Step.Ask(session, List.of(frames.getLast()));
         }

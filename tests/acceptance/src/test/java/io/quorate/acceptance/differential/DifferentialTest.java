@@ -15,8 +15,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Whatever a client asks, Quorate answers as Apache ZooKeeper does, in every field, except where it differs on
-/// purpose.
+/// Quorate replies as ZooKeeper does, in every field, except for the intended differences.
 ///
 /// `-Ddifferential.first=SEED -Ddifferential.count=1` tries other seeds.
 class DifferentialTest {
@@ -51,7 +50,7 @@ class DifferentialTest {
                 .containsExactly(IntendedDifference.values());
     }
 
-    /// @param usual how many scripts it would be under the usual rules
+    /// @param usual the number of scripts with the default settings
     private void compare(Rules rules, long first, int usual) throws Exception {
         long begin = System.nanoTime();
         int count = rules.scripts(usual);

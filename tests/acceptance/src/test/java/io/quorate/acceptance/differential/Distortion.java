@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// Frames as no client sends them on purpose.
+/// Corrupts the bytes of requests.
 final class Distortion {
     private static final List<Integer> NUMBERS =
             List.of(-1, -2, 0, 1, 1000, 0x00FF_FFFF, Integer.MAX_VALUE, Integer.MIN_VALUE);
@@ -31,7 +31,7 @@ final class Distortion {
         };
     }
 
-    /// A relative zxid stays as it is: the servers' zxids differ, so another one means different things to them.
+    /// Skips the relative zxid: a corrupted value would mean different things, as the servers' zxids differ.
     private static int begin(Frame frame) {
         return frame.request() instanceof Request.SetWatches ? Long.BYTES : 0;
     }

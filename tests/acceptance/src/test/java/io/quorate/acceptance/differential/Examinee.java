@@ -20,9 +20,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/// One of the two servers, with a session of a superuser that looks at the whole tree and tidies it.
+/// One of the two servers, with a super user's session that reads the whole tree and resets it.
 final class Examinee implements AutoCloseable {
-    /// `super:secret`, for the configuration; and what the superuser sends.
+    /// The digest of `super:secret`.
     static final String SUPER_DIGEST = "super:lK75jTNcA+U9vtVEw5vB51mj/w4=";
     static final byte[] SUPER_CREDENTIALS = "super:secret".getBytes(UTF_8);
 
@@ -58,7 +58,7 @@ final class Examinee implements AutoCloseable {
         return member.clientPort();
     }
 
-    /// As of the last answer; nobody else writes between scripts.
+    /// From the last reply. No other client writes between scripts.
     long lastZxid() {
         return lastZxid;
     }
@@ -111,8 +111,7 @@ final class Examinee implements AutoCloseable {
         return all;
     }
 
-    /// Removes what a script has left, so that the next one finds what every tree begins with. A session that is left
-    /// would expire in the midst of some later script.
+    /// Restores the initial tree. Fails if a session is left, as it would expire during a later script.
     void tidy() throws IOException {
         if (!member.ask("mntr").contains(ONLY_THIS_SESSION)) {
             throw new AssertionError("a script has left sessions at " + member + "\n" + member.ask("dump"));
@@ -140,7 +139,7 @@ final class Examinee implements AutoCloseable {
         }
     }
 
-    /// What the reserved znodes have kept of all scripts before: how often they were changed.
+    /// The versions of the reserved znodes, which a reset cannot restore.
     String past() throws IOException {
         StringBuilder past = new StringBuilder();
         for (String path : RESERVED) {

@@ -13,9 +13,9 @@ import java.util.HexFormat;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// One request as it is sent: usually what a request says, sometimes that with its bytes distorted.
+/// The bytes of one request, valid or corrupted.
 final class Frame {
-    /// In the place of the relative zxid of setWatches: the highest zxid that the session has seen.
+    /// Placeholder for the relative zxid of setWatches: the highest zxid that the session has seen.
     static final long SEEN = Long.MIN_VALUE + 4711;
 
     private static final int HEADER_BYTES = 8;
@@ -59,7 +59,7 @@ final class Frame {
         return request.op();
     }
 
-    /// What a server that reads leniently finds in the bytes.
+    /// The request that a lenient decoder reads from the bytes.
     Request understood() {
         if (!isDistorted() || request instanceof Request.Unknown) {
             return request;
@@ -79,7 +79,7 @@ final class Frame {
         return body.clone();
     }
 
-    /// Whether the connection may be closed after the answer; then nothing can follow it in one go.
+    /// Whether the server may close the connection after the reply. Such a request ends its batch.
     boolean mayClose() {
         return isDistorted()
                 || request instanceof Request.Unknown

@@ -4,7 +4,7 @@ import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.client.ConnectRequest;
 
-/// How a client that has a session introduces itself.
+/// Variants of the handshake with which a client resumes its session.
 enum Greeting {
     PLAIN,
     WITHOUT_READ_ONLY_FLAG,

@@ -2,9 +2,9 @@ package io.quorate.acceptance.differential;
 
 import org.jspecify.annotations.Nullable;
 
-/// Something that a session hears from a server, or notices about it, in words that can be compared.
+/// One normalized line of a transcript.
 ///
-/// @param asked what it answers; null for events, handshakes and ends of connections
+/// @param request of a reply; null for events, handshakes and closed connections
 /// @param error of a reply, else 0
 record Heard(@Nullable Frame asked, int error, String text) {
     static Heard of(String text) {

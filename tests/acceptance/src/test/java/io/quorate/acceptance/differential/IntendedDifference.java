@@ -5,7 +5,7 @@ import io.quorate.protocol.client.Request;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Where Quorate answers otherwise on purpose, and why no application that works with ZooKeeper can notice.
+/// Intended differences, each with the reason why no application that works with ZooKeeper is affected.
 enum IntendedDifference {
     NO_LIST_OF_WATCHES(
             "A list of watches that is null holds none; ZooKeeper fails, with some of the watches set already.",
@@ -44,11 +44,11 @@ enum IntendedDifference {
                     + " an empty list, which clients that trust the header would not look for.",
             Consequence.NONE);
 
-    /// What becomes of the rest of a script.
+    /// The effect on the rest of the script.
     enum Consequence {
         /// Both servers go on from the same state.
         NONE,
-        /// One server has done what the other has not; what follows cannot be compared.
+        /// Only one server has executed the request, so the rest cannot be compared.
         STATES_DIFFER
     }
 
@@ -70,7 +70,7 @@ enum IntendedDifference {
         return consequence;
     }
 
-    /// The one that two answers in the same place are an example of.
+    /// The intended difference that explains these two lines; null if none does.
     static @Nullable IntendedDifference between(Heard apache, Heard quorate) {
         if (apache.text().equals(quorate.text().replaceAll("\\\\ud[89a-f]\\p{XDigit}{2}", "\\\\ufffd"))) {
             return CHARACTERS_BEYOND_16_BITS;
@@ -112,7 +112,7 @@ enum IntendedDifference {
                         && where.request() instanceof Request.Unknown(int code)
                         && (code == OpCode.DELETE_CONTAINER.code() || code == OpCode.CREATE_SESSION.code());
             case SASL_WITHOUT_LOGIN -> where.op() == OpCode.SASL && where.quorate(-115);
-            // Not about answers to something in particular.
+            // `between` detects these.
             case CHARACTERS_BEYOND_16_BITS, NO_LIST_OF_WATCHES, QUOTA_WITHIN_A_MULTI -> false;
             case ERROR_WITH_A_BODY -> where.op() == OpCode.MULTI_READ && where.apache(-5) && where.quorate(-5);
         };

@@ -15,9 +15,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A connection to a server: frames in, frames out.
+/// A connection that sends and receives frames.
 final class Line implements AutoCloseable {
-    /// Nothing that a script asks takes a server this long.
     private static final int PATIENCE_MILLIS = 5_000;
 
     private static final int LARGEST_FRAME = 1 << 22;
@@ -34,7 +33,7 @@ final class Line implements AutoCloseable {
         out = socket.getOutputStream();
     }
 
-    /// All of them in one go. That the other end is gone is noticed when an answer is read.
+    /// Sends them in one write. A closed connection shows at the next `receive`.
     void send(List<byte[]> frames) throws IOException {
         var all = new ByteArrayOutputStream();
         for (byte[] frame : frames) {
@@ -53,13 +52,13 @@ final class Line implements AutoCloseable {
         try {
             out.write(bytes);
         } catch (SocketException e) {
-            // Reading tells.
+            // The next read reports the closed connection.
         }
     }
 
     /// The next frame; null if the server has closed the connection.
     ///
-    /// @throws SocketTimeoutException if the server says nothing for very long
+    /// @throws SocketTimeoutException if the server sends nothing
     byte @Nullable [] receive() throws IOException {
         try {
             int length = in.readInt();
@@ -74,7 +73,7 @@ final class Line implements AutoCloseable {
         }
     }
 
-    /// Whether the server ends the connection soon and says nothing more.
+    /// Whether the server closes the connection within the timeout, without sending more.
     boolean isEndedWithin(int millis) throws IOException {
         socket.setSoTimeout(millis);
         in.mark(1);

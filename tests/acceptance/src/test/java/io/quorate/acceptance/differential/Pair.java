@@ -14,8 +14,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
-/// An Apache ZooKeeper and a Quorate, each alone, which are asked the same at the same time. They go on from
-/// script to script as long as they agree, and are replaced when they no longer have the same past.
+/// A standalone ZooKeeper and a standalone Quorate that run the same script in parallel. Both are reused for the
+/// next script, unless the versions of their reserved znodes differ.
 final class Pair implements AutoCloseable {
     private final Stage stage;
     private final Rules rules;
@@ -29,7 +29,7 @@ final class Pair implements AutoCloseable {
         this.rules = rules;
     }
 
-    /// What both have said to the same script.
+    /// Both transcripts of one script.
     record Answers(List<Scene> apache, List<Scene> quorate) {}
 
     Answers ask(Script script) throws Exception {
@@ -54,7 +54,7 @@ final class Pair implements AutoCloseable {
         replace();
     }
 
-    /// Has the next script begin on servers that nobody has asked anything.
+    /// Starts fresh servers.
     void replace() throws Exception {
         dismiss();
         starts++;
@@ -62,7 +62,7 @@ final class Pair implements AutoCloseable {
                 both(() -> apache = started(Flavor.APACHE), () -> quorate = started(Flavor.QUORATE), (_, _) -> true);
     }
 
-    /// How many pairs of servers it has taken so far.
+    /// The number of pairs started so far.
     int starts() {
         return starts;
     }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// A script as it goes at one server.
+/// One run of a script on one server.
 final class Performance {
     private static final int SHORTEST_TIMEOUT_MILLIS = 200;
     private static final Frame PROOF = Frame.of(new Request.Auth(0, "digest", Examinee.SUPER_CREDENTIALS));
@@ -24,11 +24,11 @@ final class Performance {
         this.wording = new Wording(server.lastZxid());
     }
 
-    /// What was heard at one step of the script.
+    /// The transcript of one step.
     record Scene(String step, List<Heard> heard) {}
 
-    /// Every step with what was heard, then what each session still hears, then the tree. Leaves the server as it
-    /// found it.
+    /// The transcripts of all steps, then the pending events of each session, then the tree. Resets the server
+    /// afterwards.
     static List<Scene> of(Script script, Examinee server) throws IOException {
         var performance = new Performance(server);
         List<Scene> scenes = new ArrayList<>();
@@ -67,8 +67,8 @@ final class Performance {
         return new Scene("what #" + number + " hears at last", heard);
     }
 
-    /// Over a new connection, as a server may be about to close the old one. Servers that enforce authentication want
-    /// it before they close a session.
+    /// Uses a new connection, as the server may be closing the old one. Authenticates first, as `enforce.auth`
+    /// also applies to closeSession.
     private static void end(Voice voice) throws IOException {
         List<Heard> unheard = new ArrayList<>();
         if (voice.hasSession()) {

@@ -7,7 +7,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What was asked and how it was answered.
+/// A request with the differing replies of the two servers.
 record Place(Request request, Heard apache, Heard quorate) {
     OpCode op() {
         return request.op();
@@ -25,7 +25,7 @@ record Place(Request request, Heard apache, Heard quorate) {
         return all(request);
     }
 
-    /// A request and, if it is a multi, what it consists of.
+    /// The request and, for a multi, its operations.
     static Stream<Request> all(Request request) {
         return request instanceof Request.Multi multi
                 ? Stream.concat(Stream.of(request), multi.operations().stream())

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// Requests of every kind, by chance.
+/// Generates random requests of every kind.
 final class Requests {
     private static final List<OpCode> CREATES =
             List.of(OpCode.CREATE, OpCode.CREATE, OpCode.CREATE2, OpCode.CREATE_CONTAINER, OpCode.CREATE_TTL);
@@ -65,7 +65,7 @@ final class Requests {
         }
         boolean sequential = flags == 2 || flags == 3 || flags == 6;
         if (sequential && path != null) {
-            // At the top, numbers go on from script to script.
+            // Avoid the root: its sequence numbers continue from script to script.
             path = path.lastIndexOf('/') <= 0 ? "/d/s-" : path.startsWith("/d/s-") ? "/d/s-" : path;
             path = words.oneIn(6) ? words.oneOf(List.of("/d/", "/d/a/", "/d/a/s-")) : path;
         }
@@ -73,8 +73,8 @@ final class Requests {
                 op, path, words.data(path), words.acl(), flags, op == OpCode.CREATE_TTL ? ttl(flags) : 0);
     }
 
-    /// A bad one only with a mode of TTLs: a negative one with another mode stops ZooKeeper for good, which logs it and
-    /// cannot apply it. Here it is a bad argument.
+    /// Invalid only with a TTL mode. With another mode, ZooKeeper logs a negative TTL, cannot apply it, and stops
+    /// for good. Quorate rejects it as a bad argument.
     private long ttl(int flags) {
         return flags == 5 || flags == 6 ? words.oneOf(List.of(1_000_000L, 1L, 0L, -1L, Long.MAX_VALUE)) : 1_000_000;
     }
@@ -100,7 +100,7 @@ final class Requests {
     }
 
     private Request watch() {
-        // One bad path more often than others, so that it is looked for where it has been left.
+        // One invalid path is more frequent, so that later requests find watches on it.
         String path = words.oneIn(15) ? "/d/" : words.anyPath();
         return switch (random.nextInt(10)) {
             case 0, 1, 2 -> new Request.WatchSelection(OpCode.ADD_WATCH, path, 0);
@@ -193,7 +193,7 @@ final class Requests {
         };
     }
 
-    /// What sets a quota on `path`, in the order in which tools do it.
+    /// The requests that set a quota on `path`, in the order that tools use.
     List<Request> quota(String path) {
         List<Request> all = new ArrayList<>();
         for (int end = path.indexOf('/', 1); end > 0; end = path.indexOf('/', end + 1)) {

@@ -3,14 +3,13 @@ package io.quorate.acceptance.differential;
 import java.util.HashMap;
 import java.util.Map;
 
-/// What both servers are set up to allow and to ask for.
+/// The configuration of both servers.
 enum Rules {
-    /// As they come.
     USUAL(100),
-    /// Znodes with a time to live, and quotas that refuse. Scripts set quotas; they ask one thing at a
-    /// time, as Apache's server holds a request against quotas without those on their way before it.
+    /// TTL znodes and hard quotas. Scripts send one request at a time, as ZooKeeper's quota check ignores requests
+    /// in flight.
     EXTENDED(40),
-    /// A client has to say `digest` first, and the right name if it names an ensemble.
+    /// Clients must authenticate with `digest` first, and with the right name if they use `ensemble`.
     PROOF(16);
 
     private final int percent;
@@ -19,8 +18,7 @@ enum Rules {
         this.percent = percent;
     }
 
-    /// How many scripts it takes under these rules where it takes so many under the usual ones; at
-    /// least one.
+    /// Scales the number of scripts for the default settings; at least one.
     int scripts(int usual) {
         return Math.max(1, usual * percent / 100);
     }
@@ -35,8 +33,7 @@ enum Rules {
                 "no",
                 "DigestAuthenticationProvider.superDigest",
                 Examinee.SUPER_DIGEST));
-        // Ours makes up for what persistent watches have missed, unless it is told not to; the other does not know the
-        // key.
+        // Otherwise Quorate replays the events that persistent watches have missed. ZooKeeper ignores the key.
         all.put("watchHistoryBytes", "0");
         // Containers and znodes with a TTL would be deleted by one server earlier than by the other.
         all.put("znode.container.checkIntervalMs", "86400000");

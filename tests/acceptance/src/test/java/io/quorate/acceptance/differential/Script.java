@@ -3,7 +3,7 @@ package io.quorate.acceptance.differential;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// What several sessions do, one step after the other.
+/// A sequence of steps of several sessions.
 record Script(long seed, List<Step> steps) {
     Script with(List<Step> fewer) {
         return new Script(seed, List.copyOf(fewer));

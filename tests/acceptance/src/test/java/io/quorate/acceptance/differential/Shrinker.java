@@ -3,8 +3,8 @@ package io.quorate.acceptance.differential;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Leaves out of a script whatever the difference does not need: steps first, in halves and then one by one, then
-/// requests of one step.
+/// Shortens a script while it still shows a difference: removes steps, in halves down to single ones, then single
+/// requests.
 final class Shrinker {
     private static final int MOST_ATTEMPTS = 150;
 

@@ -3,12 +3,11 @@ package io.quorate.acceptance.differential;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Something that one session does. Sessions are numbered; one that is not connected connects first, and one
-/// that is over begins anew.
+/// An action of one numbered session. A disconnected session reconnects first; an ended one is replaced.
 sealed interface Step {
     int session();
 
-    /// Sends requests in one go and waits for the answers to all of them.
+    /// Sends a batch of requests and waits for all replies.
     record Ask(int session, List<Frame> frames) implements Step {
         @Override
         public String toString() {
@@ -25,7 +24,7 @@ sealed interface Step {
         }
     }
 
-    /// Connects again, in one of many ways; a connection that there is breaks first.
+    /// Closes the current connection, if any, and reconnects with the given handshake.
     record Return(int session, Greeting greeting) implements Step {
         @Override
         public String toString() {
@@ -33,7 +32,7 @@ sealed interface Step {
         }
     }
 
-    /// Falls silent until the session has expired.
+    /// Sends nothing until the session has expired.
     record Expire(int session) implements Step {
         @Override
         public String toString() {
@@ -41,7 +40,7 @@ sealed interface Step {
         }
     }
 
-    /// Sends bytes that are no frame, on a session's connection.
+    /// Sends bytes that are not a valid frame.
     record Babble(int session, List<Byte> bytes) implements Step {
         @Override
         public String toString() {

@@ -15,7 +15,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// One session of a script at one server, over all its connections; when it is over, the next one with its number.
+/// The client for one session number of a script. It reconnects, and opens a new session when the old one has
+/// ended.
 final class Voice implements AutoCloseable {
     private static final int ENDS_WITHIN_MILLIS = 500;
     private static final byte[] NO_PASSWORD = new byte[16];
@@ -45,7 +46,7 @@ final class Voice implements AutoCloseable {
         return !session.equals(SessionId.NONE);
     }
 
-    /// Connects if it is not connected; a session that turns out to be over is followed by another.
+    /// Connects if necessary. Opens a new session if the old one has ended.
     void connect(List<Heard> heard) throws IOException {
         if (line == null) {
             greet(Greeting.PLAIN, heard);
@@ -100,7 +101,7 @@ final class Voice implements AutoCloseable {
         }
     }
 
-    /// Sends requests in one go and listens until all of them are answered or the connection is closed.
+    /// Sends a batch, and reads until all replies have arrived or the connection is closed.
     void ask(List<Frame> frames, List<Heard> heard) throws IOException {
         Line current = line;
         if (current == null) {
@@ -146,8 +147,8 @@ final class Voice implements AutoCloseable {
         return true;
     }
 
-    /// Whether the connection has ended after an answer that is followed by that. A server may
-    /// still answer a ping while it is about to close, so it is given a moment.
+    /// Waits briefly for the server to close the connection. A ping cannot show that, as a closing server may
+    /// still answer it.
     void expectEnd(List<Heard> heard) throws IOException {
         if (line != null && line.isEndedWithin(ENDS_WITHIN_MILLIS)) {
             heard.add(Heard.of("closed"));
@@ -155,7 +156,7 @@ final class Voice implements AutoCloseable {
         }
     }
 
-    /// Hears whatever is still under way to it.
+    /// Reads all pending events.
     void listen(List<Heard> heard) throws IOException {
         if (line != null) {
             ask(List.of(PING), heard);
@@ -177,7 +178,7 @@ final class Voice implements AutoCloseable {
         hangUp();
     }
 
-    /// So that it expires soon; there is no connection then.
+    /// Reconnects with a short session timeout and disconnects, so that the session expires soon.
     void greetInPassing(int timeoutMillis, List<Heard> heard) throws IOException {
         greet(
                 new ConnectRequest(0, new io.quorate.model.Zxid(seen), timeoutMillis, session, password, true, false),

@@ -14,9 +14,8 @@ import java.util.Map;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Puts what one server sends into words that the other must use, too: field by field, as the wire has it (null
-/// and empty are not the same), but with zxids relative to a beginning, sessions by number, names sorted
-/// where the order means nothing, and no times.
+/// Turns a server's messages into comparable text, field by field (null and empty differ). Zxids are relative to
+/// the start of the script, sessions are numbered, unordered lists are sorted, and times are omitted.
 final class Wording {
     private static final int NO_ERROR = 0;
 
@@ -108,8 +107,7 @@ final class Wording {
                 + ")";
     }
 
-    /// Identities that stand for `auth` come from a hash table in Apache's server, so digests with the same permissions
-    /// that follow one another are sorted.
+    /// ZooKeeper expands `auth` in hash order. So consecutive digest entries with the same permissions are sorted.
     private static String acls(JuteReader in) {
         int count = in.readInt();
         if (count < 0) {

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// Arguments, good and bad.
+/// Generates random arguments, valid and invalid.
 final class Words {
     private static final List<String> PATHS = List.of(
             "/d", "/d/a", "/d/a", "/d/b", "/d/a/x", "/d/a/x", "/d/a/y", "/d/a/x/deep", "/d/b/x", "/d/ab", "/top");
@@ -72,7 +72,7 @@ final class Words {
             "/zookeeper/quota/d/a/zookeeper_limits",
             "/zookeeper/quota/d/a/zookeeper_stats");
 
-    /// Well-formed all of them: what to make of others is not written anywhere.
+    /// All are well-formed, as the handling of malformed limits is not specified.
     private static final List<String> LIMITS = List.of(
             "count=3,bytes=10",
             "count=-1,bytes=-1",
@@ -101,7 +101,7 @@ final class Words {
         return random.nextInt(n) == 0;
     }
 
-    /// Of a znode that there may be.
+    /// A valid path.
     String path() {
         int what = random.nextInt(20);
         if (what < 16) {
@@ -113,7 +113,7 @@ final class Words {
         return what < 18 ? oneOf(NUMBERED) : oneOf(RARE);
     }
 
-    /// Mostly such a path, but anything that can be sent.
+    /// Usually a valid path, sometimes an invalid one or null.
     @Nullable
     String anyPath() {
         if (oneIn(80)) {
@@ -130,8 +130,8 @@ final class Words {
         return some;
     }
 
-    /// For znodes that no script leaves as it found them: their versions count on, so only conditions that
-    /// are always or never met are the same each time.
+    /// The versions of reserved znodes grow from script to script, so these get a version that always or never
+    /// matches.
     int version(@Nullable String path) {
         if (path == null || path.equals("/") || path.startsWith("/zookeeper")) {
             return oneIn(4) ? 1_000_000 : -1;
@@ -159,7 +159,7 @@ final class Words {
         };
     }
 
-    /// Everybody's, most of the time: what nobody may touch makes dull scripts.
+    /// Usually the open ACL, so that most requests get past the permission check.
     @Nullable
     List<@Nullable Acl> acl() {
         if (!oneIn(5)) {
@@ -225,7 +225,6 @@ final class Words {
                 new Identity("", "")));
     }
 
-    /// A scheme and what is said to prove something.
     Credentials credentials() {
         return switch (random.nextInt(14)) {
             case 0 -> new Credentials("digest", Examinee.SUPER_CREDENTIALS);

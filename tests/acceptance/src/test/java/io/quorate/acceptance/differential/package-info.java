@@ -1,19 +1,13 @@
-/// The same questions to an Apache ZooKeeper and to Quorate, and their answers compared in every field.
+/// Sends the same requests to ZooKeeper and to Quorate, and compares the replies in every field.
 ///
-/// A {@link io.quorate.acceptance.differential.Script} is what several sessions do, step by step; the {@link
-/// io.quorate.acceptance.differential.Composer} makes one from a seed, with good and with bad arguments. {@link
-/// io.quorate.acceptance.differential.Pair} has both servers perform it, and {@link
-/// io.quorate.acceptance.differential.Comparison} reads their answers side by side: replies, events, their order,
-/// and at the end the whole tree. What differs must be in {@link
-/// io.quorate.acceptance.differential.IntendedDifference}, with the reason; anything else fails the test, which prints
-/// the script shortened as far as the difference stays.
+/// `ScriptGenerator` makes a `Script` from a seed: steps of several sessions, with valid and invalid arguments.
+/// `ServerPair` runs it on both servers. `Comparison` compares replies, events, their order, and the final tree. A
+/// difference that is not an `IntendedDifference` fails the test, which prints the shortest script that still
+/// shows it.
 ///
-/// Relies on standalone servers, on nothing else talking to them, and on every step being answered before the next
-/// begins. So two runs of one script on one server hear the same.
-///
-/// What a newcomer gets wrong: zxids, session ids and times differ from run to run and are never compared as they
-/// are. {@link io.quorate.acceptance.differential.Wording} says zxids relative to the script's beginning and sessions
-/// by their number, and leaves out times.
+/// The servers are standalone and have no other clients, and each step is answered before the next begins. So a
+/// script always gives the same transcript. Zxids, session ids and times differ between runs: `Normalizer` makes
+/// zxids relative to the start of the script, numbers the sessions, and omits times.
 @NullMarked
 package io.quorate.acceptance.differential;
 

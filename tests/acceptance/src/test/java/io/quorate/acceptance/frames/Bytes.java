@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
-/// Puts frames together by hand, right or wrong.
+/// Builds frames, valid or not.
 final class Bytes {
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     private final DataOutputStream out = new DataOutputStream(bytes);
@@ -59,7 +59,7 @@ final class Bytes {
         return number(utf8.length).raw(utf8);
     }
 
-    /// The list that lets everybody do everything.
+    /// `world:anyone` with all permissions.
     Bytes openAcl() {
         return number(1).number(31).text("world").text("anyone");
     }

@@ -1,9 +1,9 @@
 package io.quorate.acceptance.frames;
 
-/// Some bytes for a server.
+/// Bytes to send on a new connection.
 ///
-/// @param inSession whether a handshake goes before them
-/// @param awaitsMore whether they are the beginning of something, so that a server waits for the rest
+/// @param inSession whether a valid handshake is sent first
+/// @param awaitsMore whether the frame is incomplete, so that the server waits for the rest
 record FrameCase(String name, boolean inSession, byte[] bytes, boolean awaitsMore) {
     static FrameCase first(String name, byte[] bytes) {
         return new FrameCase("first: " + name, false, bytes, false);

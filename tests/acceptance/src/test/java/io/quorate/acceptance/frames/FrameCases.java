@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Every kind of frame that is not what a client should send.
+/// Frames that a client should not send.
 final class FrameCases {
     private static final int MAX_FRAME = 0xfffff;
     private static final int XID = 7;
@@ -29,7 +29,7 @@ final class FrameCases {
     private static final int ADD_WATCH = 106;
     private static final int CLOSE_SESSION = -11;
 
-    /// All that ZooKeeper 3.9 knows, and some that nobody does.
+    /// All opcodes of ZooKeeper 3.9, and some undefined ones.
     private static final int[] OPERATIONS = {
         Integer.MIN_VALUE,
         -12,

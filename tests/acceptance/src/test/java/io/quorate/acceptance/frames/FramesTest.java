@@ -13,8 +13,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// Two servers, each alone, one of Apache's and one of ours. Both hear the same bytes, on a connection of its own for
-/// each case, and whoever was there before is served all the time.
+/// A standalone ZooKeeper and a standalone Quorate get the same bytes, on a new connection for each case. An
+/// existing session must be served throughout.
 final class FramesTest {
     private static final int SESSION_MILLIS = 60_000;
 

@@ -26,8 +26,8 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// A thousand connections send what nobody should, to one server with a heap of 192 MB: it ends if it needs
-/// more. They stay, all of them at once, while a bystander is served.
+/// A thousand open connections send garbage to a server with a heap of 192 MB, which exits if it needs more.
+/// Another session must be served meanwhile.
 final class GarbageTest {
     private static final int CONNECTIONS = 1_000;
     private static final int SESSION_MILLIS = 60_000;
@@ -39,9 +39,8 @@ final class GarbageTest {
 
     private final CountDownLatch said = new CountDownLatch(CONNECTIONS);
 
-    /// What a connection does to the server.
     private enum Nuisance {
-        /// Bytes by chance, before any handshake.
+        /// Random bytes instead of a handshake.
         NOISE {
             @Override
             void say(Socket socket, Random random) throws IOException {
@@ -50,7 +49,7 @@ final class GarbageTest {
                 socket.getOutputStream().write(noise);
             }
         },
-        /// A session and then a large request that never ends.
+        /// A large request without its last byte.
         HALF_A_REQUEST {
             @Override
             void say(Socket socket, Random random) throws IOException {
@@ -59,7 +58,7 @@ final class GarbageTest {
                 socket.getOutputStream().write(new byte[MAX_FRAME - 1]);
             }
         },
-        /// Asks for much more than it reads.
+        /// Requests large replies and does not read them.
         DEAF {
             @Override
             void say(Socket socket, Random random) throws IOException {
@@ -85,7 +84,7 @@ final class GarbageTest {
                 }
             }
         },
-        /// Large requests, one behind the other.
+        /// Several large requests in a row.
         LARGE {
             @Override
             void say(Socket socket, Random random) throws IOException {
@@ -143,7 +142,7 @@ final class GarbageTest {
                     bystander.createEphemeral("/" + i);
                     bystander.ping();
                 }
-                // Some are never done: nobody reads what they say, which is the point.
+                // Some writers never finish, as the server applies back-pressure.
                 boolean _ = said.await(5, TimeUnit.SECONDS);
                 bystander.ping();
                 assertThat(server.alive()).isTrue();
@@ -160,12 +159,11 @@ final class GarbageTest {
         assertThat(server.said()).noneMatch(line -> line.contains("OutOf") || line.contains("ERROR"));
     }
 
-    /// Whether the server ends the connection or not is its own affair.
     private void bother(Nuisance nuisance, Socket socket, Random random) {
         try {
             nuisance.say(socket, random);
         } catch (IOException _) {
-            // The server does not listen any longer.
+            // The server may close the connection.
         } finally {
             said.countDown();
         }

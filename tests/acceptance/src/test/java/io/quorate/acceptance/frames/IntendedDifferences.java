@@ -4,8 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// Where our server is meant to answer otherwise than Apache's, and why no application that works with Apache's can
-/// notice.
+/// Intended differences, each with the reason why no application that works with ZooKeeper is affected.
 final class IntendedDifferences {
     private static final String CLOSED = "closed";
     private static final String MARSHALLING = ".* error -5 body of 0, open";
@@ -17,12 +16,12 @@ final class IntendedDifferences {
                     "first: the largest length",
                     "waiting",
                     CLOSED,
-                    "handshakes of clients have 45 bytes; before it nobody can be held to account for memory"),
+                    "handshakes of clients have 45 bytes; a connection without a session must use little memory"),
             new Difference(
                     "first: handshake of 100000 bytes",
                     "accepted .*",
                     CLOSED,
-                    "handshakes of clients have 45 bytes; before it nobody can be held to account for memory"),
+                    "handshakes of clients have 45 bytes; a connection without a session must use little memory"),
             new Difference(
                     "later: operation -10 .*",
                     "xid (7 some zxid error -5 body of 0|0 some zxid error .* body of 21), open",
@@ -33,7 +32,7 @@ final class IntendedDifferences {
                     "later: operation 20 .*",
                     CLOSED,
                     UNKNOWN_OPERATION,
-                    "no client has it: containers are deleted by servers. Whoever asks hears why he is cut off"),
+                    "no client has it: containers are deleted by servers. The client gets an error before the connection is closed"),
             new Difference(
                     "later: (operation (101|105) of ones|setWatches with null lists)",
                     MARSHALLING,
@@ -66,7 +65,7 @@ final class IntendedDifferences {
         }
     }
 
-    /// Why the two may differ so in this case; empty if they may not.
+    /// The reason for this difference; empty if it is not intended.
     static Optional<String> reason(FrameCase frames, String apache, String ours) {
         return ALL.stream()
                 .filter(difference -> difference.concerns(frames) && difference.covers(apache, ours))

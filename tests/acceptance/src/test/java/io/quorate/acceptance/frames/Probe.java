@@ -10,11 +10,11 @@ import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 
-/// Sends the bytes of a case to a server and tells in one line what came of it.
+/// Sends the bytes of a case to a server and describes the outcome in one line.
 ///
-/// Each of them is answered or ends the connection, unless it is the beginning of something: then the probe waits for a
-/// while, to see that nothing happens. After an answer a ping shows whether the connection goes on. It is not sent
-/// before: a server that closes with something unread resets the connection, and the answer may be lost.
+/// The server replies or closes the connection. For an incomplete frame, the probe waits briefly to see that
+/// nothing happens. After a reply, a ping shows whether the connection is still open. It is not sent earlier:
+/// closing a socket with unread input resets the connection, and the reply may be lost.
 final class Probe {
     private static final int PATIENCE_MILLIS = 20_000;
     private static final int A_WHILE_MILLIS = 150;
@@ -65,7 +65,7 @@ final class Probe {
                 return outcome.append(frames.awaitsMore() ? "waiting" : "silent")
                         .toString();
             } catch (EOFException | SocketException _) {
-                // A reset is an end, too: it depends on who was faster.
+                // A reset counts as closed: which of the two occurs depends on timing.
                 return outcome.append("closed").toString();
             }
         }

@@ -1,8 +1,7 @@
-/// What servers make of frames that are malformed, illegal or merely strange: the same bytes go to Apache's server and
-/// to ours.
+/// Sends the same malformed, illegal or unusual frames to ZooKeeper and to Quorate.
 ///
-/// {@link FrameCases} is the list of frames, {@link Probe} sends one and tells in a line what came of it, and
-/// {@link IntendedDifferences} says where ours is meant to answer otherwise, and why.
+/// {@link FrameCases} lists the frames, {@link Probe} sends one and describes the outcome, and {@link
+/// IntendedDifferences} lists where Quorate differs on purpose, and why.
 @NullMarked
 package io.quorate.acceptance.frames;
 

@@ -29,13 +29,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// Every word and every page, asked of a server of Apache's and of one of ours that are in the same situation: what
-/// reads the answers of the one can read those of the other.
+/// Compares the format of every four-letter word and HTTP command with that of a ZooKeeper in the same role, so
+/// that the same parsers work.
 final class AnswersTest {
     private static final Map<String, String> SETTINGS = Map.of("admin.enableServer", "true");
 
     private static final List<String> INTENDED = List.of(
-            // Members of Apache's ensembles have forgotten the text.
+            // ZooKeeper returns null in an ensemble.
             "/initial_configuration lacks .initial_configuration: NULL",
             "/initial_configuration has also .initial_configuration: STRING",
             // The names of 3.9, which monitoring reads. 3.10 has only jvm.memory.
@@ -43,8 +43,7 @@ final class AnswersTest {
             "envi has also os.memory.max",
             "envi has also os.memory.total");
 
-    /// Of each learner's queue: nobody has missed them yet. And of namespaces, which are not the same here: they have a
-    /// test of their own.
+    /// Quorate has no metrics for each learner's queue. Metrics of namespaces have their own test.
     private static final Pattern NOT_COMPARED =
             Pattern.compile("_(per_namespace|learner_handler_qp_(size|time_ms))\\b");
 
@@ -64,7 +63,7 @@ final class AnswersTest {
             "wchp",
             "wchs");
 
-    /// They come last, so that the others have numbers to show.
+    /// Sent last, so that the other words still show statistics.
     private static final List<String> RESETS = List.of("crst", "srst");
 
     private static final List<String> PAGES = List.of(
@@ -93,7 +92,7 @@ final class AnswersTest {
             "/zabstate",
             "/nothing_of_this_name");
 
-    /// What the usual dashboard of Grafana for ZooKeeper asks a leader for.
+    /// The metrics that Grafana's usual ZooKeeper dashboard reads from a leader.
     private static final String DASHBOARD = """
             znode_count ephemerals_count unrecoverable_error_count digest_mismatches_count
             startup_snap_load_time startup_snap_load_time_count startup_snap_load_time_sum startup_txns_loaded
@@ -251,7 +250,7 @@ final class AnswersTest {
             for (String word : WORDS) {
                 note(word, Layout.ofText(apache.ask(word)), Layout.ofText(quorate.ask(word)), differences);
             }
-            // Ours has the names of 3.9 as well, likewise numbers of its own.
+            // Quorate also has the names of 3.9, and metrics of its own.
             noteMissing("envi", keys(apache, "envi", '='), keys(quorate, "envi", '='), differences);
             noteMissing("envi", memoryLines(apache), memoryLines(quorate), differences);
             noteMissing("mntr", keys(apache, "mntr", '\t'), keys(quorate, "mntr", '\t'), differences);
@@ -270,7 +269,7 @@ final class AnswersTest {
         }
     }
 
-    /// Everything that lists something has something to list.
+    /// Creates an ephemeral znode, a digest and a watch, so that no list is empty.
     private static void occupy(ZooKeeper client, String path) throws Exception {
         String _ = client.create(path, new byte[10], Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
         // A digest is kept after every 128th txn.
@@ -291,7 +290,7 @@ final class AnswersTest {
         return Layout.ofKeys(member.ask(word), separator);
     }
 
-    /// Those that the index lists.
+    /// The commands on the index page.
     private static Set<String> commands(Member member) throws IOException {
         return member.page("/commands")
                 .lines()

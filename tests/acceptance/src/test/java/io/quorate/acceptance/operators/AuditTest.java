@@ -22,14 +22,14 @@ import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// The same is done to a server of Apache's and to one of ours; their audit logs tell the same.
+/// The same requests give the same audit log in ZooKeeper and in Quorate.
 final class AuditTest {
     private static final byte[] DATA = {1};
 
     @RegisterExtension
     final Stage stage = new Stage();
 
-    /// Something that a client asks for, and that may be refused.
+    /// A request that may fail.
     private interface Attempt {
         void make() throws KeeperException, InterruptedException;
     }
@@ -38,7 +38,7 @@ final class AuditTest {
         try {
             attempt.make();
         } catch (KeeperException _) {
-            // The log tells.
+            // The audit log records the failure.
         }
     }
 
@@ -62,7 +62,7 @@ final class AuditTest {
         byte[] _ = client.getData("/a", false, null);
     }
 
-    /// Without what differs from one server to another, or from one moment to another: the order of identities.
+    /// The audit entries, without timestamps and session ids, and with identities in a fixed order.
     private static List<String> told(Path log) throws IOException {
         return Files.readString(log)
                 .lines()

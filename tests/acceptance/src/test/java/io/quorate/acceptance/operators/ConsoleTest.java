@@ -112,7 +112,7 @@ final class ConsoleTest {
                 .orElseThrow();
     }
 
-    /// All of it; Java's own `ProcessHandle.Info` lacks long ones.
+    /// The whole command line. `ProcessHandle.Info` omits long ones.
     private static String command(long pid) {
         try {
             return Files.readString(Path.of("/proc/" + pid + "/cmdline"));
@@ -126,7 +126,8 @@ final class ConsoleTest {
         String _ = zk.create(path, data.getBytes(StandardCharsets.UTF_8), new ArrayList<>(acl), mode);
     }
 
-    /// A page of somebody else's, opened on this machine, may send requests; it must not get or change anything.
+    /// Another site that is open in a browser on this machine can send requests. It must not read or change
+    /// anything.
     @Test
     void otherPeoplesPagesGetNothing() throws Exception {
         try (HttpClient client = HttpClient.newHttpClient()) {
@@ -138,7 +139,7 @@ final class ConsoleTest {
             assertThat(client.send(change, HttpResponse.BodyHandlers.ofString()).statusCode())
                     .isEqualTo(403);
         }
-        // A name that was made to lead to this machine; Java's client does not lie about where it goes.
+        // DNS rebinding. Java's HTTP client does not allow a false Host header.
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port + ADMIN_PORTS)) {
             socket.getOutputStream()
                     .write(("GET /console/api/znode?path=/ HTTP/1.1\r\nHost: evil.example\r\nAuthorization: Bearer "

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Whether the manifests are such that Kubernetes takes them, and lead to one another and to what servers do.
+/// The manifests are valid, and consistent with each other and with the server's configuration.
 final class KubernetesTest {
     private static final Path FOLDER = Path.of("../../dist/packaging/kubernetes");
 

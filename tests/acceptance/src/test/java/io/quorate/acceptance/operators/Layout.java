@@ -8,7 +8,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// What stays of an answer when all that differs from one moment or server to another is left out.
+/// The format of a reply, without the values that vary between servers or over time.
 final class Layout {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -40,7 +40,7 @@ final class Layout {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /// What stands before the first of these characters in each line.
+    /// The part of each line before the separator.
     static Set<String> ofKeys(String text, char separator) {
         return text.lines()
                 .map(line -> line.substring(0, Math.max(0, line.indexOf(separator))))
@@ -70,7 +70,7 @@ final class Layout {
         }
     }
 
-    /// Ids and paths are values, although they stand where names do.
+    /// Ids and paths are data, even when they are used as keys.
     private static String key(String name) {
         if (name.startsWith("/")) {
             return "PATH";

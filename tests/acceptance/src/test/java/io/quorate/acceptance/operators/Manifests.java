@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/// Reads manifests as a Kubernetes server does that is asked to be strict: what it does not know is an error, and a
-/// number is no text.
+/// Parses manifests as strictly as Kubernetes can: unknown fields are errors, and numbers are not accepted as
+/// strings.
 final class Manifests {
     private static final Map<String, Class<? extends HasMetadata>> KINDS = Map.of(
             "v1 Service", Service.class,
@@ -37,7 +37,7 @@ final class Manifests {
                             .setCoercion(CoercionInputShape.Boolean, CoercionAction.Fail))
             .build();
 
-    /// The model keeps what it does not know, for servers that are newer.
+    /// Otherwise the model accepts unknown fields.
     private static final class NothingElse extends JacksonAnnotationIntrospector {
         private static final long serialVersionUID = 1L;
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// What `quorate dist` makes beside the archive, installed and started.
+/// Installs and starts the packages that `quorate dist` makes from the archive.
 final class PackagesTest {
     @RegisterExtension
     final Stage stage = new Stage();
@@ -32,7 +32,7 @@ final class PackagesTest {
                 .strip());
     }
 
-    /// Nobody says where a Java is.
+    /// Starts a server without `JAVA_HOME`.
     private void assertServes(Path scripts, Path configuration) throws Exception {
         int port = Ports.reserve();
         Path data = Files.createDirectories(stage.directory().resolve("data"));
@@ -108,7 +108,7 @@ final class PackagesTest {
         assertServes(root.resolve("usr/share/quorate/bin"), root.resolve("etc/quorate"));
     }
 
-    /// As docs/installation.md says, in a folder that scripts may stumble over.
+    /// Follows docs/installation.md, in a folder with blanks and a hyphen in its name.
     @Test
     void theServiceRunsAnArchiveFromAnyFolder() throws Exception {
         Path home = Archive.unpackInto(stage.directory().resolve("a folder - of mine"));
@@ -116,7 +116,7 @@ final class PackagesTest {
                 .replace("/usr/share/quorate", home.toString())
                 .replace("/etc/quorate", home.resolve("conf").toString())
                 .replace("/var/log/quorate", home.resolve("logs").toString());
-        // Blanks, quotes and variables mean the same to a shell.
+        // A shell treats blanks, quotes and variables as systemd does.
         String start = "export " + setting(unit, "Environment") + "; exec " + setting(unit, "ExecStart");
         Command service = Flavor.marked(Command.of("bash", "-c", start)).in(stage.directory());
         assertThat(service.run().exitCode())

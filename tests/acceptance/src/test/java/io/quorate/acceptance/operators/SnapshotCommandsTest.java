@@ -212,7 +212,7 @@ final class SnapshotCommandsTest {
         assertThat(text(snapshot(server, "bearer x"))).contains("Not authenticated");
         try (StockClient client = StockClient.connect(server)) {
             Id alice = new Id("digest", DigestAuthenticationProvider.generateDigest("alice:wonder"));
-            // The client looks for null in it, which lists that never change refuse.
+            // The client calls `contains(null)`, which immutable lists reject.
             var acl = new ArrayList<>(List.of(new ACL(Perms.ALL, alice), new ACL(Perms.READ, Ids.ANYONE_ID_UNSAFE)));
             client.zk().setACL("/", acl, -1);
         }
@@ -294,7 +294,6 @@ final class SnapshotCommandsTest {
         }
     }
 
-    /// What others are used to, for comparison.
     @Test
     void apachesServerRefusesInTheSameWay() throws Exception {
         Member server = alone(APACHE);

@@ -1,7 +1,7 @@
-/// What operators and their programs ask of servers: the words of four letters and the pages.
+/// Interfaces for operators: four-letter words, HTTP commands, the console, the audit log, and packages.
 ///
-/// Relies on {@link io.quorate.acceptance.harness}. Apache's servers in the same situation say what an answer looks
-/// like; where ours differ on purpose, {@link io.quorate.acceptance.operators.AnswersTest} says why.
+/// ZooKeeper's replies in the same situation are the reference. `MonitoringRepliesTest` lists the intended
+/// differences.
 @NullMarked
 package io.quorate.acceptance.operators;
 

@@ -20,8 +20,7 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.jspecify.annotations.Nullable;
 
-/// A session with a subtree of its own, what is expected of it, and somebody at the other end of standard
-/// input who can do to servers what an application cannot.
+/// A session with its own subtree, assertions, and a channel to the test, which injects faults on request.
 final class Application {
     static final int TIMEOUT_MILLIS = 20_000;
 
@@ -47,12 +46,12 @@ final class Application {
         return zk;
     }
 
-    /// A znode that nobody else uses.
+    /// The root of this application's subtree.
     String root() {
         return root;
     }
 
-    // ---- what is expected
+    // ---- assertions
 
     static void done(String step) {
         System.out.println("done: " + step);
@@ -99,7 +98,7 @@ final class Application {
         return event;
     }
 
-    /// Passes over what happens to the connection before.
+    /// Skips earlier changes of the connection state.
     static void awaitState(BlockingQueue<WatchedEvent> events, KeeperState state) throws InterruptedException {
         for (WatchedEvent event = next(events); event.getState() != state; event = next(events)) {
             expect("event while waiting for " + state, event.getType(), EventType.None);
@@ -120,7 +119,7 @@ final class Application {
         expect("event", event.getType() + " " + event.getPath(), type + " " + path);
     }
 
-    /// Nothing must have come, as far as a request tells that is answered after it.
+    /// Asserts that no event arrives before the reply to a new request.
     static void expectNoEvent(ZooKeeper zk, BlockingQueue<WatchedEvent> events) throws Exception {
         var answer = new CompletableFuture<Integer>();
         zk.exists("/", false, (rc, _, _, _) -> answer.complete(rc), null);
@@ -132,9 +131,9 @@ final class Application {
         return answer.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
     }
 
-    // ---- the world
+    // ---- faults
 
-    /// Blocks until it has been done.
+    /// Asks the test for a fault or a repair, and blocks until it is done.
     void ask(String wish) throws IOException {
         System.out.println("ask: " + wish);
         expect("answer to '" + wish + "'", answers.readLine(), "done");

@@ -1,6 +1,6 @@
 package io.quorate.acceptance.program;
 
-/// The main class of an application: which steps it takes depends on how old its client is.
+/// The main class. The steps depend on the version of the client.
 public final class Program {
     private Program() {}
 
@@ -8,7 +8,7 @@ public final class Program {
     public static void main(String[] args) throws Exception {
         var application = new Application(args[0]);
         for (int i = 1; i < args.length; i++) {
-            // By name, as classes for newer clients are not even there.
+            // By reflection, as the steps for newer clients are not compiled.
             Class<?> steps = Class.forName(Program.class.getPackageName() + "." + args[i]);
             ((Steps) steps.getDeclaredConstructor().newInstance()).take(application);
         }

@@ -28,7 +28,7 @@ import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.data.Stat;
 
-/// What applications of 2014 do, and those of today still do mostly.
+/// The API of 3.4, which most applications still use.
 final class Since34 implements Steps {
     private static final int SHORT_MILLIS = 2_000;
     private static final int BIG_BYTES = 1_000_000;
@@ -201,7 +201,7 @@ final class Since34 implements Steps {
         expect("owner", zk.exists(root + "/e", false).getEphemeralOwner(), session);
         Stat _ = zk.setData(root + "/p", new byte[] {2}, -1);
         application.expectEvent(EventType.NodeDataChanged, root + "/p");
-        // Its identity has come along.
+        // The client has authenticated again.
         String _ = zk.create(root + "/mine-too", null, Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
         application.ask("bring it back");
         done("survives the loss of a server");

@@ -23,7 +23,7 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 
-/// Creations that answer the Stat, znodes that go by themselves, watches that can be taken back.
+/// Create with a Stat, containers and TTL znodes, removal of watches, and the configuration.
 final class Since35 implements Steps {
     @Override
     public void take(Application application) throws Exception {
@@ -99,7 +99,7 @@ final class Since35 implements Steps {
         done("takes watches back");
     }
 
-    /// A watcher that can be named again.
+    /// A watcher with an identity, for `removeWatches`.
     private static final class Recorder implements Watcher {
         private final BlockingQueue<WatchedEvent> seen = new LinkedBlockingQueue<>();
 

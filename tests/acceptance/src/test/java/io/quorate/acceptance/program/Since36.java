@@ -22,7 +22,7 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 
-/// Watches that stay, reads of several znodes at once, and counts.
+/// Persistent watches, multi-reads, and counts.
 final class Since36 implements Steps {
     @Override
     public void take(Application application) throws Exception {

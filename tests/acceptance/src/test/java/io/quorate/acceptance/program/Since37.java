@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.zookeeper.ZooKeeper;
 
-/// Who the server thinks one is.
+/// `whoAmI`.
 final class Since37 implements Steps {
     @Override
     public void take(Application application) throws Exception {

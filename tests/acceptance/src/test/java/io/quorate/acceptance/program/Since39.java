@@ -12,7 +12,7 @@ import org.apache.zookeeper.Watcher.Event.EventType;
 import org.apache.zookeeper.Watcher.WatcherType;
 import org.apache.zookeeper.ZooKeeper;
 
-/// Syncs that wait, and watches that stay told apart when they are taken back.
+/// Synchronous `sync`, and removal of persistent watches by type.
 final class Since39 implements Steps {
     @Override
     public void take(Application application) throws Exception {

@@ -1,6 +1,6 @@
 package io.quorate.acceptance.program;
 
-/// What one generation of clients brought with it.
+/// Uses the features that one version of the client added.
 interface Steps {
     void take(Application application) throws Exception;
 }

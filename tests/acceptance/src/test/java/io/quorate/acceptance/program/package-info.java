@@ -1,10 +1,8 @@
-/// What an application in Java does with ZooKeeper, as a program with a JVM of its own.
+/// A Java application that runs with each version of ZooKeeper's client.
 ///
-/// Relies on the client of whatever version is on its class path and on nothing else: the tests compile
-/// these files once more for each version that they try. {@link io.quorate.acceptance.program.Program} runs
-/// the steps it is told to. Each step is printed when it has been done, and the first surprise ends the
-/// program. What a newcomer gets wrong: `Since35` may use nothing that came later, and `Since34` not even
-/// that `ZooKeeper` can be closed by try-with-resources.
+/// It depends only on that client, and the tests compile it again for each version. `Program` runs the steps named
+/// in its arguments, prints each completed step, and exits at the first failure. `Since35` must use no API newer
+/// than 3.5; `Since34` cannot even close `ZooKeeper` by try-with-resources.
 @NullMarked
 package io.quorate.acceptance.program;
 

@@ -12,7 +12,7 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 
-/// Every mode of the stock client, and what becomes of a znode that was created with it.
+/// Finds out for each create mode when the znode is deleted.
 final class CreateModes {
     private static final long TTL_MILLIS = 1_000;
 
@@ -26,9 +26,8 @@ final class CreateModes {
         return rows;
     }
 
-    /// Two are created and one of them gets a child, if it may have one, which is taken away when
-    /// the session that made them has ended: until then nothing but that end removes it. What goes
-    /// by itself has gone when two others of its kind have gone that came later.
+    /// Creates two znodes, one with a child unless it is ephemeral, and closes their session. Then deletes the
+    /// child. Any automatic deletion is complete once a later container and a later TTL znode are gone.
     private static String fate(Member server, CreateMode mode) throws Exception {
         String root = "/mode-" + mode.name().toLowerCase(Locale.ROOT);
         try (StockClient observer = StockClient.connect(server)) {
@@ -55,7 +54,7 @@ final class CreateModes {
             zk.delete(root + "/container/c", -1);
             create(zk, root + "/ttl", CreateMode.PERSISTENT_WITH_TTL);
             Eventually.holds("they go", () -> !isThere(zk, root + "/container") && !isThere(zk, root + "/ttl"));
-            // What was due with them may come a moment later, but not after one that was not there yet.
+            // Znodes that were due at the same time may go a moment later, but before one that is created now.
             create(zk, root + "/later", CreateMode.PERSISTENT_WITH_TTL);
             Eventually.holds("the later one goes", () -> !isThere(zk, root + "/later"));
             return after(isThere(zk, used), isThere(zk, unused)) + number;

@@ -19,7 +19,7 @@ import java.net.SocketException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.jspecify.annotations.Nullable;
 
-/// A session of its own for each trial, without a client library in between.
+/// A session that sends requests without a client library.
 final class Desk implements AutoCloseable {
     static final String FINE = "yes";
 
@@ -66,7 +66,7 @@ final class Desk implements AutoCloseable {
         }
     }
 
-    /// The same in words: `yes`, or the error and whether the connection ended with it.
+    /// The reply as text: `yes`, or the error and whether the connection was closed after it.
     String seen(Request request) throws IOException {
         ReplyFrame reply = ask(request);
         if (reply == null) {
@@ -83,8 +83,8 @@ final class Desk implements AutoCloseable {
         return (known == null ? "?" : known.name()) + " (" + code + ")";
     }
 
-    /// Whether the server has ended the connection. An answer that was ready as it decided to may still leave with the
-    /// last words; nothing that is asked after those is answered.
+    /// Whether the server has closed the connection. It takes two pings, as a closing server may still answer the
+    /// first.
     private boolean isOver() throws IOException {
         ReplyFrame late = ask(new Request.Bare(OpCode.PING));
         return late == null || ask(new Request.Bare(OpCode.PING)) == null;

@@ -18,13 +18,13 @@ import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.OpResult;
 
-/// Every code that the stock client knows, and a request that is answered with it.
+/// Provokes each error code that ZooKeeper's client knows.
 final class Errors {
     private static final Acl NOBODYS = new Acl(Acl.ALL, new Identity("digest", "nobody:hash"));
 
     private Errors() {}
 
-    /// @param wantingProof two that want clients to prove who they are
+    /// @param enforcingAuth servers that require authentication
     static List<Row> rows(Pair pair, Pair wantingProof, Left left) throws Exception {
         Map<Code, List<Request>> trials = trials();
         List<Row> rows = new ArrayList<>();
@@ -52,7 +52,7 @@ final class Errors {
         return new Request.Watchable(OpCode.EXISTS, "/", false);
     }
 
-    /// The last part of a multi whose first one fails.
+    /// The error of the last operation of a multi whose first operation fails.
     private static String behindAFailure(Member server) throws Exception {
         try (StockClient client = StockClient.connect(server)) {
             List<OpResult> results = client.zk().multi(List.of(Op.check("/none", 0), Op.check("/", -1)));
@@ -62,7 +62,7 @@ final class Errors {
         }
     }
 
-    /// Said of what is not tried: whether this server has a word for it at all.
+    /// The cell for a code that is not provoked: whether Quorate defines it.
     private static String knownHere(Code code) {
         for (ErrorCode ours : ErrorCode.values()) {
             if (ours.code() == code.intValue()) {
@@ -110,7 +110,7 @@ final class Errors {
         return new Request.Delete("/error" + path, -1);
     }
 
-    /// Who wants a quota has to be allowed to write it.
+    /// Sets a hard quota of one znode on `path`, and exceeds it.
     private static List<Request> quota(String path) {
         String quota = "/zookeeper/quota";
         List<Request> requests = new ArrayList<>();

@@ -15,11 +15,10 @@ import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper.States;
 
-/// What can be seen only where servers are two, with sessions that one of them knows, and where one of them is left
-/// then, which lets clients read.
+/// The rows that need an ensemble of two: local sessions, and read-only mode after one server is killed.
 ///
-/// @param onLocalSession as long as they were two
-/// @param alone the servers that are left
+/// @param onLocalSession observed while both servers ran
+/// @param survivors the remaining server of each ensemble
 record Left(Row onLocalSession, Pair alone) {
     private static final int TIMEOUT_MILLIS = 20_000;
 

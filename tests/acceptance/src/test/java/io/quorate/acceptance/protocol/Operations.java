@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import org.apache.zookeeper.ZooDefs;
 import org.jspecify.annotations.Nullable;
 
-/// Every number that either side has for an operation, asked as a client would with good arguments.
+/// Sends each opcode that either server knows, with valid arguments.
 final class Operations {
     private static final byte[] DATA = "data".getBytes(UTF_8);
 
@@ -69,7 +69,7 @@ final class Operations {
         return new Request.Create(OpCode.CREATE, path, DATA, List.copyOf(Acl.OPEN), 0, 0);
     }
 
-    /// Null for what clients do not ask.
+    /// Null for opcodes that clients do not send.
     private static @Nullable Request request(OpCode op, String root) {
         String child = root + "/c";
         return switch (op) {
@@ -112,7 +112,7 @@ final class Operations {
         return new Request.Multi(OpCode.MULTI, List.of(part));
     }
 
-    /// What is -1 is not compared.
+    /// Fields with -1 match any value.
     private static Stat anyStat() {
         return new Stat(-1, -1, -1, -1, -1, -1, -1, -1, -1, -1, -1);
     }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// The words around the tables of `docs/protocol.md`, and the reasons of what differs.
+/// The text around the tables of `docs/protocol.md`, and the reason for each difference.
 final class Page {
     static final String OPERATIONS = "Operations";
     static final String CREATE_MODES = "Kinds of znodes";

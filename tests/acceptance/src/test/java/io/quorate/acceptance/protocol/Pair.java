@@ -5,9 +5,9 @@ import io.quorate.protocol.client.Request;
 import java.util.ArrayList;
 import java.util.List;
 
-/// An Apache ZooKeeper and a Quorate, each alone.
+/// One ZooKeeper server and one Quorate server.
 record Pair(Member apache, Member quorate) {
-    /// Something that is tried with one server; says in words what was seen.
+    /// Tries a feature on one server, and returns the text of the table cell.
     interface Trial {
         String with(Member server) throws Exception;
     }
@@ -16,7 +16,7 @@ record Pair(Member apache, Member quorate) {
         return new Row(name, number, trial.with(apache), trial.with(quorate), "");
     }
 
-    /// What comes of the last of these requests of one session; the others must succeed.
+    /// Sends the requests in one session and reports the last reply. The others must succeed.
     static Trial asking(List<Request> requests) {
         return server -> {
             try (Desk desk = new Desk(server)) {

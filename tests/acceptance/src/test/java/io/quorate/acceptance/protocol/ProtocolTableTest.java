@@ -17,8 +17,7 @@ import org.apache.zookeeper.Watcher.Event.EventType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// `docs/protocol.md` says what is seen: everything that has a name is tried on both servers, and the page is put
-/// together from that. `-Dprotocol.write=true` writes it.
+/// `docs/protocol.md` matches the behavior of both servers. `-Dprotocol.write=true` writes the page.
 final class ProtocolTableTest {
     private static final Path PAGE = Path.of(System.getProperty("acceptance.sources", "src/test/java"))
             .resolve("../../../../../docs/protocol.md")
@@ -82,7 +81,7 @@ final class ProtocolTableTest {
         }
     }
 
-    /// Lines that only one of the two has: `-` for what is written, `+` for what is seen.
+    /// The differing lines: `-` for the file, `+` for the observed behavior.
     private static List<String> apart(String written, String seen) {
         List<String> lines = new ArrayList<>();
         written.lines()

@@ -2,12 +2,11 @@ package io.quorate.acceptance.protocol;
 
 import java.util.Map;
 
-/// What both servers are seen to do with one thing.
+/// The behavior of both servers for one feature.
 ///
 /// @param number on the wire; empty if it has none
-/// @param note why it is so, for those who read the page
+/// @param note the explanation in the last column
 record Row(String name, String number, String apache, String quorate, String note) {
-    /// For what cannot be tried with these two servers.
     static final String NOT_TRIED = "–";
 
     boolean agrees() {

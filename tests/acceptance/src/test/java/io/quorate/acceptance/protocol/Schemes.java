@@ -16,11 +16,11 @@ import java.util.TreeSet;
 import java.util.jar.JarFile;
 import org.apache.zookeeper.server.auth.AuthenticationProvider;
 
-/// Every scheme that Apache has a provider for, and those that need none: in an ACL, and in an auth packet.
+/// Tries each of ZooKeeper's authentication schemes in an ACL and in an auth packet.
 final class Schemes {
     private static final String PACKAGE = "org/apache/zookeeper/server/auth/";
 
-    /// What says something under a scheme: the id of an ACL entry, and what is sent to prove something.
+    /// A valid ACL id and valid credentials of a scheme.
     private record Words(String id, String credentials) {}
 
     private static final Map<String, Words> WORDS = new LinkedHashMap<>();
@@ -43,7 +43,7 @@ final class Schemes {
         List<Row> rows = new ArrayList<>();
         for (String scheme : names()) {
             Acl entry = new Acl(Acl.ALL, new Identity(scheme, words(scheme).id()));
-            // For `auth` there must be something that was proved.
+            // The scheme `auth` needs an authenticated session.
             Request proof = new Request.Auth(0, "digest", "user:password".getBytes(UTF_8));
             Request create = new Request.Create(OpCode.CREATE, "/scheme-" + scheme, new byte[0], List.of(entry), 0, 0);
             rows.add(pair.row(scheme, "", Pair.asking(proof, create)));
@@ -74,7 +74,7 @@ final class Schemes {
         return names;
     }
 
-    /// Apache's own providers: their classes by the schemes that they say they are.
+    /// The class names of ZooKeeper's providers, by scheme.
     static Map<String, String> providers() throws Exception {
         Map<String, String> providers = new TreeMap<>();
         String jar = AuthenticationProvider.class

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 
-/// Every state that the stock client can tell its watchers of, and how it comes to it.
+/// Provokes each state that ZooKeeper's client reports to watchers.
 final class States {
     private States() {}
 
@@ -56,7 +56,7 @@ final class States {
         return trials;
     }
 
-    /// Somebody else has ended the session.
+    /// Another client closes the session.
     private static String expired(Member server) {
         try (StockClient client = StockClient.connect(server)) {
             try (StockClient other = StockClient.attach(
@@ -70,7 +70,7 @@ final class States {
         }
     }
 
-    /// The server that had the session goes on with it over another connection.
+    /// Another client takes over the session.
     private static String disconnected(Member server) {
         try (StockClient client = StockClient.connect(server);
                 StockClient other = StockClient.attach(

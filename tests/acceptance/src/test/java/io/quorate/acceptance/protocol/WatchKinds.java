@@ -23,9 +23,9 @@ import org.apache.zookeeper.Watcher.WatcherType;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 
-/// Every way to leave a watch, what it tells of one course of events, and how it is taken back.
+/// Finds out for each kind of watch which events it reports and how it is removed.
 final class WatchKinds {
-    /// How a watch is left.
+    /// Sets a watch.
     private interface Way {
         void leave(ZooKeeper zk, String path, Watcher watcher) throws Exception;
     }
@@ -47,8 +47,8 @@ final class WatchKinds {
         return ways;
     }
 
-    /// What one watcher hears while a child is made, changed and removed, the znode is changed
-    /// twice and removed, and comes back.
+    /// The events of one watcher while a child is created, changed and deleted, and the znode is changed twice,
+    /// deleted and created again.
     static List<Row> rows(Pair pair) throws Exception {
         List<Row> rows = new ArrayList<>();
         for (Map.Entry<String, Way> way : ways().entrySet()) {
@@ -97,8 +97,8 @@ final class WatchKinds {
         }
     }
 
-    /// Answers and events reach one thread of the client's in the order in which the server gave them. A call that
-    /// waits for its answer does not wait for that thread.
+    /// Waits for all earlier events. The client's event thread delivers callbacks and events in order; a
+    /// synchronous call would bypass that thread.
     private static void awaitToldTill(ZooKeeper zk) throws InterruptedException {
         CountDownLatch answered = new CountDownLatch(1);
         zk.exists("/", false, (_, _, _, _) -> answered.countDown(), null);
@@ -118,9 +118,9 @@ final class WatchKinds {
         var _ = zk.setData(path, new byte[0], -1);
     }
 
-    // ---- taking back
+    // ---- removal
 
-    /// For each type of watcher: which of the watches of all ways it takes back.
+    /// The kinds of watches that each watcher type removes.
     static List<Row> removals(Pair pair) throws Exception {
         List<Row> rows = new ArrayList<>();
         for (WatcherType type : WatcherType.values()) {
@@ -144,7 +144,7 @@ final class WatchKinds {
                 Eventually.holds("the watcher is told", () -> !told.isEmpty());
                 taken.add(way.getKey() + ": " + told.getFirst());
             } catch (KeeperException.NoWatcherException e) {
-                // Another type's.
+                // This type does not remove this kind of watch.
             }
         }
         return String.join(", ", taken);

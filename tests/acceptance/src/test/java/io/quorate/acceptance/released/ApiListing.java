@@ -84,7 +84,7 @@ final class ApiListing {
         return lines(List.of());
     }
 
-    /// What programs that were written for a release would miss in this build, or would now have to implement.
+    /// The elements of a release that this build lacks or restricts, and new methods that programs must implement.
     List<String> breaks(Collection<String> released) {
         Map<String, Set<String>> before = restrictions(released);
         Map<String, Set<String>> now =

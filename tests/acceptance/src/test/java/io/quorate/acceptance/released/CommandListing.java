@@ -21,7 +21,7 @@ import java.util.function.UnaryOperator;
 /// @param directory of a standalone server that runs, with its `zoo.cfg`; commands start there
 /// @param prepare sets the options of the JVMs
 record CommandListing(Path home, Path directory, int clientPort, Questions questions, UnaryOperator<Command> prepare) {
-    /// The data of a znode that is read between two commands of the shell, to tell their output apart.
+    /// The data of a znode that the shell reads between two commands, to separate their output.
     private static final String MARK = "the-next-command-follows";
 
     /// @param file has lines for bash

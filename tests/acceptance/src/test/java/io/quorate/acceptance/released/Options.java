@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// What a command took, as a line of `commands.txt` says it: `quorate backup verify: --help -h`.
+/// A line of `commands.txt`, such as `quorate backup verify: --help -h`.
 ///
-/// @param words behind the first, which is the program
+/// @param words the command without the program's name
 record Options(String line, List<String> words, List<String> options) {
     static Options of(String line) {
         String[] halves = line.split(":", 2);
@@ -19,7 +19,7 @@ record Options(String line, List<String> words, List<String> options) {
                         .toList());
     }
 
-    /// Those that a help does not name.
+    /// The options that the help text does not mention.
     List<String> missingIn(String help) {
         return options.stream()
                 .filter(option -> !Pattern.compile("(?<![\\w-])" + Pattern.quote(option) + "(?![\\w-])")

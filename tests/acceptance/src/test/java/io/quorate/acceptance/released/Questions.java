@@ -8,10 +8,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The files in `src/released/program` that say what a build is asked, a line for each question. Lines that follow
-/// `since VERSION` are for that release and later ones.
+/// The files in `src/released/program` that list requests and commands, one on each line. Lines after `since
+/// VERSION` apply to that release and later ones.
 ///
-/// @param version of the build that is asked
+/// @param version of the build under test
 record Questions(Path folder, String version) {
     /// Later than every release.
     static final String TODAY = String.valueOf(Integer.MAX_VALUE);

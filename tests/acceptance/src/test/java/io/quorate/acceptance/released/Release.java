@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/// What was recorded of one release.
+/// The recorded files of one release.
 record Release(Path folder) {
     private static final Path FOLDERS = Path.of(System.getProperty("acceptance.sources", "src/test/java"))
             .toAbsolutePath()
@@ -26,7 +26,7 @@ record Release(Path folder) {
     private static final String PROGRAM = "program.jar";
     private static final String CONFLICTS = "conflicts.txt";
 
-    /// What today's build is asked.
+    /// The requests and commands for this build.
     static final Questions QUESTIONS = new Questions(FOLDERS.resolve("program"), Questions.TODAY);
 
     static List<Release> all() {
@@ -48,12 +48,12 @@ record Release(Path folder) {
         return Files.readString(file(name));
     }
 
-    /// Expects what a file says. What was found stays in `directory`, to be compared.
+    /// Asserts that `found` equals a recorded file. Writes it to `directory` for comparison.
     void expect(String name, String found, Path directory) throws IOException {
         assertThat(Files.writeString(directory.resolve(name), found)).hasSameTextualContentAs(file(name));
     }
 
-    /// The content of an archive in a new directory.
+    /// Unpacks a recorded archive.
     Path unpack(String archive, Path directory) throws IOException {
         Files.createDirectories(directory);
         String _ = Command.of("tar", "-xzf", file(archive).toString())
@@ -103,7 +103,7 @@ record Release(Path folder) {
                 .toList();
     }
 
-    /// What cannot be kept because a later release has it differently: the lines of `conflicts.txt`.
+    /// The lines of `conflicts.txt`: recorded lines that a later release contradicts.
     List<String> conflicts() throws IOException {
         return !Files.exists(file(CONFLICTS))
                 ? List.of()

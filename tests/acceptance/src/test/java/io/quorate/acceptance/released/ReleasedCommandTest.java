@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// What scripts rely on. Today's commands run once, on the data of the newest release, and are compared with all.
+/// Exit codes and JSON fields. The commands run once, on the newest release's data, and are compared with all
+/// releases.
 final class ReleasedCommandTest {
     @RegisterExtension
     final Stage stage = new Stage();

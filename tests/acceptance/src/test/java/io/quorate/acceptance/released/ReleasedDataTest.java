@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Servers of today on data of earlier releases. Expected is what the program of that release has printed.
+/// Runs this build on the data of earlier releases, and expects the output that was recorded with each.
 final class ReleasedDataTest {
     private static final String RELEASES = "io.quorate.acceptance.released.Release#all";
 
@@ -63,7 +63,7 @@ final class ReleasedDataTest {
         expectNames(release, server);
     }
 
-    /// A client that was connected when its server was replaced does not notice.
+    /// A session survives the upgrade of its server.
     private static void goOnWithTheSession(String file, Release release, ReleasedServer server) throws Exception {
         String[] session = release.text(file).strip().split(" ", 2);
         long id = Long.parseLong(session[0].substring(2), 16);
@@ -102,7 +102,7 @@ final class ReleasedDataTest {
                 all.stream()
                         .map(command -> "help " + command.words().getFirst())
                         .toList());
-        // What it explains begins behind a prompt, and is indented from the second line on.
+        // Each help text begins after a prompt, and is indented from its second line on.
         Map<String, String> explained = Stream.of(
                         help.replaceAll("(?m)^\\[zk: [^]]*\\] ", "").split("\n(?=\\S)"))
                 .collect(Collectors.toMap(text -> text.split("\\s", 2)[0], text -> text, (first, _) -> first));
@@ -137,7 +137,7 @@ final class ReleasedDataTest {
         for (ReleasedServer server : servers) {
             assertThat(server.awaitMode()).isIn("leader", "follower");
         }
-        // The last one had missed what the others have written.
+        // The last server must catch up with the others.
         expectZnodes("ensemble.txt", release, servers.getLast());
         goOnWithTheSession("ensemble.session", release, servers.getLast());
         servers.forEach(server -> expectNames(release, server));

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// What people have built on earlier releases: programs, configurations and scripts.
+/// Programs, configurations and scripts that were written for earlier releases.
 final class ReleasedProgramTest {
     private static final String RELEASES = "io.quorate.acceptance.released.Release#all";
 

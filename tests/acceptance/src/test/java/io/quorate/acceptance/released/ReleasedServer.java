@@ -17,17 +17,18 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// A server of today on the files of an earlier one.
+/// A server of this build, on the files of an earlier release.
 ///
-/// @param directory with its `zoo.cfg`
+/// @param directory contains `zoo.cfg`
 record ReleasedServer(Path directory, int clientPort, int adminPort, Process process) implements AutoCloseable {
-    /// Those that `record-release` takes: 3180N for operators and 3181N for clients of server N, others among servers.
+    /// The ports of `record-release`: 3180N is the admin port of server N, 3181N its client port; the others are
+    /// for peers.
     private static final Pattern PORT = Pattern.compile("\\b318[0-3][0-9]\\b");
 
     private static final Pattern ADMIN_PORT = Pattern.compile("(?m)^admin\\.serverPort=3180([0-9])$");
     private static final Pattern DYNAMIC_FILE = Pattern.compile("(?m)^(dynamicConfigFile=).*/");
 
-    /// Starts the servers whose directories these are, at ports that are free.
+    /// Starts a server in each directory, with free ports.
     static List<ReleasedServer> start(List<Path> directories) throws IOException {
         Map<String, Integer> ports = new HashMap<>();
         List<ReleasedServer> servers = new ArrayList<>();
@@ -51,7 +52,7 @@ record ReleasedServer(Path directory, int clientPort, int adminPort, Process pro
         return new ReleasedServer(directory, port("3181" + number, ports), port("3180" + number, ports), process);
     }
 
-    /// The files name the ports and the directory of the time when they were written.
+    /// Replaces the recorded ports and directory in the configuration files.
     private static void adapt(Path directory, Map<String, Integer> ports) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {

@@ -130,7 +130,7 @@ final class SampleSession implements AutoCloseable {
         try (socket) {
             send(++xid, CLOSE);
         } catch (IOException _) {
-            // A question has ended the session already.
+            // One of the requests has closed the session already.
         }
     }
 }

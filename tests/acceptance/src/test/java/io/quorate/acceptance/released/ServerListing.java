@@ -13,8 +13,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// Every name in what a running server tells: metrics with their types and labels, the lines of four-letter words, and
-/// the status, content type and JSON fields of every HTTP route.
+/// Lists all names that a running server reports: metrics with their types and labels, the lines of four-letter
+/// words, and the status, content type and JSON fields of every HTTP route.
 ///
 ///     mntr zk_uptime
 ///     /metrics readlatency{quantile}
@@ -45,7 +45,7 @@ final class ServerListing {
         this.questions = questions;
     }
 
-    /// Asks everything once more, and returns what all calls have found. It writes below `/sample`.
+    /// Sends all requests, and returns the names found by this and earlier calls. Writes below `/sample`.
     SortedSet<String> ask() throws IOException, InterruptedException {
         try (HttpClient http = HttpClient.newBuilder()
                         .version(HttpClient.Version.HTTP_1_1)

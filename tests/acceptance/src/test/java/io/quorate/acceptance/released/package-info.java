@@ -1,12 +1,10 @@
-/// Whether today's build opens, runs and accepts what earlier releases have written and offered.
+/// Checks that this build accepts the data, programs and commands of earlier releases.
 ///
-/// Relies on what `tests/acceptance/record-release` has recorded in `src/released`, a folder for each release, and on
-/// the packed archive. It uses nothing of Quorate's classes, which may be moved and renamed: what counts is what
-/// users have.
+/// `tests/acceptance/record-release` records each release in a folder of `src/released`. The tests use only the
+/// packed archive and released API, as users do.
 ///
-/// What newcomers get wrong: a test that fails here is not to be adapted. Somebody out there has the same file,
-/// program, script or dashboard. Only where two releases contradict each other does the older one get a line in its
-/// `conflicts.txt`.
+/// If a test here fails, change the code and not the test: users have the same file, program, script or dashboard.
+/// Only if two releases contradict each other, add the older line to its `conflicts.txt`.
 @NullMarked
 package io.quorate.acceptance.released;
 

@@ -12,11 +12,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// The archive in a folder whose name has a hyphen, a blank and letters outside ASCII, called through a symbolic
-/// link, where no locale is set: as by cron, ssh and services. The server is a member of an ensemble that has to be
-/// prepared, with a directory of its own for the log. Where it serves clients stands in the dynamic configuration.
+/// Runs the scripts through a symbolic link, from a folder with a hyphen, a blank and non-ASCII letters in its
+/// name, and without a locale, as cron, ssh and services do. The server needs initialized directories, has a
+/// separate log directory, and has its client port in the dynamic configuration.
 final class FoldersTest {
-    /// In octal, as this JVM may have no such letters either.
+    /// The non-ASCII letter is in octal, as this JVM may have no locale either.
     private static final String ALL_SCRIPTS = """
             set -e
             unset LANG LC_ALL LC_CTYPE

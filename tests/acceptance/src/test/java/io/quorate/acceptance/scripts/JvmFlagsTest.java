@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// What the JVM of a server is started with, as `print-cmd` shows it.
+/// The JVM options of a server, as `print-cmd` shows them.
 final class JvmFlagsTest {
     @RegisterExtension
     final Stage stage = new Stage();
@@ -29,7 +29,7 @@ final class JvmFlagsTest {
         assertThat(command(stage.directory()).run().succeeded()).doesNotContain("UseCompactObjectHeaders");
     }
 
-    /// JDK-8388703: it may be for another processor, whoever has made the cache.
+    /// JDK-8388703: cached machine code may be for another processor.
     @Test
     void noMachineCodeIsTakenFromTheCache() {
         if (Runtime.version().feature() < 27) {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// An installation that belongs to root, in the hands of another user.
+/// An installation that root owns and another user runs.
 final class OwnerTest {
     /// Not below the checkout, which another user may not be able to reach.
     private Path world = Path.of("");
@@ -50,7 +50,7 @@ final class OwnerTest {
                 .run();
     }
 
-    /// A port that is out of range ends it before anything is started.
+    /// The invalid port makes `up` exit before it starts servers.
     @Test
     void upFindsAPlaceOfTheUsersOwn() {
         Outcome up = asUser("quorate", "up", "--port", "65000");

@@ -1,8 +1,4 @@
-/// The scripts that people start, where people keep them: folders with any name, other settings of the system, files
-/// from other editors.
-///
-/// Relies on {@link io.quorate.acceptance.harness}. What a script only hands to Maven or to a JVM is looked at with
-/// stand-ins for both, so that it takes moments.
+/// The shipped scripts in unusual conditions: folder names, locales, owners, and files from other editors.
 @NullMarked
 package io.quorate.acceptance.scripts;
 

@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.function.UnaryOperator;
 
-/// Gives certificates to those who are to be believed.
+/// A certificate authority for tests.
 final class Authority {
     static final String PASSWORD = "sesame";
 
@@ -34,7 +34,7 @@ final class Authority {
         return issue(subject, builder -> builder);
     }
 
-    /// The same, but that it was good only until yesterday.
+    /// A certificate that expired yesterday.
     X509Bundle issueExpired(String subject) throws Exception {
         return issue(
                 subject,
@@ -51,7 +51,7 @@ final class Authority {
         return peculiarity.apply(usual).buildIssuedBy(root);
     }
 
-    /// Writes the certificate of this authority: by the file's ending, as PEM, JKS or PKCS12.
+    /// Writes a trust store with this authority's certificate. The extension selects PEM, JKS or PKCS12.
     Path publish(Path file) throws Exception {
         if (file.toString().endsWith(".pem")) {
             return Files.writeString(file, root.getCertificatePEM());
@@ -73,7 +73,7 @@ final class Authority {
         return file;
     }
 
-    /// Writes key and certificate into one file of such a type, in the place of one that is there.
+    /// Writes or atomically replaces a key store. The extension selects the type.
     static Path write(X509Bundle owner, Path file) throws Exception {
         Path draft = file.resolveSibling(file.getFileName() + ".new");
         if (file.toString().endsWith(".pem")) {

@@ -12,16 +12,18 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
-/// Asks a server something over TLS, mostly whether it is well.
+/// A minimal TLS client.
 ///
-/// @param own null for one who has no certificate
+/// @param own null for a client without a certificate
 record Caller(@Nullable X509Bundle own, Authority believed) {
     private static final int PATIENCE_MILLIS = 10_000;
 
-    /// What it says, and what it shows.
+    /// The server's reply and certificate.
     record Answer(String text, Certificate certificate) {}
 
-    /// @throws IOException if the server does not want to speak with this caller, or the caller not with the server
+    /// Sends `ruok`.
+    ///
+    /// @throws IOException if either side rejects the other's certificate
     Answer ask(int port) throws IOException, GeneralSecurityException {
         return say("ruok", port);
     }
@@ -31,7 +33,7 @@ record Caller(@Nullable X509Bundle own, Authority believed) {
             socket.startHandshake();
             socket.getOutputStream().write(text.getBytes(StandardCharsets.US_ASCII));
             String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
-            // With TLS 1.3 the caller's handshake is over before the server has judged its certificate.
+            // With TLS 1.3 the client's handshake ends before the server has verified the client's certificate.
             if (answer.isEmpty()) {
                 throw new EOFException("port " + port + " closed the connection without an answer");
             }
@@ -41,7 +43,7 @@ record Caller(@Nullable X509Bundle own, Authority believed) {
 
     /// Asks for a second handshake on a connection of TLS 1.2.
     ///
-    /// @throws javax.net.ssl.SSLException if the server does not want that
+    /// @throws javax.net.ssl.SSLException if the server rejects it
     void renegotiate(int port) throws IOException, GeneralSecurityException {
         try (SSLSocket socket = dial(port)) {
             socket.setEnabledProtocols(new String[] {"TLSv1.2"});

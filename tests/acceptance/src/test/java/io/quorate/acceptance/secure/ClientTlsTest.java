@@ -43,7 +43,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Clients whose words nobody else can read, and who are known by their certificates.
+/// TLS for clients, and authentication by certificate.
 final class ClientTlsTest {
     private static final int SESSION_MILLIS = 20_000;
 
@@ -144,7 +144,7 @@ final class ClientTlsTest {
         assertRefused(bad);
     }
 
-    /// Some authorities run a service that can be asked, others only publish lists.
+    /// Some authorities offer OCSP, others only publish revocation lists.
     @Test
     void whoAsksServicesReadsTheListsOfOthers() throws Exception {
         RevocationServer lists = RevocationServer.getInstance();
@@ -196,7 +196,7 @@ final class ClientTlsTest {
                     directory.resolve("trusted.pem").toString());
         }
         settings.putAll(Map.of("sslQuorum", "true", "admin.enableServer", "true", "admin.forceHttps", "true"));
-        // One of three, so that it has ports for the others.
+        // A member of an ensemble, so that it has an election port.
         Member server =
                 stage.ensemble(Collections.nCopies(3, Flavor.QUORATE), settings).member(1);
         server.start();
@@ -310,13 +310,13 @@ final class ClientTlsTest {
         assertThat(clients).extracting(ZooKeeper::getSessionId).isEqualTo(sessions);
     }
 
-    /// Returns how often.
+    /// Returns the number of writes.
     private static int write(ZooKeeper client, AtomicBoolean ended) throws Exception {
         int writes = 0;
         while (!ended.get()) {
             Stat _ = client.setData("/busy", new byte[100], -1);
             writes++;
-            // Others need the machine as well.
+            // Limits the load.
             Thread.sleep(1);
         }
         return writes;

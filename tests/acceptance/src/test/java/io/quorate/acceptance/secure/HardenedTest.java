@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// What one key closes: `hardened=true`.
+/// The effects of `hardened=true`.
 final class HardenedTest {
     @RegisterExtension
     final Stage stage = new Stage();
@@ -71,7 +71,7 @@ final class HardenedTest {
 
     @Test
     void thePagesAreForThoseWhoKnowTheToken() throws Exception {
-        // A moment after clients are served.
+        // The admin port opens a moment after the client port.
         Eventually.holds(server + " shows its pages", () -> {
             try {
                 return status("/live", "") == 200;

@@ -10,7 +10,7 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// A key distribution centre of MIT's Kerberos, as Debian packages it, for a realm of its own.
+/// An MIT Kerberos KDC from Debian's packages, with its own realm.
 final class Kdc implements AutoCloseable {
     static final String REALM = "QUORATE.TEST";
 
@@ -76,7 +76,7 @@ final class Kdc implements AutoCloseable {
                 .with("KRB5_KDC_PROFILE", directory.resolve("kdc.conf").toString());
     }
 
-    /// Where a JVM finds this KDC.
+    /// The JVM option that selects this KDC.
     String option() {
         return "-Djava.security.krb5.conf=" + directory.resolve("krb5.conf");
     }
@@ -95,7 +95,7 @@ final class Kdc implements AutoCloseable {
         return keys;
     }
 
-    /// A section of a JAAS configuration for it.
+    /// Creates a principal, and returns a JAAS section for it.
     String section(String title, String name) {
         return """
                 %s {

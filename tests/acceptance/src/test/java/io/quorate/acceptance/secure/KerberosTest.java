@@ -20,7 +20,7 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// Clients and servers that a real KDC vouches for.
+/// Authenticates clients and servers with a real KDC.
 final class KerberosTest {
     @RegisterExtension
     final Stage stage = new Stage();

@@ -40,8 +40,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Key stores as people have them. Each case starts a whole server from a `zoo.cfg`, in this JVM,
-/// with one file as both key store and trust store. `RenewalTest` has the other ports.
+/// Key stores in the formats that operators have. Each case starts a whole server from a `zoo.cfg`, in this JVM,
+/// with one file as both key store and trust store. `RenewalTest` covers the other ports.
 @Timeout(120)
 final class KeyStoresTest {
     private static final BouncyCastleProvider CIPHERS = new BouncyCastleProvider();

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Servers that elect and follow one another over TLS, ours and Apache's together.
+/// TLS between servers, also in mixed ensembles.
 final class PeerTlsTest {
     @RegisterExtension
     final Stage stage = new Stage();
@@ -55,7 +55,7 @@ final class PeerTlsTest {
         assertEachHears(ensemble(List.of(follower, leader, follower), settings).startLedBy(2));
     }
 
-    /// Of an authority that is trusted by accepting servers only.
+    /// A client certificate from an authority that only the accepting side trusts.
     private Map<String, String> ownCertificateForConnecting() throws Exception {
         Authority authority = new Authority("authority of connecting servers");
         Path trusted = authority.publish(stage.directory().resolve("trusted-clients.pem"));
@@ -67,8 +67,7 @@ final class PeerTlsTest {
                 "ssl.quorum.server.trustStore.location", trusted.toString());
     }
 
-    /// An ensemble comes to TLS server by server: first all learn to listen to it, then to speak it, and at last to
-    /// insist on it.
+    /// A rolling upgrade to TLS: first all servers accept it, then all use it, then all require it.
     @Test
     void anEnsembleComesToTlsWithoutAStop() throws Exception {
         Ensemble ensemble = ensemble(List.of(QUORATE, QUORATE, QUORATE), Map.of("portUnification", "true"))

@@ -7,9 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-/// Passwords by which servers log in to one another, with DIGEST-MD5.
+/// DIGEST-MD5 passwords for SASL between servers.
 public final class QuorumSasl {
-    /// No server is followed or elected without.
+    /// Requires SASL for elections and from learners.
     public static final Map<String, String> REQUIRED = Map.of(
             "quorum.auth.enableSasl", "true",
             "quorum.auth.learnerRequireSasl", "true",
@@ -29,7 +29,7 @@ public final class QuorumSasl {
 
     private QuorumSasl() {}
 
-    /// Gives them to servers that have not started yet.
+    /// Configures servers that have not started yet.
     public static Ensemble equip(Ensemble ensemble) throws IOException {
         for (Member member : ensemble.members()) {
             show(Files.writeString(member.directory().resolve("jaas.conf"), JAAS), member);
@@ -37,9 +37,9 @@ public final class QuorumSasl {
         return ensemble;
     }
 
-    /// Has a server read its logins from there.
+    /// Selects the JAAS configuration of a server.
     static void show(Path jaas, Member member) {
-        // Apache's servers want no passwords otherwise.
+        // ZooKeeper rejects DIGEST-MD5 in FIPS mode, which is its default.
         member.give("JDK_JAVA_OPTIONS", "-Djava.security.auth.login.config=" + jaas + " -Dzookeeper.fips-mode=false");
     }
 }

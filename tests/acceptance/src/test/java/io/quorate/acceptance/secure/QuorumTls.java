@@ -8,7 +8,7 @@ import java.util.Map;
 
 /// Keys and certificates for TLS between servers.
 public final class QuorumTls {
-    /// By its ending ZooKeeper knows how to read a file.
+    /// ZooKeeper detects the type of a store by its extension.
     private static final List<String> TYPES = List.of("pem", "jks", "p12");
 
     private QuorumTls() {}

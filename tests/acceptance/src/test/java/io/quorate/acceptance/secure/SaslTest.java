@@ -26,7 +26,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Clients and servers that prove by passwords who they are, ours and Apache's with one another.
+/// SASL with passwords, for clients and between servers, also together with ZooKeeper.
 final class SaslTest {
     private static final String JAAS = """
             Server {
@@ -72,7 +72,7 @@ final class SaslTest {
         return settings;
     }
 
-    /// Each shell with each server, so that each is the other's judge.
+    /// Each shell with each server.
     @ParameterizedTest
     @EnumSource(names = {"QUORATE", "APACHE"})
     void aPasswordThatStaysAtHomeSaysWhoAClientIs(Flavor server) {
@@ -130,7 +130,7 @@ final class SaslTest {
                 .run();
     }
 
-    /// While clients learn to say who they are, nobody is shut out.
+    /// For the time in which clients are migrated to SASL.
     @Test
     void whoFailsMayGoOnAsAStrangerIfTheOperatorWantsThat() {
         String address = ensemble(List.of(QUORATE), forClients("allowSaslFailedClients", "true"))
@@ -210,7 +210,8 @@ final class SaslTest {
         assertThat(ensemble.member(1).mode()).isEmpty();
     }
 
-    /// As ZooKeeper's guide has it: first all can, then all do, at last all must.
+    /// The rolling upgrade of ZooKeeper's guide: first all servers accept SASL, then all use it, then all require
+    /// it.
     @Test
     void anEnsembleComesToProofsWithoutAStop() throws Exception {
         Ensemble ensemble = peers(List.of(QUORATE, QUORATE, QUORATE), Map.of()).start();

@@ -70,7 +70,7 @@ final class SecuredConsole {
         }
     }
 
-    /// The console is no way around what the server requires.
+    /// The console must not bypass the authentication that the server requires.
     private void strangersAreToldWhatToDo() throws Exception {
         if (visitor().isEmpty()) {
             return;

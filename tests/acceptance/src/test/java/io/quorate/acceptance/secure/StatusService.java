@@ -31,7 +31,7 @@ import org.bouncycastle.cert.ocsp.RevokedStatus;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/// Says on loopback which certificates of an authority still count (OCSP).
+/// An OCSP responder on loopback.
 final class StatusService implements AutoCloseable {
     private final Authority authority;
     private final HttpServer server;
@@ -44,7 +44,7 @@ final class StatusService implements AutoCloseable {
         server.start();
     }
 
-    /// Has the certificate say where to ask.
+    /// Adds this responder's address to a certificate.
     CertificateBuilder namedIn(CertificateBuilder certificate) {
         String address = "http://127.0.0.1:" + server.getAddress().getPort() + "/";
         GeneralName name = new GeneralName(GeneralName.uniformResourceIdentifier, address);
@@ -64,7 +64,7 @@ final class StatusService implements AutoCloseable {
 
     private void answer(HttpExchange exchange) throws IOException {
         try (exchange) {
-            // Short questions are asked by GET, as a part of the address.
+            // Short requests come by GET, encoded in the path.
             byte[] question = exchange.getRequestMethod().equals("GET")
                     ? Base64.getDecoder()
                             .decode(exchange.getRequestURI().getPath().substring(1))

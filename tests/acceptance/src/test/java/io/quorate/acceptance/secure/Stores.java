@@ -47,7 +47,8 @@ final class Stores {
         return text.toString();
     }
 
-    /// In a new handshake with a client that `authority` has certified, and that trusts only it.
+    /// The server's certificate in a new handshake. The client has a certificate of `authority` and trusts only
+    /// it.
     static Certificate shownAt(int port, Authority authority) throws Exception {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(

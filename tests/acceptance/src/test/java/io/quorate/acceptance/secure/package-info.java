@@ -1,4 +1,4 @@
-/// Who may speak with a server, and who can listen: certificates, good ones and bad ones.
+/// TLS, SASL and Kerberos, for clients, between servers and for the tools.
 @NullMarked
 package io.quorate.acceptance.secure;
 

@@ -1,6 +1,6 @@
 'use strict';
 
-// Somebody who looks at the console of a follower while the other servers end, one by one, and it hangs itself.
+// Watches the console of a follower while the other servers are killed one by one, and then the follower is suspended.
 
 async function visitFaults(page, { port, pids, picture }) {
   const state = await page.evaluate(async () => (await fetch('api/ensemble')).json());

@@ -1,8 +1,8 @@
 'use strict';
 
-// Somebody who looks at the console in a browser: node main.js PORT TOKEN DIRECTORY_FOR_PICTURES PID...
+// A tour of the console in a browser: node main.js PORT TOKEN DIRECTORY_FOR_PICTURES PID...
 // The servers of the ensemble have consecutive ports, and their processes the given ids.
-// Ends with 0 if all was there that is expected.
+// Exits with 0 if every step succeeds.
 
 const assert = require('node:assert/strict');
 const fs = require('node:fs/promises');
@@ -38,7 +38,7 @@ async function visitEnsemble(page, picture) {
   await page.getByText(/follows \d, whom a majority has chosen|is elected and leads/).first().waitFor();
   await picture('ensemble');
 
-  // What cannot be had does not blank the rest.
+  // A failed request does not blank the rest of the page.
   await page.route('**/api/news*', (route) => route.fulfill({ status: 500, json: { error: 'no news' } }));
   await page.getByRole('alert').getByText('no news').waitFor();
   assert.equal(await page.locator('.timeline li').first().isVisible(), true);
@@ -115,7 +115,7 @@ async function sign(page) {
   await panel.getByText('Sign in', { exact: true }).first().waitFor();
 }
 
-/// In Chinese, the other light, and on a telephone.
+/// In Chinese, in the dark theme, and at the width of a phone.
 async function readElsewhere(page, picture) {
   await page.getByRole('button', { name: '中文' }).click();
   const before = await page.evaluate(() => document.documentElement.dataset.theme);
@@ -155,7 +155,11 @@ async function leaveHidden(browser, storageState) {
 }
 
 async function visit(page, complaints) {
-  const picture = (name) => page.screenshot({ path: path.join(pictures, `${name}.png`) });
+  const picture = async (name) => {
+    if (process.env.ALL_PICTURES) {
+      await page.screenshot({ path: path.join(pictures, `${name}.png`) });
+    }
+  };
   await enter(page);
   await visitEnsemble(page, picture);
   await visitZnodes(page, url, picture);
@@ -170,7 +174,7 @@ async function visit(page, complaints) {
 }
 
 async function main() {
-  const browser = await chromium.launch({ executablePath: '/usr/bin/chromium', args: ['--no-sandbox'] });
+  const browser = await chromium.launch({ executablePath: '/usr/bin/chromium', args: ['--no-sandbox', '--disable-gpu'] });
   try {
     const context = await browser.newContext({ viewport: { width: 1200, height: 760 }, locale: 'en-GB', colorScheme: 'light' });
     const page = await context.newPage();

@@ -15,7 +15,7 @@ public final class ApacheServer implements AutoCloseable {
     private static final int TICK_MILLIS = 500;
 
     static {
-        // It answers the question whether it can be written to only on request.
+        // Clients send `isro`, which is not allowed by default.
         System.setProperty("zookeeper.4lw.commands.whitelist", "*");
     }
 
@@ -40,7 +40,7 @@ public final class ApacheServer implements AutoCloseable {
         connections = serve();
     }
 
-    /// Cuts all connections; clients find the server again at once.
+    /// Closes all client connections. Clients reconnect at once.
     public void cutConnections() {
         connections.closeAll(ServerCnxn.DisconnectReason.SERVER_SHUTDOWN);
     }

@@ -22,7 +22,6 @@ import org.apache.curator.framework.recipes.leader.LeaderLatch;
 import org.apache.curator.framework.recipes.nodes.PersistentTtlNode;
 import org.apache.curator.retry.ExponentialBackoffRetry;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,19 +80,8 @@ final class ClientsOfTheFieldTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"3.4.14", "3.10.0"})
-    void theOldestAndTheNewestJavaClientDoAllThatTheyKnow(String version) {
-        assertJavaClientDoesAllThatItKnows(version);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"3.5.10", "3.6.4", "3.7.2", "3.8.6", "3.9.7"})
-    @Tag("long")
-    void soDoThoseBetween(String version) {
-        assertJavaClientDoesAllThatItKnows(version);
-    }
-
-    private void assertJavaClientDoesAllThatItKnows(String version) {
+    @ValueSource(strings = {"3.4.14", "3.5.10", "3.6.4", "3.7.2", "3.8.6", "3.9.7", "3.10.0"})
+    void eachJavaClientDoesAllThatItKnows(String version) {
         int minor = Integer.parseInt(version.split("\\.", -1)[1]);
         var steps = new ArrayList<String>();
         var expected = new ArrayList<String>();

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /// One normalized line of a transcript.
 ///
-/// @param request of a reply; null for events, handshakes and closed connections
+/// @param asked the request of a reply; null for events, handshakes and closed connections
 /// @param error of a reply, else 0
 record Heard(@Nullable Frame asked, int error, String text) {
     static Heard of(String text) {

@@ -122,7 +122,7 @@ final class GarbageTest {
     @Test
     void aThousandConnectionsOfGarbageCostNeitherMemoryNorOthersTheirService() throws Exception {
         Ensemble ensemble = stage.ensemble(List.of(Flavor.underTest()), Map.of("maxSessionTimeout", "120000"));
-        ensemble.start();
+        ensemble.asProcesses().start();
         Member server = ensemble.member(1);
         try (StockClient client = StockClient.connect(server)) {
             client.zk().create("/large", new byte[900_000], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);

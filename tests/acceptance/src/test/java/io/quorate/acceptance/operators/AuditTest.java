@@ -42,8 +42,9 @@ final class AuditTest {
         }
     }
 
+    /// A process: the audit file and the entry for the shutdown belong to the whole JVM.
     private Member audited(Flavor flavor, Map<String, String> settings) {
-        return stage.ensemble(List.of(flavor), settings).start().member(1);
+        return stage.ensemble(List.of(flavor), settings).asProcesses().start().member(1);
     }
 
     private static void work(ZooKeeper client) throws Exception {

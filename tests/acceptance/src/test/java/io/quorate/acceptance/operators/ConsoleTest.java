@@ -29,24 +29,28 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// The console of an ensemble that `quorate up` has started, protected by a token.
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class ConsoleTest {
     private static final int ADMIN_PORTS = 5900;
     private static final String TOKEN = "secret-of-this-test";
 
     @RegisterExtension
-    final Stage stage = new Stage();
+    static final Stage stage = new Stage();
 
-    private Process up;
-    private int port;
+    private static Process up;
+    private static int port;
 
-    @BeforeEach
-    void start() throws Exception {
+    @BeforeAll
+    static void start() throws Exception {
         port = Ports.reserve(Stream.of(0, 1, 2)
                 .flatMap(server -> Stream.of(server, server + 700, server + 1700, server + ADMIN_PORTS))
                 .toList());
@@ -68,8 +72,8 @@ final class ConsoleTest {
         Eventually.holds("the ensemble serves", () -> Files.readString(log).contains("Clients are served."));
     }
 
-    @AfterEach
-    void stop() throws Exception {
+    @AfterAll
+    static void stop() throws Exception {
         up.destroy();
         assertThat(up.waitFor(30, TimeUnit.SECONDS)).isTrue();
     }
@@ -78,13 +82,15 @@ final class ConsoleTest {
         return "http://127.0.0.1:" + (port + ADMIN_PORTS);
     }
 
-    /// To look at the pictures, keep them: -Dconsole.pictures=DIR.
+    /// A failure leaves a screenshot here. With -Dconsole.pictures=DIR, every page does.
     private Path pictures() throws Exception {
         return Files.createDirectories(Path.of(System.getProperty("console.pictures", stage.directory() + "/pictures"))
                 .toAbsolutePath());
     }
 
+    /// Runs last, as the tour kills two servers.
     @Test
+    @Order(Integer.MAX_VALUE)
     void peopleSeeTheEnsembleAndWorkOnItsZnodes() throws Exception {
         ZooKeeper zk = stage.closing(new ZooKeeper("127.0.0.1:" + port, 20_000, _ -> {}));
         Id alice = new Id("digest", DigestAuthenticationProvider.generateDigest("alice:wonder"));
@@ -99,6 +105,7 @@ final class ConsoleTest {
             arguments.add(Long.toString(pid(server)));
         }
         assertThat(Programs.inNode("browser", arguments.toArray(String[]::new))
+                        .with("ALL_PICTURES", System.getProperty("console.pictures", ""))
                         .run()
                         .succeeded())
                 .isEmpty();

@@ -8,6 +8,7 @@ import io.quorate.acceptance.harness.Programs;
 import io.quorate.acceptance.harness.Stage;
 import io.quorate.harness.Command;
 import io.quorate.harness.Eventually;
+import io.quorate.harness.FourLetterWord;
 import io.quorate.harness.Ports;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -82,6 +83,9 @@ final class MainClassesTest {
         try {
             Eventually.holds(
                     "it serves",
+                    () -> FourLetterWord.ask(Integer.parseInt(port), "srvr").contains("Mode: "));
+            Eventually.holds(
+                    "the tool gets the reply",
                     () -> run(ours(), "org.apache.zookeeper.client.FourLetterWordMain", "localhost", port, "srvr")
                             .out()
                             .contains("Mode: standalone"));

@@ -26,6 +26,8 @@ final class PackagesTest {
         Path built = Path.of(System.getProperty("acceptance.archive", ""));
         Path archive = Files.copy(built, stage.directory().resolve(built.getFileName()));
         return Path.of(Command.of(Path.of("../../dist/packages").toRealPath().toString(), kind, archive.toString())
+                // The jars are compressed already, and xz would take most of the time.
+                .with("DPKG_DEB_COMPRESSOR_TYPE", "none")
                 .in(stage.directory())
                 .run()
                 .succeeded()

@@ -122,7 +122,11 @@ final class SnapshotCommandsTest {
             image = TreeImage.of(client.zk());
             snapshot = snapshot(source);
         }
-        Member target = alone(to);
+        // Quorate is killed below.
+        Member target = stage.ensemble(List.of(to), SETTINGS).member(1);
+        (to == QUORATE ? target.asProcess() : target).start();
+        target.awaitServing();
+        target.awaitPages();
         HttpResponse<byte[]> answer = restore(target, snapshot);
         assertThat(answer.statusCode()).as(text(answer)).isEqualTo(200);
         assertThat(text(answer)).contains("\"last_zxid\" : ", "\"command\" : \"restore\"", "\"error\" : null");

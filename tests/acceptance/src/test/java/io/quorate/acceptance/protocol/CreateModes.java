@@ -6,6 +6,7 @@ import io.quorate.harness.Eventually;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.Callable;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.Ids;
@@ -19,11 +20,11 @@ final class CreateModes {
     private CreateModes() {}
 
     static List<Row> rows(Pair pair) throws Exception {
-        List<Row> rows = new ArrayList<>();
+        List<Callable<Row>> rows = new ArrayList<>();
         for (CreateMode mode : CreateMode.values()) {
-            rows.add(pair.row(mode.name(), String.valueOf(mode.toFlag()), server -> fate(server, mode)));
+            rows.add(() -> pair.row(mode.name(), String.valueOf(mode.toFlag()), server -> fate(server, mode)));
         }
-        return rows;
+        return Pair.inParallel(rows);
     }
 
     /// Creates two znodes, one with a child unless it is ephemeral, and closes their session. Then deletes the

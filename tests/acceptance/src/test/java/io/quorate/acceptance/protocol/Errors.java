@@ -25,20 +25,20 @@ final class Errors {
     private Errors() {}
 
     /// @param enforcingAuth servers that require authentication
-    static List<Row> rows(Pair pair, Pair wantingProof, Left left) throws Exception {
+    static List<Row> rows(Pair pair, Pair enforcingAuth, Left left) throws Exception {
         Map<Code, List<Request>> trials = trials();
         List<Row> rows = new ArrayList<>();
         for (Code code : Code.values()) {
             String number = String.valueOf(code.intValue());
             List<Request> trial = trials.get(code);
             if (code == Code.SESSIONCLOSEDREQUIRESASLAUTH) {
-                rows.add(wantingProof.row(code.name(), number, Pair.asking(exists())));
+                rows.add(enforcingAuth.row(code.name(), number, Pair.asking(exists())));
             } else if (code == Code.RUNTIMEINCONSISTENCY) {
                 rows.add(pair.row(code.name(), number, Errors::behindAFailure));
             } else if (code == Code.EPHEMERALONLOCALSESSION) {
                 rows.add(left.onLocalSession());
             } else if (code == Code.NOTREADONLY) {
-                rows.add(left.alone().row(code.name(), number, Left::writes));
+                rows.add(left.survivors().row(code.name(), number, Left::writes));
             } else if (trial == null) {
                 rows.add(new Row(code.name(), number, Row.NOT_TRIED, knownHere(code), ""));
             } else {

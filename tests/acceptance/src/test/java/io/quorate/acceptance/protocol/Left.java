@@ -19,7 +19,7 @@ import org.apache.zookeeper.ZooKeeper.States;
 ///
 /// @param onLocalSession observed while both servers ran
 /// @param survivors the remaining server of each ensemble
-record Left(Row onLocalSession, Pair alone) {
+record Left(Row onLocalSession, Pair survivors) {
     private static final int TIMEOUT_MILLIS = 20_000;
 
     static Left of(Stage stage) throws Exception {
@@ -37,9 +37,8 @@ record Left(Row onLocalSession, Pair alone) {
         Ensemble ensemble = stage.ensemble(
                 Collections.nCopies(2, flavor), Map.of("localSessionsEnabled", "true", "readonlymode.enabled", "true"));
         // Apache's server takes the latter as a system property only.
-        ensemble.members().forEach(member -> member.startWith("JDK_JAVA_OPTIONS", "-Dreadonlymode.enabled=true"));
-        ensemble.awaitServing();
-        return ensemble;
+        ensemble.members().forEach(member -> member.setProperty("readonlymode.enabled", "true"));
+        return ensemble.start();
     }
 
     private static String asksForAnEphemeral(Member server) throws Exception {

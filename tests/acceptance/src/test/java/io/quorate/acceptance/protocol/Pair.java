@@ -4,6 +4,9 @@ import io.quorate.acceptance.harness.Member;
 import io.quorate.protocol.client.Request;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 
 /// One ZooKeeper server and one Quorate server.
 record Pair(Member apache, Member quorate) {
@@ -13,7 +16,19 @@ record Pair(Member apache, Member quorate) {
     }
 
     Row row(String name, String number, Trial trial) throws Exception {
-        return new Row(name, number, trial.with(apache), trial.with(quorate), "");
+        List<String> cells = inParallel(List.of(() -> trial.with(apache), () -> trial.with(quorate)));
+        return new Row(name, number, cells.getFirst(), cells.getLast(), "");
+    }
+
+    /// Trials mostly wait: for TTLs, and for clients to reconnect or close.
+    static <T> List<T> inParallel(List<Callable<T>> tasks) throws Exception {
+        try (var threads = Executors.newCachedThreadPool()) {
+            List<T> results = new ArrayList<>();
+            for (Future<T> result : threads.invokeAll(tasks)) {
+                results.add(result.get());
+            }
+            return results;
+        }
     }
 
     /// Sends the requests in one session and reports the last reply. The others must succeed.

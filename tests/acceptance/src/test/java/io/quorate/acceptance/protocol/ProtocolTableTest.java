@@ -49,7 +49,7 @@ final class ProtocolTableTest {
         return pair(apaches, ours);
     }
 
-    private Pair wantingProof() {
+    private Pair enforcingAuth() {
         Map<String, String> settings = Map.of("enforce.auth.enabled", "true", "enforce.auth.schemes", "digest");
         return pair(settings, settings);
     }
@@ -62,7 +62,7 @@ final class ProtocolTableTest {
 
     @Test
     void thePageSaysWhatIsSeen() throws Exception {
-        Map<String, List<Row>> tables = tables(pair(), wantingProof(), Left.of(stage));
+        Map<String, List<Row>> tables = tables(pair(), enforcingAuth(), Left.of(stage));
         String page = Page.of(tables);
         if (Boolean.getBoolean("protocol.write")) {
             Files.writeString(PAGE, page);
@@ -95,7 +95,7 @@ final class ProtocolTableTest {
         return lines;
     }
 
-    private static Map<String, List<Row>> tables(Pair pair, Pair wantingProof, Left left) throws Exception {
+    private static Map<String, List<Row>> tables(Pair pair, Pair enforcingAuth, Left left) throws Exception {
         Map<String, List<Row>> tables = new LinkedHashMap<>();
         tables.put(Page.OPERATIONS, Operations.rows(pair));
         tables.put(Page.CREATE_MODES, CreateModes.rows(pair));
@@ -104,7 +104,7 @@ final class ProtocolTableTest {
         tables.put(Page.STATES, States.rows(pair, left));
         tables.put(Page.SCHEMES_IN_ACLS, Schemes.inAcls(pair));
         tables.put(Page.SCHEMES_IN_PACKETS, Schemes.inPackets(pair));
-        tables.put(Page.ERRORS, Errors.rows(pair, wantingProof, left));
+        tables.put(Page.ERRORS, Errors.rows(pair, enforcingAuth, left));
         tables.replaceAll((title, rows) ->
                 rows.stream().map(row -> row.with(Page.notes(title))).toList());
         return tables;

@@ -22,7 +22,7 @@ final class States {
             Pair.Trial trial = trials.get(state);
             String number = String.valueOf(state.getIntValue());
             if (state == KeeperState.ConnectedReadOnly) {
-                rows.add(left.alone().row(state.name(), number, Left::reads));
+                rows.add(left.survivors().row(state.name(), number, Left::reads));
                 continue;
             }
             rows.add(

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -50,12 +51,12 @@ final class WatchKinds {
     /// The events of one watcher while a child is created, changed and deleted, and the znode is changed twice,
     /// deleted and created again.
     static List<Row> rows(Pair pair) throws Exception {
-        List<Row> rows = new ArrayList<>();
+        List<Callable<Row>> rows = new ArrayList<>();
         for (Map.Entry<String, Way> way : ways().entrySet()) {
-            rows.add(pair.row(
+            rows.add(() -> pair.row(
                     way.getKey(), number(way.getKey()), server -> heard(server, way.getKey(), way.getValue())));
         }
-        return rows;
+        return Pair.inParallel(rows);
     }
 
     private static String number(String name) {
@@ -122,11 +123,12 @@ final class WatchKinds {
 
     /// The kinds of watches that each watcher type removes.
     static List<Row> removals(Pair pair) throws Exception {
-        List<Row> rows = new ArrayList<>();
+        List<Callable<Row>> rows = new ArrayList<>();
         for (WatcherType type : WatcherType.values()) {
-            rows.add(pair.row(type.name(), String.valueOf(type.getIntValue()), server -> takenBack(server, type)));
+            rows.add(
+                    () -> pair.row(type.name(), String.valueOf(type.getIntValue()), server -> takenBack(server, type)));
         }
-        return rows;
+        return Pair.inParallel(rows);
     }
 
     private static String takenBack(Member server, WatcherType type) throws Exception {

@@ -64,26 +64,34 @@ record Release(Path folder) {
     }
 
     /// A class of the program that was compiled for that release, with today's jars.
-    Command program(String main, String... arguments) {
-        return java(file(PROGRAM) + ":" + jars(), "program." + main, arguments);
+    Command program(String main, String... arguments) throws IOException {
+        return java(":" + file(PROGRAM), "program." + main, arguments);
     }
 
-    /// A main class of today.
-    static Command today(String main, String... arguments) {
-        return java(jars(), main, arguments);
+    /// A main class of this build.
+    static Command today(String main, String... arguments) throws IOException {
+        return java("", main, arguments);
     }
 
-    private static String jars() {
-        return Archive.unpackedOnce().resolve("lib") + "/*";
-    }
-
-    private static Command java(String classPath, String main, String... arguments) {
+    /// The rehearsal's cache halves the time of a start. It needs the jars first and in the order of the scripts.
+    private static Command java(String moreJars, String main, String... arguments) throws IOException {
+        Path lib = Archive.unpackedOnce().resolve("lib");
+        List<String> jars;
+        try (Stream<Path> files = Files.list(lib)) {
+            jars = files.filter(file -> !Files.exists(lib.resolve("quorate-" + file.getFileName())))
+                    .map(Path::toString)
+                    .filter(file -> file.endsWith(".jar"))
+                    .sorted()
+                    .toList();
+        }
         var words = new ArrayList<>(List.of(
                 "bash",
                 "-c",
-                "exec \"$0\" $SERVER_JVMFLAGS -Xmx192m --enable-native-access=ALL-UNNAMED -cp \"$@\"",
+                "exec \"$0\" $SERVER_JVMFLAGS -Xmx192m --enable-native-access=ALL-UNNAMED -Xlog:aot=off \"$@\"",
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                classPath,
+                "-XX:AOTCache=" + lib.resolve("quorate.aot"),
+                "-cp",
+                String.join(":", jars) + moreJars,
                 main));
         words.addAll(List.of(arguments));
         return Flavor.marked(Command.of(words));

@@ -85,7 +85,7 @@ final class ReleasedDataTest {
         }
     }
 
-    private String shell(String main, ReleasedServer server, List<String> lines) {
+    private String shell(String main, ReleasedServer server, List<String> lines) throws IOException {
         return Release.today("io.quorate.shell." + main, "--server", server.address(), "--wait-for-connection")
                 .in(stage.directory())
                 .typing(lines.toArray(String[]::new))

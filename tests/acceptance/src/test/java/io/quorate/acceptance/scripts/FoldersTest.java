@@ -33,7 +33,11 @@ final class FoldersTest {
 
             scripts/zkServer-initialize.sh --myid=1
             scripts/zkServer.sh start
-            until scripts/zkServer.sh status; do kill -0 "$(cat "$place/data/zookeeper_server.pid")"; done
+            serves() (exec 3<>"/dev/tcp/127.0.0.1/$((PORTS + 2))" && printf srvr >&3 && grep -q Mode: <&3)
+            until serves 2>/dev/null && scripts/zkServer.sh status; do
+              kill -0 "$(cat "$place/data/zookeeper_server.pid")"
+              sleep 0.1
+            done
             scripts/zkCli.sh -server "127.0.0.1:$((PORTS + 2))" create /here yes 2>&1
             scripts/zkCleanup.sh -n 3
             scripts/zkServer.sh stop

@@ -10,31 +10,31 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /// An installation that root owns and another user runs.
 final class OwnerTest {
     /// Not below the checkout, which another user may not be able to reach.
-    private Path world = Path.of("");
+    private static Path world = Path.of("");
 
-    private Path home = Path.of("");
+    private static Path home = Path.of("");
 
-    @BeforeEach
-    void install() throws IOException {
+    @BeforeAll
+    static void install() throws IOException {
         world = Files.createTempDirectory("quorate-owner-test");
         home = Archive.unpackInto(world);
         Files.createDirectory(world.resolve("own"));
         String _ = shell("chmod -R go+rX,a-w . && chmod -R a+w own");
     }
 
-    @AfterEach
-    void remove() {
+    @AfterAll
+    static void remove() {
         String _ = shell("chmod -R u+w . && rm -r " + world);
     }
 
-    private String shell(String line) {
+    private static String shell(String line) {
         return Command.of("bash", "-c", "cd " + world + " && " + line).run().succeeded();
     }
 

@@ -199,7 +199,8 @@ final class ClientTlsTest {
         // A member of an ensemble, so that it has an election port.
         Member server =
                 stage.ensemble(Collections.nCopies(3, Flavor.QUORATE), settings).member(1);
-        server.start();
+        // The JDK reads its setting for renegotiation once, at the first handshake in the JVM.
+        server.asProcess().start();
         Caller caller = new Caller(authority.issue("CN=alice"), authority);
 
         for (int port : List.of(securePort, server.electionPort(), server.adminPort())) {

@@ -32,7 +32,6 @@ import org.bouncycastle.openssl.jcajce.JceOpenSSLPKCS8EncryptorBuilder;
 import org.bouncycastle.openssl.jcajce.JcePEMEncryptorBuilder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -174,7 +173,6 @@ final class KeyStoresTest {
     }
 
     @Test
-    @Tag("long")
     void anEdwardsKeyIsRead() throws Exception {
         X509Bundle owner =
                 authority.issue("CN=server", builder -> builder.algorithm(CertificateBuilder.Algorithm.ed25519));
@@ -200,7 +198,6 @@ final class KeyStoresTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    @Tag("long")
     void ofTwoKeysTheOneWithAValidCertificateIsShown(boolean validFirst) throws Exception {
         X509Bundle expired = authority.issueExpired("CN=server");
         byte[] store = Stores.binary("JKS", "", authority, validFirst ? own : expired, validFirst ? expired : own);
@@ -211,7 +208,6 @@ final class KeyStoresTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"TLS", "SSL", "tlsv1.2", "TLSv1.1"})
-    @Tag("long")
     void theProtocolNeedNotBeAnEnabledVersion(String protocol) throws Exception {
         Path _ = serve("all.jks", Stores.binary("JKS", "", authority, own), "ssl.protocol=" + protocol);
 
@@ -252,7 +248,6 @@ final class KeyStoresTest {
         "sslQuorum=true, ssl.quorum.keyStore",
         "sslQuorum=true, ssl.quorum.client.keyStore"
     })
-    @Tag("long")
     void theStoresOfOtherPortsAreProvenToo(String purpose, String key) throws Exception {
         Path bad = Files.write(directory.resolve("bad.jks"), withForeignKey());
         Files.writeString(Files.createDirectory(directory.resolve("data")).resolve("myid"), "1");
@@ -327,7 +322,6 @@ final class KeyStoresTest {
 
     /// A named pipe without a writer blocks its reader, as a network disk can.
     @Test
-    @Tag("long")
     void aStoreOnAHangingDiskStopsNoHandshake() throws Exception {
         Path file = serve("all.pem", pem(own));
         Path pipe = directory.resolve("pipe");

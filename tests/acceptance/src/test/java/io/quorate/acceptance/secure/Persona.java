@@ -7,9 +7,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Somebody at a command line, ours or Apache's, with a section of a JAAS configuration that says who it is.
+/// Quorate's or ZooKeeper's shell, logged in with one section of a JAAS file.
 ///
-/// @param options of the JVM, beside those that every persona needs
+/// @param options further options of the JVM
 record Persona(Flavor shell, Path jaas, String section, List<String> options) {
     static Persona of(Flavor shell, Path jaas, String section) {
         return new Persona(shell, jaas, section, List.of());
@@ -23,7 +23,7 @@ record Persona(Flavor shell, Path jaas, String section, List<String> options) {
         List<String> flags = new ArrayList<>(List.of(
                 "-Djava.security.auth.login.config=" + jaas,
                 "-Dzookeeper.sasl.clientconfig=" + section,
-                // Otherwise Apache's client wants no passwords.
+                // ZooKeeper's client rejects DIGEST-MD5 in FIPS mode.
                 "-Dzookeeper.fips-mode=false",
                 "-Dzookeeper.sasl.client.canonicalize.hostname=false"));
         flags.addAll(options);
@@ -34,6 +34,7 @@ record Persona(Flavor shell, Path jaas, String section, List<String> options) {
             all.addAll(List.of(
                     Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                     "-XX:TieredStopAtLevel=1",
+                    "-XX:+UseSerialGC",
                     "-Dlogback.configurationFile=logback-apache.xml",
                     "-cp",
                     System.getProperty("java.class.path"),

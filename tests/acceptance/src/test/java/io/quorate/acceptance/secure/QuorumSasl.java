@@ -4,7 +4,6 @@ import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Map;
 
 /// DIGEST-MD5 passwords for SASL between servers.
@@ -32,14 +31,8 @@ public final class QuorumSasl {
     /// Configures servers that have not started yet.
     public static Ensemble equip(Ensemble ensemble) throws IOException {
         for (Member member : ensemble.members()) {
-            show(Files.writeString(member.directory().resolve("jaas.conf"), JAAS), member);
+            Jaas.use(Files.writeString(member.directory().resolve("jaas.conf"), JAAS), member);
         }
         return ensemble;
-    }
-
-    /// Selects the JAAS configuration of a server.
-    static void show(Path jaas, Member member) {
-        // ZooKeeper rejects DIGEST-MD5 in FIPS mode, which is its default.
-        member.give("JDK_JAVA_OPTIONS", "-Djava.security.auth.login.config=" + jaas + " -Dzookeeper.fips-mode=false");
     }
 }

@@ -59,7 +59,7 @@ final class SaslTest {
 
     private Ensemble ensemble(List<Flavor> flavors, Map<String, String> settings) {
         Ensemble ensemble = stage.ensemble(flavors, settings);
-        ensemble.members().forEach(member -> QuorumSasl.show(jaas, member));
+        ensemble.members().forEach(member -> Jaas.use(jaas, member));
         return ensemble;
     }
 
@@ -189,8 +189,11 @@ final class SaslTest {
                 QuorumServer { %1$s.scram.ScramLoginModule required user_peer="among peers"; };
                 QuorumLearner { %1$s.plain.PlainLoginModule required username="peer" password="among peers"; };
                 """.formatted("org.apache.kafka.common.security"));
-        String address =
-                ensemble(List.of(QUORATE, QUORATE), QuorumSasl.REQUIRED).start().connectString();
+        // Processes, so that one case covers the JDK's own lookup of the JAAS file.
+        String address = ensemble(List.of(QUORATE, QUORATE), QuorumSasl.REQUIRED)
+                .asProcesses()
+                .start()
+                .connectString();
 
         assertThat(Persona.of(QUORATE, jaas, "Client").run(address, "whoami").succeeded())
                 .contains("sasl: alice");
@@ -206,7 +209,7 @@ final class SaslTest {
         ensemble.member(1).start();
         Eventually.holds(
                 "the others complain",
-                () -> ensemble.member(3).said().stream().anyMatch(line -> line.contains("Refused")));
+                () -> ensemble.member(3).said().stream().anyMatch(line -> line.matches(".*(Refused|Rejected) .*")));
         assertThat(ensemble.member(1).mode()).isEmpty();
     }
 

@@ -58,7 +58,6 @@ final class SecuredToolsTest {
         assertAll(steps);
     }
 
-    @Tag("long")
     @Test
     void inTheConsoleTheTokenStandsInForACertificate() throws Exception {
         SecuredEnsemble ensemble = start(Protection.MUTUAL_TLS_AND_TOKEN);

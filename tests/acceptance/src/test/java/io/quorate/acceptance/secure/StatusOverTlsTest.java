@@ -35,16 +35,19 @@ final class StatusOverTlsTest {
         Path trusted = authority.publish(directory.resolve("trusted.pem"));
         Path own = Authority.write(authority.issue("CN=server"), directory.resolve("server.pem"));
         Path key = Authority.write(authority.issue("CN=operator"), directory.resolve("operator.p12"));
+        int port = Ports.reserve();
         Files.write(
                 directory.resolve("zoo.cfg"),
                 List.of(
                         "dataDir=" + directory.resolve("data"),
-                        "secureClientPort=" + Ports.reserve(),
+                        "secureClientPort=" + port,
                         "ssl.keyStore.location=" + own,
                         "ssl.trustStore.location=" + trusted,
                         "admin.enableServer=false"));
         Process server = zkServer("start-foreground").startInto(directory.resolve("server.log"));
         try {
+            var client = new Caller(authority.issue("CN=client"), authority);
+            Eventually.holds("it serves", () -> client.say("srvr", port).text().contains("Mode: "));
             Command status = zkServer("status")
                     .with(
                             "CLIENT_JVMFLAGS",

@@ -25,7 +25,7 @@ import io.quorate.simulation.world.Trace;
 import io.quorate.simulation.world.Witness;
 import io.quorate.simulation.world.Witnesses;
 import io.quorate.simulation.world.World;
-import io.quorate.simulation.zookeeper.ZooKeepers;
+import io.quorate.simulation.zookeeper.ModelFactory;
 import io.quorate.tree.Tree;
 import io.quorate.zab.quorum.EnsembleConfig;
 import java.nio.charset.StandardCharsets;
@@ -67,7 +67,7 @@ public final class JudgedWorld {
         this.setting = setting;
         List<Witness> all = new ArrayList<>();
         witnesses = new Witnesses(all);
-        world = new World(setting, chance, witnesses, new ZooKeepers());
+        world = new World(setting, chance, witnesses, new ModelFactory());
         fate = new Fate(world);
         trace = new Trace(world.timeline()::nowNanos, TRACED_STEPS);
         // The trace and the fingerprint come first, so that they record a step before a checker throws.

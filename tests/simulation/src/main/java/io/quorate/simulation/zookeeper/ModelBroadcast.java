@@ -41,7 +41,7 @@ final class ModelBroadcast {
     /// A sync that waits for the earlier proposals and for a round of pings.
     private record Waiting(LinkId link, Zxid after, Map<LinkId, Long> pings) {}
 
-    private final ZooKeeper server;
+    private final ModelServer server;
     private final ModelHistory history;
     private final Collection<ModelLearner> learners;
     private final Consumer<ModelLearner> drop;
@@ -52,7 +52,7 @@ final class ModelBroadcast {
     private Zxid next = Zxid.ZERO;
     private long pingAtNanos;
 
-    ModelBroadcast(ZooKeeper server, Collection<ModelLearner> learners, Consumer<ModelLearner> drop) {
+    ModelBroadcast(ModelServer server, Collection<ModelLearner> learners, Consumer<ModelLearner> drop) {
         this.server = server;
         this.history = server.history();
         this.learners = learners;

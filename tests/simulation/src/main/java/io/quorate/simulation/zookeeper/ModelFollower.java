@@ -28,7 +28,7 @@ final class ModelFollower implements ModelPart {
         BROADCAST
     }
 
-    private final ZooKeeper server;
+    private final ModelServer server;
     private final ModelHistory history;
     private final ServerId leader;
     private final LinkId link;
@@ -44,7 +44,7 @@ final class ModelFollower implements ModelPart {
     private Zxid committed = Zxid.ZERO;
     private long deadlineNanos;
 
-    ModelFollower(ZooKeeper server, ServerId leader) {
+    ModelFollower(ModelServer server, ServerId leader) {
         this.server = server;
         this.history = server.history();
         this.leader = leader;

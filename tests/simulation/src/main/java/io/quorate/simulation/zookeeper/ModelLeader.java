@@ -31,7 +31,7 @@ final class ModelLeader implements ModelPart {
         BROADCAST
     }
 
-    private final ZooKeeper server;
+    private final ModelServer server;
     private final ModelHistory history;
     private final Map<LinkId, ModelLearner> learners = new LinkedHashMap<>();
     private final Map<ServerId, Long> promises = new HashMap<>();
@@ -43,7 +43,7 @@ final class ModelLeader implements ModelPart {
     private long epoch;
     private long phaseEndsAtNanos;
 
-    ModelLeader(ZooKeeper server) {
+    ModelLeader(ModelServer server) {
         this.server = server;
         this.history = server.history();
         this.broadcast = new ModelBroadcast(server, learners.values(), this::drop);

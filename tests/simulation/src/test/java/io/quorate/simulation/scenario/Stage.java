@@ -25,7 +25,7 @@ import io.quorate.simulation.world.Trace;
 import io.quorate.simulation.world.Witness;
 import io.quorate.simulation.world.Witnesses;
 import io.quorate.simulation.world.World;
-import io.quorate.simulation.zookeeper.ZooKeepers;
+import io.quorate.simulation.zookeeper.ModelFactory;
 import io.quorate.storage.memory.DiskOperation;
 import io.quorate.storage.memory.FaultyDisk;
 import io.quorate.tree.Tree;
@@ -71,7 +71,7 @@ final class Stage {
     private Stage(Setting setting) {
         judged = null;
         List<Witness> all = new ArrayList<>();
-        world = new World(setting, new Chance(1), new Witnesses(all), new ZooKeepers());
+        world = new World(setting, new Chance(1), new Witnesses(all), new ModelFactory());
         fate = new Fate(world);
         trace = new Trace(world.timeline()::nowNanos, TRACED_STEPS);
         all.add(trace);

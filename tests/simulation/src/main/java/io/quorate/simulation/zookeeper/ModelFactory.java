@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Creates a ZooKeeper model for each server that the settings mark as one.
-public final class ZooKeepers implements Foreign.Settlement {
+public final class ModelFactory implements Foreign.Settlement {
     @Override
     public @Nullable Foreign at(ServerId id, Setting setting) {
         return setting.others().has(id.value()) ? new Settled(id, setting) : null;
@@ -34,7 +34,7 @@ public final class ZooKeepers implements Foreign.Settlement {
         @Override
         public ServerLogic boot(EnsembleConfig config) {
             disk.crash();
-            return new ZooKeeper(id, setting, config, disk);
+            return new ModelServer(id, setting, config, disk);
         }
 
         @Override

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// The state machine of one model process.
-final class ZooKeeper implements ServerLogic {
+final class ModelServer implements ServerLogic {
     private final ServerId id;
     private final Setting setting;
     private final EnsembleConfig config;
@@ -35,7 +35,7 @@ final class ZooKeeper implements ServerLogic {
     private boolean looking;
     private @Nullable ModelPart part;
 
-    ZooKeeper(ServerId id, Setting setting, EnsembleConfig config, ModelDisk disk) {
+    ModelServer(ServerId id, Setting setting, EnsembleConfig config, ModelDisk disk) {
         this.id = id;
         this.setting = setting;
         this.config = config;

@@ -16,7 +16,7 @@
   <description>The packaged test kit in other projects, and under Curator's own tests.</description>
 
   <properties>
-    <!-- The examples get a repository of their own, so that a check installs nothing in the user's. -->
+    <!-- The test kit is installed here, so that a check installs nothing in the user's repository. -->
     <examples.repository>${project.build.directory}/repository</examples.repository>
     <skipTests>false</skipTests>
   </properties>
@@ -100,6 +100,7 @@
         <configuration>
           <systemPropertyVariables>
             <examples.repository>${examples.repository}</examples.repository>
+            <examples.userRepository>${settings.localRepository}</examples.userRepository>
             <examples.maven>${maven.home}/bin/mvn</examples.maven>
           </systemPropertyVariables>
         </configuration>

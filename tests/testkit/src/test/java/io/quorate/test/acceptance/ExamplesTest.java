@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,39 +15,67 @@ import java.util.Optional;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.FieldSource;
 
-/// The projects in `examples`, built by Maven against the installed artifacts.
+/// The projects in `examples`, built against the installed artifacts. Each variant is a module of one Maven build.
 final class ExamplesTest {
+
     private static final Path JAVA = Path.of(System.getProperty("java.home"));
+    private static final Path INSTALLED = Path.of(System.getProperty("examples.repository"), "io/quorate");
+    private static final List<Integer> RELEASES = List.of(17, 21, 25);
+
+    private static String log;
+
+    @BeforeAll
+    static void build(@TempDir Path folder) throws Exception {
+        var modules = new ArrayList<String>();
+        for (int release : RELEASES) {
+            Optional<Path> home = installed(release);
+            if (home.isPresent()) {
+                String jvm = "<jvm>" + home.get().resolve("bin/java") + "</jvm>";
+                modules.add(copy("junit", folder.resolve("java-" + release), "<project.build.sourceEncoding>", jvm));
+            }
+        }
+        String active = "<activation><activeByDefault>true</activeByDefault></activation>";
+        modules.add(copy("spring-boot", folder.resolve("boot-3"), "<id>boot-3</id>", active));
+        modules.add(copy("spring-boot", folder.resolve("boot-4"), "<id>boot-3</id>", ""));
+        Files.writeString(folder.resolve("pom.xml"), """
+                <project>
+                  <modelVersion>4.0.0</modelVersion>
+                  <groupId>com.example</groupId>
+                  <artifactId>all</artifactId>
+                  <version>1</version>
+                  <packaging>pom</packaging>
+                  <modules>%s</modules>
+                </project>
+                """.formatted(String.join("", modules)));
+        log = Programs.run(folder, maven());
+    }
 
     @ParameterizedTest
-    @ValueSource(ints = {17, 21, 25})
-    void aPlainProjectOnJava(int release, @TempDir Path folder) throws Exception {
-        Optional<Path> home = installed(release);
-        assumeTrue(home.isPresent(), () -> "No Java " + release + " in " + JAVA.getParent());
-
-        assertThat(test("junit", folder, "-Djvm=" + home.orElseThrow().resolve("bin/java")))
-                .contains("Tests run: 3, Failures: 0");
+    @FieldSource("RELEASES")
+    void aPlainProjectOnJava(int release) throws IOException {
+        assumeTrue(installed(release).isPresent(), () -> "No Java " + release + " in " + JAVA.getParent());
+        assertThat(logOf("java-" + release)).contains("Tests run: 3, Failures: 0");
     }
 
     @Test
-    void springBoot3(@TempDir Path folder) throws Exception {
-        assertThat(test("spring-boot", folder, "-Pboot-3")).contains("(v3.", "Tests run: 2, Failures: 0");
+    void springBoot3() {
+        assertThat(logOf("boot-3")).contains("(v3.", "Tests run: 2, Failures: 0");
     }
 
     @Test
-    void springBoot4(@TempDir Path folder) throws Exception {
-        assertThat(test("spring-boot", folder)).contains("(v4.", "Tests run: 2, Failures: 0");
+    void springBoot4() {
+        assertThat(logOf("boot-4")).contains("(v4.", "Tests run: 2, Failures: 0");
     }
 
     @Test
-    void theServersClassesAreSeenByNobodyElse() throws IOException {
-        Path jars = Path.of(System.getProperty("examples.repository"), "io/quorate/quorate-test-server");
-        try (Stream<Path> files = Files.walk(jars);
+    void theServersClassesAreNotOnTheClassPath() throws IOException {
+        try (Stream<Path> files = Files.walk(INSTALLED.resolve("quorate-test-server"));
                 var jar = new JarFile(files.filter(file -> file.toString().matches(".*\\d\\.jar"))
                         .findFirst()
                         .orElseThrow()
@@ -55,6 +84,13 @@ final class ExamplesTest {
                     .allMatch(name -> name.matches("META-INF/(|MANIFEST.MF|(maven|quorate-test-server)/.*)"));
         }
         assertThatThrownBy(() -> Class.forName("io.quorate.tree.Tree")).isInstanceOf(ClassNotFoundException.class);
+    }
+
+    private static String logOf(String module) {
+        return Stream.of(log.split("-< com.example:", -1))
+                .filter(section -> section.startsWith(module + " >"))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(module + " was not built:\n" + log));
     }
 
     private static Optional<Path> installed(int release) throws IOException {
@@ -69,25 +105,60 @@ final class ExamplesTest {
         return Optional.empty();
     }
 
-    private static String test(String example, Path folder, String... options) throws Exception {
+    /// Copies an example, names it after its folder, and inserts `addition` into its pom before `anchor`.
+    ///
+    /// @return its entry in the list of modules
+    private static String copy(String example, Path module, String anchor, String addition) throws IOException {
         Path project = Path.of("../../examples", example);
+        String pom = Files.readString(project.resolve("pom.xml"));
+        String name = module.getFileName().toString();
+        assertThat(pom).containsOnlyOnce(anchor);
+        Files.writeString(
+                Files.createDirectory(module).resolve("pom.xml"),
+                pom.replace(example + "-example", name).replace(anchor, addition + anchor));
         try (Stream<Path> sources = Files.walk(project.resolve("src"))) {
-            for (Path file : Stream.concat(sources, Stream.of(project.resolve("pom.xml")))
-                    .toList()) {
-                Files.copy(file, folder.resolve(project.relativize(file)));
+            for (Path file : sources.toList()) {
+                Files.copy(file, module.resolve(project.relativize(file)));
             }
         }
-        var command = new ArrayList<>(List.of(
+        return "<module>" + name + "</module>";
+    }
+
+    private static ProcessBuilder maven() throws IOException {
+        var maven = new ProcessBuilder(
                 System.getProperty("examples.maven"),
                 "-B",
                 "-ntp",
-                "-Dmaven.repo.local=" + System.getProperty("examples.repository"),
-                "-DargLine=-XX:TieredStopAtLevel=1",
-                "test"));
-        command.addAll(List.of(options));
-        var maven = new ProcessBuilder(command);
+                "-Dmaven.repo.local=" + repository(),
+                "-DargLine=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn128m",
+                "test");
+        String options = System.getenv().getOrDefault("MAVEN_OPTS", "");
+        String collector = options.matches(".*-XX:\\+Use\\w+GC.*") ? "" : " -XX:+UseSerialGC -Xmn256m";
+        maven.environment().put("MAVEN_OPTS", options + collector + " -XX:TieredStopAtLevel=1");
         maven.environment().put("JAVA_HOME", JAVA.toString());
-        maven.environment().merge("MAVEN_OPTS", " -XX:TieredStopAtLevel=1", String::concat);
-        return Programs.run(folder, maven);
+        return maven;
+    }
+
+    /// Links to the user's local repository, except that `io.quorate` leads to the artifacts of this build. So
+    /// libraries are downloaded once, and nothing is installed in the user's repository.
+    private static Path repository() throws IOException {
+        Path users = Path.of(System.getProperty("examples.userRepository"));
+        Path links = Path.of("target/linked-repository").toAbsolutePath();
+        link(Files.createDirectories(links.resolve("io")), List.of(INSTALLED));
+        for (String group : List.of("", "io")) {
+            try (Stream<Path> entries = Files.list(users.resolve(group))) {
+                link(links.resolve(group), entries.toList());
+            }
+        }
+        return links;
+    }
+
+    private static void link(Path folder, List<Path> targets) throws IOException {
+        for (Path target : targets) {
+            Path link = folder.resolve(target.getFileName());
+            if (!Files.exists(link, LinkOption.NOFOLLOW_LINKS)) {
+                Files.createSymbolicLink(link, target);
+            }
+        }
     }
 }

@@ -10,9 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/// Runs other processes to their end.
+/// Runs a child process and waits for it to exit.
 final class Programs {
-    private static final int PATIENCE_MINUTES = 15;
+    private static final int TIMEOUT_MINUTES = 15;
 
     private Programs() {}
 
@@ -30,7 +30,7 @@ final class Programs {
         return run(folder, new ProcessBuilder(command));
     }
 
-    /// @return its output, if it has succeeded
+    /// @return its output; fails unless the exit code is 0
     static String run(Path folder, ProcessBuilder program) throws IOException, InterruptedException {
         Path log = Files.createTempFile(folder, "output", ".log");
         Process process = program.directory(folder.toFile())
@@ -38,7 +38,7 @@ final class Programs {
                 .redirectOutput(log.toFile())
                 .start();
         try {
-            boolean ended = process.waitFor(PATIENCE_MINUTES, TimeUnit.MINUTES);
+            boolean ended = process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES);
             String output = Files.readString(log, StandardCharsets.ISO_8859_1);
             assertThat(ended && process.exitValue() == 0)
                     .withFailMessage(() -> output)

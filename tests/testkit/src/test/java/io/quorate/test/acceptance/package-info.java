@@ -1,4 +1,4 @@
-/// The test kit as others get it: two jars, in other projects, on other Javas and under tests that others wrote.
+/// Tests of the test kit's two packaged jars: in the example projects, on other Javas, and under Curator's tests.
 @NullMarked
 package io.quorate.test.acceptance;
 

@@ -104,9 +104,9 @@ final class ConfigurationFindingsTest {
         assertThat(found("minSessionTimeout=2\nsnapCount=50000 # as before\nzookeeper.skipACL=yes\n"))
                 .hasSize(3)
                 .anySatisfy(
-                        line -> assertThat(line).startsWith("WARNING zoo.cfg: minSessionTimeout=2 are milliseconds"))
+                        line -> assertThat(line).startsWith("WARNING zoo.cfg: minSessionTimeout=2 is in milliseconds"))
                 .anySatisfy(line -> assertThat(line).contains("snapCount=50000 # as before cannot be used"))
-                .anySatisfy(line -> assertThat(line).contains("there the key is skipACL"));
+                .anySatisfy(line -> assertThat(line).contains("remove the prefix and write skipACL"));
     }
 
     @Test
@@ -263,7 +263,6 @@ final class ConfigurationFindingsTest {
         Path file = write("a", USUAL + THREE, "1");
         Files.writeString(file.resolveSibling("java.env"), "SERVER_JVMFLAGS=\"-Xmx300m -Dzookeeper.forceSync=no\"\n");
         assertThat(run(file))
-                .containsExactly(
-                        "WARNING zoo.cfg: forceSync=no: what clients were told may be lost when the power fails.");
+                .containsExactly("WARNING zoo.cfg: forceSync=no: acknowledged writes may be lost in a power failure.");
     }
 }

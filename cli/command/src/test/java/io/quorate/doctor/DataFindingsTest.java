@@ -226,7 +226,7 @@ final class DataFindingsTest {
     @Test
     void anEpochThatIsNoNumberIsWrittenAgainOnlyIfItIsKnown() throws Exception {
         server.txns(1, 1, 5).epochs("1", "");
-        found().hasSize(2).first().asString().startsWith("ERROR currentEpoch: It says '', expected a number");
+        found().hasSize(2).first().asString().startsWith("ERROR currentEpoch: It contains '', expected a number");
         repair();
         found().isEmpty();
 

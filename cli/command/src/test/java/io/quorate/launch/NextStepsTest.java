@@ -45,7 +45,7 @@ final class NextStepsTest {
     void aNewLeaderIsReportedOnceAndWithTheReason() {
         var news = new LeaderNews();
         news.hear("now votes for 2, as 2 says: the histories are equal and its id is larger than 1");
-        news.hear("2 of 3 votes for 2: a majority; a moment for a better vote");
+        news.hear("2 of 3 votes for 2: a majority; waits briefly for a better vote");
         assertThat(news.next(statuses(State.LOOKING, State.LOOKING, State.STOPPED)))
                 .isEmpty();
         assertThat(news.next(inEpoch(4, State.FOLLOWING, State.LEADING, State.STOPPED)))

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Checks at the end of a run that the ensemble has recovered by itself.
 final class Liveness {
-    private static final String ID = "LIVENESS";
+    private static final String ID = "I-LIVENESS";
 
     private final Chain chain;
     private final Commits commits;

@@ -44,14 +44,14 @@ class LivenessTest {
     void aServerThatStaysDownNeedsAnExcuse() {
         play.crash(ONE);
         List<View> views = List.of(new View(ONE, false), new View(TWO, true), new View(LEADER, true));
-        assertBreaks("LIVENESS", () -> play.ghost.ended(views));
+        assertBreaks("I-LIVENESS", () -> play.ghost.ended(views));
     }
 
     @Test
     void inTheEndSomebodyLeads() {
         play.lookAround();
         List<View> views = List.of(new View(ONE, true), new View(TWO, true), new View(LEADER, true));
-        assertBreaks("LIVENESS", () -> play.ghost.ended(views));
+        assertBreaks("I-LIVENESS", () -> play.ghost.ended(views));
     }
 
     @Test
@@ -62,6 +62,6 @@ class LivenessTest {
         play.save(ONE, 2, 2);
         play.establish(ONE);
         List<View> views = List.of(new View(ONE, true), new View(TWO, true), new View(LEADER, true));
-        assertBreaks("LIVENESS", () -> play.ghost.ended(views));
+        assertBreaks("I-LIVENESS", () -> play.ghost.ended(views));
     }
 }

@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -60,6 +61,7 @@ final class TestEnsemble {
             if (replica == null) {
                 return;
             }
+            onEvent.accept(this, event);
             Effects effects = new Effects();
             replica.step(new Event.Tick(nowNanos, nowMillis()), effects);
             replica.step(event, effects);
@@ -77,6 +79,8 @@ final class TestEnsemble {
     final EnsembleConfig config;
     final List<String> trace = new ArrayList<>();
     final Map<Long, ServerId> leaders = new HashMap<>();
+    BiConsumer<Server, Event> onEvent = (_, _) -> {};
+    BiConsumer<Server, Effect> onEffect = (_, _) -> {};
     Consumer<Server> onStep = _ -> {};
     Consumer<Effect.Say> onSay = _ -> {};
     Consumer<Effect.HangUp> onHangUp = _ -> {};
@@ -337,7 +341,7 @@ final class TestEnsemble {
 
     private void finishDisks() {
         for (Server server : servers.values()) {
-            while (!server.disk.isIdle()) {
+            while (!server.disk.isIdle() && !stuckDisks.contains(server.id.value())) {
                 Event event = server.disk.work(1);
                 if (event != null) {
                     server.post(event);
@@ -368,6 +372,7 @@ final class TestEnsemble {
 
     private void carryOut(Server server, List<Effect> effects) {
         for (Effect effect : effects) {
+            onEffect.accept(server, effect);
             switch (effect) {
                 case Effect.Say say -> onSay.accept(say);
                 case Effect.HangUp hangUp -> onHangUp.accept(hangUp);

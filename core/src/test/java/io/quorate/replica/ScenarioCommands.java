@@ -1,0 +1,140 @@
+package io.quorate.replica;
+
+import io.quorate.auth.AuthSettings;
+import io.quorate.auth.Schemes;
+import io.quorate.model.OpCode;
+import io.quorate.model.ServerId;
+import io.quorate.protocol.client.Request;
+import io.quorate.zab.quorum.EnsembleConfig;
+import io.quorate.zab.quorum.Member;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.LongConsumer;
+
+/// Executes the commands of one scenario on a {@link TestEnsemble}. `docs/zab.md` describes the commands.
+///
+/// After each command, all messages are delivered and all disks that are not stalled complete their writes. Every
+/// message takes the same delay, so the order is fixed. Time passes only in `wait`.
+final class ScenarioCommands {
+    /// More one-way trips than the longest exchange needs: an election and the synchronization after it.
+    private static final int MAX_TRIPS = 40;
+
+    private static final int STEP_MILLIS = 10;
+    private static final int PERSISTENT = 0;
+    private static final int EPHEMERAL = 1;
+
+    private final Map<String, TestClient> clients = new TreeMap<>();
+    private final ScenarioTranscript transcript = new ScenarioTranscript();
+    private TestEnsemble ensemble = new TestEnsemble(1, new Random(1));
+
+    /// Runs one command and returns its output.
+    List<String> run(String line) {
+        List<String> words = List.of(line.split(" +"));
+        List<String> arguments = words.subList(1, words.size());
+        switch (words.getFirst()) {
+            case "ensemble" -> createEnsemble(arguments);
+            case "start" -> forEachId(arguments, this::start);
+            case "crash" -> forEachId(arguments, this::crash);
+            case "isolate" -> forEachId(arguments, ensemble::isolate);
+            case "heal" -> ensemble.heal();
+            case "stall-disk" -> forEachId(arguments, ensemble.stuckDisks::add);
+            case "resume-disk" -> forEachId(arguments, ensemble.stuckDisks::remove);
+            case "wait" -> advanceTime(Integer.parseInt(arguments.getFirst().replace("ms", "")));
+            case "client" -> runClient(arguments.get(0), arguments.get(1), arguments.subList(2, arguments.size()));
+            case "status" -> ensemble.servers.values().forEach(transcript::printStatus);
+            case "log" -> forEachId(arguments, id -> transcript.printLog(ensemble.server(id)));
+            case "show" -> arguments.forEach(transcript::show);
+            case "hide" -> arguments.forEach(transcript::hide);
+            default -> throw new IllegalArgumentException("unknown command: " + line);
+        }
+        deliverAll();
+        return transcript.drain();
+    }
+
+    private static void forEachId(List<String> ids, LongConsumer action) {
+        ids.stream().mapToLong(Long::parseLong).forEach(action);
+    }
+
+    private void createEnsemble(List<String> arguments) {
+        EnsembleConfig config = TestEnsemble.participants(Integer.parseInt(arguments.getFirst()));
+        boolean reconfigEnabled = false;
+        for (String option : arguments.subList(1, arguments.size())) {
+            switch (option) {
+                case "with-observer" -> config = with(config, config.members().size() + 1, Member.Role.OBSERVER);
+                case "with-reconfig" -> reconfigEnabled = true;
+                default -> throw new IllegalArgumentException("unknown option: " + option);
+            }
+        }
+        clients.clear();
+        ensemble = new TestEnsemble(config, new Random(1));
+        ensemble.onEvent = transcript::onEvent;
+        ensemble.onEffect = transcript::onEffect;
+        if (reconfigEnabled) {
+            ensemble.membership = new MembershipSettings(true, false, ObserverSettings.DEFAULT);
+            // With skipACL, every client may reconfigure.
+            ensemble.auth = new AuthSettings(true, Schemes.USUAL, Set.of(), false);
+        }
+    }
+
+    private static EnsembleConfig with(EnsembleConfig config, long id, Member.Role role) {
+        SortedMap<ServerId, Member> members = new TreeMap<>(config.members());
+        members.putIfAbsent(new ServerId(id), TestEnsemble.member(id, role));
+        return new EnsembleConfig(members, 0);
+    }
+
+    /// A server that is not a member yet starts with a configuration that lists the members and itself.
+    private void start(long id) {
+        ensemble.start(id, with(ensemble.config, id, Member.Role.PARTICIPANT));
+    }
+
+    /// The process ends, so its peers and clients see their connections close.
+    private void crash(long id) {
+        ensemble.crash(id);
+        transcript.onCrash(ensemble.server(id));
+        clients.values().forEach(client -> client.lostWith(ensemble.server(id)));
+        ensemble.servers.values().forEach(server -> server.post(new Event.PeerLost(new ServerId(id))));
+    }
+
+    private void runClient(String name, String action, List<String> arguments) {
+        TestClient client = clients.computeIfAbsent(name, ensemble::client);
+        switch (action) {
+            case "connect" -> {
+                transcript.onConnect(name);
+                client.connect(ensemble.server(Long.parseLong(arguments.getFirst())));
+            }
+            case "disconnect" -> client.hangUp();
+            case "create" -> client.create(arguments.getFirst(), PERSISTENT);
+            case "create-ephemeral" -> client.create(arguments.getFirst(), EPHEMERAL);
+            case "exists" -> client.send(new Request.Watchable(OpCode.EXISTS, arguments.getFirst(), false));
+            case "sync" -> client.send(new Request.PathOnly(OpCode.SYNC, "/"));
+            case "add-server" -> client.send(new Request.Reconfig(serverLine(arguments.getFirst()), null, null, -1));
+            case "remove-server" -> client.send(new Request.Reconfig(null, arguments.getFirst(), null, -1));
+            default -> throw new IllegalArgumentException("unknown action of a client: " + action);
+        }
+    }
+
+    private static String serverLine(String id) {
+        Member member = TestEnsemble.member(Long.parseLong(id), Member.Role.PARTICIPANT);
+        return "server." + id + "=" + member.specification();
+    }
+
+    /// Connected clients keep their sessions alive with pings.
+    private void advanceTime(int millis) {
+        for (int passed = 0; passed < millis; passed += STEP_MILLIS) {
+            ensemble.sleep(STEP_MILLIS);
+            clients.values().stream().filter(TestClient::isConnected).forEach(TestClient::ping);
+            for (TestEnsemble.Server server : ensemble.servers.values()) {
+                server.post(new Event.Tick(ensemble.nowNanos(), ensemble.nowMillis()));
+            }
+            deliverAll();
+        }
+    }
+
+    private void deliverAll() {
+        ensemble.tripsUntil(() -> false, MAX_TRIPS);
+    }
+}

@@ -13,7 +13,7 @@
 
   <artifactId>quorate-test</artifactId>
   <name>Quorate :: testkit</name>
-  <description>A ZooKeeper-compatible ensemble for tests, with every fault on call.</description>
+  <description>A ZooKeeper-compatible ensemble for tests, with fault injection.</description>
 
   <properties>
     <java.release>11</java.release>
@@ -23,7 +23,7 @@
   </properties>
 
   <dependencies>
-    <!-- Whoever uses this gets the server with it, and nothing else. -->
+    <!-- The only transitive dependency that users get. -->
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>quorate-test-server</artifactId>
@@ -39,7 +39,7 @@
       <artifactId>junit-jupiter</artifactId>
       <scope>provided</scope>
     </dependency>
-    <!-- For classes that are loaded only where these are present. -->
+    <!-- Optional integrations: their classes are loaded only if these libraries are present. -->
     <dependency>
       <groupId>org.springframework</groupId>
       <artifactId>spring-test</artifactId>
@@ -57,7 +57,7 @@
       <artifactId>zookeeper</artifactId>
       <scope>provided</scope>
     </dependency>
-    <!-- Where the server has not been packaged, its parts are on the class path. -->
+    <!-- Before the test server is packaged, tests need its dependencies on the class path. -->
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>quorate-server</artifactId>
@@ -71,6 +71,11 @@
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>quorate-client</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.tngtech.archunit</groupId>
+      <artifactId>archunit</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

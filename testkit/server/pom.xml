@@ -13,7 +13,7 @@
 
   <artifactId>quorate-test-server</artifactId>
   <name>Quorate :: test-server</name>
-  <description>A whole ensemble in the memory of one process and on one thread, for tests.</description>
+  <description>An in-process, single-threaded ensemble for tests.</description>
 
   <properties>
     <java.release>21</java.release>
@@ -22,7 +22,7 @@
   </properties>
 
   <dependencies>
-    <!-- Packaged with it, so that nobody who uses it gets it on the class path. -->
+    <!-- Bundled in the jar, so that it stays off the user's class path. -->
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>quorate-core</artifactId>
@@ -48,7 +48,7 @@
 
   <build>
     <plugins>
-      <!-- target/shipped/: what is in the jar. All classes are in a folder where only `quorate-test` looks for them. -->
+      <!-- target/shipped/ is the content of the jar. The classes are in a folder that only `quorate-test` searches. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-resources-plugin</artifactId>
@@ -82,14 +82,14 @@
             </goals>
             <configuration>
               <includeArtifactIds>quorate-core,quorate-sasl,quorate-server,HdrHistogram,slf4j-api,netty-common,netty-buffer,netty-transport,netty-codec-base,netty-handler</includeArtifactIds>
-              <!-- Ours change without a new version. -->
+              <!-- Quorate's own jars change without a new version. -->
               <overWriteReleases>true</overWriteReleases>
               <excludes>META-INF/**</excludes>
               <outputDirectory>${shipped.classes}</outputDirectory>
             </configuration>
           </execution>
           <execution>
-            <!-- Without a provider, SLF4J complains on standard error. -->
+            <!-- Without a provider, SLF4J prints a warning on standard error. -->
             <id>no-logging</id>
             <phase>prepare-package</phase>
             <goals>

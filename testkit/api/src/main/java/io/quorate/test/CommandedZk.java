@@ -5,12 +5,12 @@ import java.util.Arrays;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/// Turns calls into the commands of `quorate test-server`, wherever the servers run.
+/// Translates calls into the text commands of `quorate test-server`, for servers in this or in a child process.
 final class CommandedZk implements Zk {
     private final UnaryOperator<String> commands;
     private final Runnable end;
 
-    /// Known after the end, too.
+    /// Cached, so that it is still available after `close`.
     private final String connectString;
 
     CommandedZk(UnaryOperator<String> commands, Runnable end) {

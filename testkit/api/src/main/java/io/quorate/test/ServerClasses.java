@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// The classes of the server. They lie in a folder of their jar where no other class loader looks for classes, so they
-/// can neither hide others nor be hidden.
+/// Loads the test server's classes. They are stored in a jar folder that other class loaders do not search, so
+/// they cannot conflict with the application's classes.
 final class ServerClasses extends ClassLoader {
     static {
         registerAsParallelCapable();
@@ -29,10 +29,10 @@ final class ServerClasses extends ClassLoader {
     private static final String FOLDER = "META-INF/quorate-test-server/";
     private static final ClassLoader OWN = Zk.class.getClassLoader();
 
-    /// Null in a checkout, where the server is compiled and not packaged: it is on the class path then.
+    /// Null in a checkout in which the server is compiled but not packaged. The server is then on the class path.
     private static final @Nullable URL PACKAGED = OWN.getResource(FOLDER + file(COMMANDS));
 
-    /// One for all, so that the second ensemble starts faster than the first.
+    /// Shared by all ensembles, so that classes are loaded only once.
     private static final ClassLoader LOADER = PACKAGED == null ? OWN : new ServerClasses(OWN);
 
     private final ClassLoader jars;
@@ -55,7 +55,7 @@ final class ServerClasses extends ClassLoader {
             throw cause instanceof RuntimeException ? (RuntimeException) cause : new IllegalStateException(cause);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(
-                    "quorate-test-server is not on the class path; add it in the version of quorate-test", e);
+                    "quorate-test-server is not on the class path; add it with the same version as quorate-test", e);
         }
     }
 
@@ -67,12 +67,12 @@ final class ServerClasses extends ClassLoader {
         }
     }
 
-    /// Of a {@link ServerProcess}.
+    /// The entry point of the child process that {@link ServerProcess} starts.
     public static void main(String[] options) throws ReflectiveOperationException {
         LOADER.loadClass(MAIN).getMethod("main", String[].class).invoke(null, (Object) options);
     }
 
-    /// What {@link #main} needs. Build tools do not always have it in `java.class.path`.
+    /// Returns the class path for {@link #main}. With some build tools, `java.class.path` does not list the jars.
     static String classPath() throws IOException, URISyntaxException {
         URLConnection packaged = PACKAGED == null ? null : PACKAGED.openConnection();
         if (!(packaged instanceof JarURLConnection)) {
@@ -84,7 +84,7 @@ final class ServerClasses extends ClassLoader {
                 + Path.of(((JarURLConnection) packaged).getJarFileURL().toURI());
     }
 
-    // ---- as a class loader
+    // ---- class loading
 
     private static String file(String className) {
         return className.replace('.', '/') + ".class";

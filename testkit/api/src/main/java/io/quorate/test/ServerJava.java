@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Finds a Java for the servers, if that of the test is too old for them.
+/// Finds a Java installation for the servers if the test's Java is too old for them.
 final class ServerJava {
     static final String PROPERTY = "quorate.test.java";
 
@@ -20,7 +20,7 @@ final class ServerJava {
     private static final int OLDEST = 21;
     private static final Pattern VERSION = Pattern.compile("(?m)^JAVA_VERSION=\"?(\\d{1,4})");
 
-    /// Where installers put their Javas; relative to the user's home.
+    /// Usual locations of Java installations. Relative paths are resolved against the user's home.
     private static final List<String> FOLDERS = List.of(
             "/usr/lib/jvm",
             "/usr/lib64/jvm",
@@ -39,7 +39,7 @@ final class ServerJava {
 
     private ServerJava() {}
 
-    /// The home of the Java for a process of their own; null if the servers run in this one.
+    /// Returns the Java home for a child process, or null if the servers run in this process.
     static @Nullable Path find() {
         String named = System.getProperty(PROPERTY, System.getenv(VARIABLE));
         if (named == null || named.isBlank()) {
@@ -57,14 +57,14 @@ final class ServerJava {
                 .filter(home -> release(home) >= OLDEST)
                 .max(Comparator.comparingInt(ServerJava::release))
                 .orElseThrow(() -> new IllegalStateException("The servers need Java " + OLDEST
-                        + " or newer, and none was found: install one beside the Java of your tests"
+                        + " or newer, and none was found: install one in addition to the Java of your tests"
                         + " (https://adoptium.net), and set " + VARIABLE
-                        + " to its home if it is in an unusual place"));
+                        + " to its home directory if it is still not found"));
     }
 
     private static List<Path> installed() {
         var homes = new ArrayList<Path>();
-        // Build servers have variables such as JAVA_HOME_21_X64.
+        // CI runners set variables such as JAVA_HOME_21_X64.
         System.getenv().forEach((name, value) -> {
             if (name.startsWith("JAVA_HOME") && new File(value).isDirectory()) {
                 homes.add(Path.of(value));
@@ -92,7 +92,7 @@ final class ServerJava {
         }
     }
 
-    /// 0 if there is no Java.
+    /// Returns the feature version of the Java in `home`, or 0 if there is none.
     private static int release(Path home) {
         if (!Files.isExecutable(home.resolve("bin/java")) && !Files.exists(home.resolve("bin/java.exe"))) {
             return 0;

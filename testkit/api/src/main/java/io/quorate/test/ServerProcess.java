@@ -16,9 +16,10 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Servers in a process of their own. It ends when its input does, so also when the test's process is killed.
+/// Runs the servers in a child process. The child exits when its standard input is closed, so it also exits if
+/// the test's process is killed.
 final class ServerProcess {
-    /// The system properties that servers would read in the test's process.
+    /// The system properties that the servers read. They are passed on to the child process.
     private static final Pattern INHERITED =
             Pattern.compile("(zookeeper|jute|znode|readonlymode|java\\.security\\.(auth|krb5))\\..*");
 
@@ -33,12 +34,12 @@ final class ServerProcess {
         var output = new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
         var before = new StringBuilder();
         String line = output.readLine();
-        // The JVM's own warnings may come first.
+        // The JVM may print warnings before the first line of JSON.
         for (; line != null && !line.startsWith("{"); line = output.readLine()) {
             before.append('\n').append(line);
         }
         if (line == null) {
-            throw new IOException("it has ended; see its error output" + before);
+            throw new IOException("the process has exited; see its standard error" + before);
         }
         controlPort = Integer.parseInt(field(checked(line), "controlPort"));
     }
@@ -46,7 +47,7 @@ final class ServerProcess {
     static Zk start(Path javaHome, List<String> options) {
         try {
             var builder = new ProcessBuilder(command(javaHome, options)).redirectError(ProcessBuilder.Redirect.INHERIT);
-            // Agents and collectors that were chosen for another Java.
+            // These variables hold options for the test's Java version, such as agents and garbage collectors.
             builder.environment().keySet().removeAll(Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"));
             Process process = builder.start();
             try {
@@ -63,7 +64,7 @@ final class ServerProcess {
     }
 
     private static List<String> command(Path javaHome, List<String> options) throws IOException, URISyntaxException {
-        // With performance data, a killed JVM leaves a file behind.
+        // Without -XX:-UsePerfData, a killed JVM leaves its hsperfdata file behind.
         var command = new ArrayList<>(List.of(
                 javaHome.resolve("bin/java").toString(),
                 "-XX:+UseSerialGC",
@@ -78,7 +79,7 @@ final class ServerProcess {
     }
 
     private String send(String command) {
-        // The port may be somebody else's by now.
+        // Another process may use the control port by now.
         if (closed || !process.isAlive()) {
             throw new IllegalStateException("the ensemble " + (closed ? "is closed" : "has failed"));
         }
@@ -92,21 +93,21 @@ final class ServerProcess {
         }
     }
 
-    /// Throws what the servers would have thrown in this process.
+    /// Returns a successful reply. For an error, throws the same exception as in-process servers would.
     private static String checked(String json) throws IOException {
         if (field(json, "ok").equals("true")) {
             return json;
         }
         String error = field(json, "error");
         if (error.isEmpty()) {
-            throw new IOException("the servers' process did not answer");
+            throw new IOException("the test server process did not reply");
         }
         throw field(json, "kind").equals("argument")
                 ? new IllegalArgumentException(error)
                 : new IllegalStateException(error);
     }
 
-    /// Empty if there is none.
+    /// Returns the value of a JSON field, or an empty string if the field is missing.
     private static String field(String json, String name) {
         Matcher field = Pattern.compile("\"" + name + "\":(\"[^\"]*\"|\\w+)").matcher(json);
         String value = field.find() ? field.group(1).replace("\"", "") : "";
@@ -119,7 +120,7 @@ final class ServerProcess {
         end(process);
     }
 
-    /// Also in a test that was interrupted.
+    /// Kills the process and waits for it to exit, even if the calling thread is interrupted.
     private static void end(Process process) {
         process.destroyForcibly();
         boolean interrupted = false;

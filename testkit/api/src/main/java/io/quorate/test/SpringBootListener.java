@@ -5,7 +5,8 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.MapPropertySource;
 
-/// Sets the connect string before there is a context: `spring.config.import=zookeeper:` connects that early.
+/// Sets the connect string before the application context exists, because `spring.config.import=zookeeper:`
+/// connects at that stage.
 final class SpringBootListener implements ApplicationListener<ApplicationEnvironmentPreparedEvent>, Ordered {
     @Override
     public int getOrder() {

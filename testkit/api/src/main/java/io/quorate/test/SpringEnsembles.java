@@ -8,20 +8,21 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// The ensembles of test classes with a Spring context, which needs its servers before JUnit asks for them. This class
-/// loads without Spring.
+/// Holds the ensembles of Spring test classes. A Spring context needs its servers before JUnit resolves any
+/// parameter. This class does not depend on Spring.
 final class SpringEnsembles {
     private static final Map<AnnotatedElement, Zk> RUNNING = new ConcurrentHashMap<>();
 
-    /// The annotated class of the test that a thread runs: Spring Boot does not tell its listeners.
+    /// The annotated class of the test that this thread runs. Spring Boot does not pass it to its listeners.
     private static final ThreadLocal<@Nullable Class<?>> CURRENT = new ThreadLocal<>();
 
-    /// What ends the ensembles of classes that have replaced Spring's default listeners, and with them ours.
+    /// Cleanup actions for test classes that replace Spring's default listeners, and so lack
+    /// {@link SpringTestListener}.
     private static final Map<Class<?>, Runnable> ENDINGS = new ConcurrentHashMap<>();
 
     private SpringEnsembles() {}
 
-    /// The class itself or the one that it is nested in; null if neither has the annotation.
+    /// Returns the class that has {@link ZkTest}: the test class or an enclosing class. Null if there is none.
     static @Nullable Class<?> annotated(Class<?> test) {
         if (annotation(test) != null) {
             return test;
@@ -30,7 +31,7 @@ final class SpringEnsembles {
         return inner ? annotated(test.getEnclosingClass()) : null;
     }
 
-    /// Also as a part of another annotation. Without JUnit, which tests of Spring need not use.
+    /// Also finds {@link ZkTest} as a meta-annotation. Does not use JUnit, as Spring tests may run without it.
     private static @Nullable ZkTest annotation(Class<?> test) {
         ZkTest found = test.getAnnotation(ZkTest.class);
         for (Annotation other : test.getAnnotations()) {
@@ -39,7 +40,7 @@ final class SpringEnsembles {
         return found;
     }
 
-    /// Starts the ensemble if it does not run.
+    /// Returns the Spring properties with the connect string. Starts the ensemble if necessary.
     static Map<String, Object> properties(Class<?> annotated) {
         Zk zk = RUNNING.computeIfAbsent(
                 annotated, ignored -> ZkExtension.start(Objects.requireNonNull(annotation(annotated))));

@@ -13,10 +13,10 @@ import org.springframework.test.context.TestContext;
 import org.springframework.test.context.TestContextManager;
 import org.springframework.test.context.TestExecutionListener;
 
-/// Gives the application context of a class with {@link ZkTest} its connect string, and closes the context before the
-/// ensemble. Spring finds it by `spring.factories`.
+/// Sets the connect string in the application context of a {@link ZkTest} class, and closes the context before
+/// the ensemble. Registered in `spring.factories`.
 final class SpringTestListener implements TestExecutionListener, ContextCustomizerFactory, Ordered {
-    /// Before any listener that loads the context.
+    /// Runs before any listener that loads the context.
     @Override
     public int getOrder() {
         return HIGHEST_PRECEDENCE;
@@ -46,7 +46,7 @@ final class SpringTestListener implements TestExecutionListener, ContextCustomiz
     private static void close(TestContext test) {
         try (Zk zk = SpringEnsembles.remove(test.getTestClass())) {
             if (zk != null) {
-                // Beans unregister themselves when they are closed, and would wait for their timeouts.
+                // Beans deregister from ZooKeeper on close. With a fault still active, they would time out.
                 zk.heal();
                 test.markApplicationContextDirty(null);
             }
@@ -60,7 +60,7 @@ final class SpringTestListener implements TestExecutionListener, ContextCustomiz
         return annotated == null ? null : new Customizer(annotated);
     }
 
-    /// Part of the key by which Spring caches contexts: no other class gets one with these servers.
+    /// Part of Spring's context cache key, so other test classes do not reuse a context with these servers.
     private static final class Customizer implements ContextCustomizer {
         private final Class<?> annotated;
 
@@ -70,7 +70,7 @@ final class SpringTestListener implements TestExecutionListener, ContextCustomiz
 
         @Override
         public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration merged) {
-            // The listener would have started it.
+            // No ensemble means that the listener is not registered, so it will not clean up either.
             if (SpringEnsembles.running(annotated) == null) {
                 SpringEnsembles.endLater(annotated, () -> close(new TestContextManager(annotated).getTestContext()));
             }

@@ -2,113 +2,117 @@ package io.quorate.test;
 
 import java.time.Duration;
 
-/// A running ensemble. Servers are numbered from 1.
+/// A running ensemble for a test, with methods that inject faults. Servers are numbered from 1.
 ///
-/// Every method may be called from any thread and returns when what it says is done. Nothing but these methods ends a
-/// session whose client is connected, however busy the machine is.
+/// All methods are thread-safe and return once they have taken effect. The session of a connected client
+/// expires only as a result of these methods, however busy the machine is.
 public interface Zk extends AutoCloseable {
-    /// Starts one server. It serves when this returns.
+    /// Starts a single server and returns when it accepts clients.
     static Zk start() {
         return start(1);
     }
 
-    /// Starts an ensemble of 1 to 7 servers.
+    /// Starts an ensemble of 1 to 7 servers and returns when it accepts clients.
     static Zk start(int servers) {
         return builder().servers(servers).start();
     }
 
-    /// Starts an ensemble whose random faults are those of an earlier one with the same {@link #seed}.
+    /// Starts an ensemble that repeats the random faults of an earlier run with the same {@link #seed}.
     static Zk start(int servers, long seed) {
         return builder().servers(servers).seed(seed).start();
     }
 
-    /// For an ensemble with keys of `zoo.cfg`, TLS, fixed ports or data directories.
+    /// Returns a builder for an ensemble with `zoo.cfg` settings, TLS, fixed ports or data directories.
     static ZkBuilder builder() {
         return new ZkBuilder();
     }
 
-    /// The addresses of all servers, for a client: ports of loopback that were free.
+    /// Returns the connect string with all servers. By default, they listen on free loopback ports.
     String connectString();
 
-    /// The address of one server.
+    /// Returns the connect string of one server.
     String connectString(int server);
 
-    /// The addresses of all servers for clients with TLS. Needs the setting `secureClientPort=0` and a key store.
+    /// Returns the connect string for TLS clients. Requires the setting `secureClientPort=0` and a key store.
     String secureConnectString();
 
     // ---- sessions
 
-    /// Ends a session as if its timeout had passed: its ephemeral znodes are gone when this returns. Its client learns
-    /// of it when it connects again.
+    /// Expires a session and deletes its ephemeral znodes. The client is notified when it reconnects.
     void expire(long sessionId);
 
-    /// Closes the connection of a session's client. The client may go on with the session over another one.
+    /// Closes the connection of a session. The session stays alive, so the client can reconnect.
     void drop(long sessionId);
 
-    /// The number of the server to which a session's client is connected; 0 if it is not connected.
+    /// Returns the number of the server that a session is connected to, or 0 if it is not connected.
     int serverOf(long sessionId);
 
-    // ---- the network between clients and servers, and the disks
+    // ---- faults of the client network and of the disks
 
-    /// Clients hear everything so much later: replies and watch events.
+    /// Delays all replies and watch events by the given time.
     void delay(Duration delay);
 
-    /// A client's connection is closed instead of a reply, with this probability from 0 to 1. What was asked has
-    /// happened nevertheless.
+    /// Loses replies with the given probability, from 0 to 1: the server executes the request, then closes the
+    /// connection instead of replying.
     void lose(double probability);
 
-    /// A client's connection is closed before its request arrives, with this probability from 0 to 1.
+    /// Loses requests with the given probability, from 0 to 1: the connection is closed before the request
+    /// reaches the server.
     void loseRequests(double probability);
 
-    /// The next write that succeeds gets no reply: its connection is closed instead.
+    /// Loses the reply to the next successful write: the server closes the connection instead of replying.
     void loseNextWriteReply();
 
-    /// Each request arrives a random time late, at most `most`. Clients overtake each other; each keeps its own order.
+    /// Delays each request by a random time of up to `maxDelay`. This reorders the requests of different
+    /// clients. The requests of one client stay in order.
     void reorder(Duration most);
 
-    /// Each flush takes this long. Writes wait for it, and a server that is killed meanwhile loses them.
+    /// Makes each disk flush take the given time. Writes wait for the flush, and are lost if the server is
+    /// killed before it completes.
     void slowDisk(Duration flush);
 
-    /// Nothing passes between clients and servers, though connections stay open.
+    /// Blocks all traffic between clients and servers. The connections stay open.
     void cut();
 
-    /// Ends the faults above, {@link #partition} and {@link #freeze}. Returns when the servers serve.
+    /// Removes all network and disk faults, including a {@link #partition}, and undoes {@link #freeze}. Returns
+    /// when the running servers accept clients, if they form a quorum.
     void heal();
 
     // ---- servers
 
-    /// The number of the leader; 0 if there is none.
+    /// Returns the number of the leader, or 0 if there is no leader.
     int leader();
 
-    /// Ends a server as a crash does. Returns when the others serve, if they are a majority.
+    /// Crashes a server. Returns when the remaining servers accept clients, if they form a quorum.
     void kill(int server);
 
-    /// Starts a server again with its data, at the same port, whether it runs or was killed.
+    /// Restarts a running or killed server with the same data and port.
     void restart(int server);
 
     /// Restarts all servers at once.
     void restart();
 
-    /// Separates these servers from the others. Clients still reach all of them. Returns when a majority serves, if
-    /// there is one on either side.
+    /// Partitions the given servers from the others. Clients can still reach all servers. If one side has a
+    /// quorum, returns when that side accepts clients.
     void partition(int... servers);
 
-    /// Ends all sessions and faults, deletes all znodes and starts servers that were killed. The ports stay.
+    /// Expires all sessions, deletes all znodes, removes all faults and starts killed servers. The ports do not
+    /// change.
     void reset();
 
     // ---- time
 
-    /// Lets time pass for the servers at once: znodes with a TTL, empty containers and sessions of clients that are not
-    /// connected end in it as they would.
+    /// Advances the servers' clock without waiting. TTL znodes, empty containers and the sessions of
+    /// disconnected clients expire as they would in that time.
     void advance(Duration time);
 
-    /// Stops the servers' clock, which {@link #advance} alone moves from now on. Otherwise it follows the real one.
+    /// Stops the servers' clock, so that only {@link #advance} moves it. By default, the clock follows real time.
     void freeze();
 
-    /// What random faults are made from; 0 if there were none.
+    /// Returns the seed of the random faults, or 0 if no random fault was injected.
     long seed();
 
-    /// Ends everything. When this returns, threads, ports and processes are gone.
+    /// Stops the ensemble. Returns when its threads and processes have ended and its ports are released.
     @Override
     void close();
 }

@@ -5,46 +5,47 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/// The options of an ensemble. They are checked when it starts.
+/// Configures an ensemble. The options are validated by {@link #start}.
 public final class ZkBuilder {
     private final List<String> options = new ArrayList<>();
 
     ZkBuilder() {}
 
-    /// 1 to 7; the default is 1.
+    /// Sets the number of servers, from 1 to 7. The default is 1.
     public ZkBuilder servers(int servers) {
         return add("--servers", servers);
     }
 
-    /// Repeats the random faults of an ensemble with this {@link Zk#seed}.
+    /// Repeats the random faults of an earlier run with this {@link Zk#seed}.
     public ZkBuilder seed(long seed) {
         return add("--seed", seed);
     }
 
-    /// A key of `zoo.cfg` for all servers. Keys that name ports, directories or servers have no effect, except that
+    /// Sets a `zoo.cfg` key on all servers. Keys for ports, directories and members are ignored, except that
     /// `secureClientPort` gives each server a free port for TLS.
     public ZkBuilder set(String key, Object value) {
         return add("--set", key + "=" + value);
     }
 
-    /// The keys of a `zoo.cfg` file that are not {@linkplain #set set} otherwise.
+    /// Reads keys from a `zoo.cfg` file. Keys given with {@link #set} take precedence.
     public ZkBuilder config(Path file) {
         return add("--config", file);
     }
 
-    /// The client port of each server, instead of free ones; 0 for a free one.
+    /// Sets the client port of each server. 0, the default, selects a free port.
     public ZkBuilder ports(int... ports) {
         Arrays.stream(ports).forEach(port -> add("--port", port));
         return this;
     }
 
-    /// The `dataDir` of each server, instead of memory. It may hold data of ZooKeeper, and is not deleted.
+    /// Sets the `dataDir` of each server. By default, data is kept in memory. A directory may contain
+    /// ZooKeeper's data files, and is not deleted.
     public ZkBuilder directories(Path... directories) {
         Arrays.stream(directories).forEach(directory -> add("--data", directory));
         return this;
     }
 
-    /// The servers get their ports, but stay down until {@link Zk#restart()}.
+    /// Assigns the ports, but does not start the servers until {@link Zk#restart()} is called.
     public ZkBuilder stopped() {
         options.add("--stopped");
         return this;
@@ -55,10 +56,10 @@ public final class ZkBuilder {
         return this;
     }
 
-    /// The servers serve when this returns.
+    /// Starts the ensemble. Returns when it accepts clients, unless {@link #stopped} was called.
     ///
     /// @throws IllegalArgumentException if an option or setting is invalid
-    /// @throws IllegalStateException if a port, directory or key store cannot be used, or no Java is found
+    /// @throws IllegalStateException if a port, directory or key store cannot be used, or no suitable Java is found
     public Zk start() {
         Path java = ServerJava.find();
         return java == null ? ServerClasses.start(options) : ServerProcess.start(java, options);

@@ -10,7 +10,8 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.platform.commons.support.AnnotationSupport;
 
-/// Starts an ensemble for the first who asks, and ends it after the test, or after the class if the class has asked.
+/// Starts an ensemble when a {@link Zk} parameter is first resolved. Closes it after the test, or after the
+/// class if the parameter was resolved at class level.
 final class ZkExtension implements ParameterResolver, AfterEachCallback, AfterAllCallback {
     private static final Namespace OWN = Namespace.create(ZkExtension.class);
 
@@ -29,7 +30,7 @@ final class ZkExtension implements ParameterResolver, AfterEachCallback, AfterAl
 
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext test) {
-        // Constructors of tests that run in parallel ask with the same context.
+        // Constructors of parallel tests are resolved with the same context.
         synchronized (test) {
             Zk zk = running(test);
             if (zk == null) {
@@ -42,14 +43,14 @@ final class ZkExtension implements ParameterResolver, AfterEachCallback, AfterAl
         }
     }
 
-    /// A store also finds what the stores of enclosing classes hold.
+    /// A JUnit store lookup also searches the stores of the enclosing classes.
     private static @Nullable Zk running(ExtensionContext test) {
         AnnotatedElement annotated = annotated(test);
         Zk ofSpring = SpringEnsembles.running(annotated);
         return ofSpring == null ? test.getStore(OWN).get(annotated, Zk.class) : ofSpring;
     }
 
-    /// The nearest method or class with the annotation.
+    /// Returns the innermost method or class that has {@link ZkTest}.
     private static AnnotatedElement annotated(ExtensionContext test) {
         return test.getElement()
                 .or(test::getTestMethod)
@@ -90,12 +91,12 @@ final class ZkExtension implements ParameterResolver, AfterEachCallback, AfterAl
         }
     }
 
-    /// Goes with the failure, wherever that is shown.
+    /// Attached to a test failure as a suppressed exception, so that every report shows the seed.
     private static final class Seed extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
         Seed(long seed) {
-            super("faults at random; for the same again: @ZkTest(seed = " + seed + "L)", null, false, false);
+            super("this test ran with random faults; to repeat them, use @ZkTest(seed = " + seed + "L)", null, false, false);
         }
     }
 }

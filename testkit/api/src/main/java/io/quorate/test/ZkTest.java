@@ -8,25 +8,25 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// A test of JUnit with an ensemble of its own, which its parameter of type {@link Zk} gets. Methods with `@BeforeEach`
-/// and `@AfterEach` get the same one.
+/// Marks a JUnit test that gets its own ensemble as a parameter of type {@link Zk}. `@BeforeEach` and
+/// `@AfterEach` methods get the same ensemble.
 ///
-/// On a class, it is for all tests in it, also for those that are no plain `@Test`. They share one ensemble if
-/// a method with `@BeforeAll` or the constructor has such a parameter, and in tests of Spring, where it sets
-/// `spring.cloud.zookeeper.connect-string`.
+/// On a class, the annotation applies to all of its tests, including parameterized and repeated ones. The tests
+/// share one ensemble if a `@BeforeAll` method or the constructor has a {@link Zk} parameter. The tests of a
+/// Spring test class also share one, and `spring.cloud.zookeeper.connect-string` is set to its address.
 @Test
 @Inherited
 @ExtendWith(ZkExtension.class)
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 public @interface ZkTest {
-    /// How many servers, from 1 to 7.
+    /// The number of servers, from 1 to 7.
     int servers() default 1;
 
-    /// What random faults are made from. A test that fails with such faults says which it had. 0 for another one each
-    /// time.
+    /// The seed of the random faults. A test that fails with random faults reports its seed. 0, the default,
+    /// selects a new seed for each run.
     long seed() default 0;
 
-    /// Lines of `zoo.cfg`, such as `"tickTime=500"`.
+    /// Settings in `zoo.cfg` syntax, such as `"tickTime=500"`.
     String[] settings() default {};
 }

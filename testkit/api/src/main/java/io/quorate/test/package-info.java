@@ -1,4 +1,4 @@
-/// A ZooKeeper-compatible ensemble inside a test, in milliseconds, with every fault on call:
+/// A ZooKeeper-compatible ensemble for tests, which starts in milliseconds and injects faults on request:
 ///
 /// ```
 /// @ZkTest(servers = 3)
@@ -10,9 +10,9 @@
 /// }
 /// ```
 ///
-/// Without JUnit, {@link io.quorate.test.Zk#start()} does the same. The servers run in the test's own process; their
-/// classes have a class loader of their own, so they clash with nothing on the class path. Before Java 21 they
-/// run in a process of their own.
+/// Without JUnit, use {@link io.quorate.test.Zk#start()}. The servers run in the test's process, in a separate
+/// class loader, so they do not conflict with anything on the class path. If the test runs on a Java older than
+/// 21, they run in a child process.
 @NullMarked
 package io.quorate.test;
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Ensembles come and go, in this process and in others, and leave nothing.
+/// Starting and closing ensembles, in this process or a child process, leaks no threads, ports or processes.
 @Timeout(300)
 final class LifecycleTest {
     @AfterEach
@@ -51,7 +51,7 @@ final class LifecycleTest {
         assertThat(openDescriptors()).isLessThanOrEqualTo(descriptors);
     }
 
-    /// @return whether it was this ensemble that answered, after its ports had been closed for a moment
+    /// Returns whether the ensemble still owns its port after a kill and a restart.
     private static boolean live(int number) throws IOException {
         try (Zk zk = Zk.builder()
                 .servers(number % 2 == 0 ? 1 : 3)

@@ -154,13 +154,13 @@ final class SettingsTest {
                 folder.resolve("jaas.conf"), """
                 Server { %1$s required user_bob="secret"; };
                 Client { %1$s required username="bob" password="secret"; };
-                Forgetful { %1$s required username="bob" password="wrong"; };
+                WrongPassword { %1$s required username="bob" password="wrong"; };
                 """.formatted("org.apache.zookeeper.server.auth.DigestLoginModule"));
         System.setProperty(property, jaas.toString());
         Configuration.setConfiguration(null);
         try (Zk zk = Zk.start();
                 var bob = new StockClient(zk.connectString(), loginAs("Client"));
-                var forgetful = new StockClient(zk.connectString(), loginAs("Forgetful"))) {
+                var forgetful = new StockClient(zk.connectString(), loginAs("WrongPassword"))) {
             bob.zooKeeper.create("/own", null, ZooDefs.Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
             assertThat(bob.zooKeeper.getACL("/own", null).getFirst().getId()).isEqualTo(new Id("sasl", "bob"));
             forgetful.awaitState(KeeperState.AuthFailed);
@@ -184,7 +184,7 @@ final class SettingsTest {
         try (Zk zk = Zk.start()) {
             assertThatThrownBy(zk::secureConnectString).hasMessageContaining("set secureClientPort=0");
             assertThatThrownBy(Zk.builder().ports(StockClient.port(zk.connectString()))::start)
-                    .hasMessageContaining("cannot listen at " + zk.connectString());
+                    .hasMessageContaining("cannot listen on " + zk.connectString());
         }
     }
 }

@@ -13,7 +13,7 @@ import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
-/// A class that asks for the ensemble itself has one for all its tests.
+/// If a `@BeforeAll` method has a `Zk` parameter, all tests of the class share that ensemble.
 @ZkTest(servers = 3)
 final class SharedEnsembleTest {
     private static @Nullable Zk shared;
@@ -54,7 +54,7 @@ final class SharedEnsembleTest {
                 .hasStackTraceContaining("@ZkTest(seed = 42L)");
     }
 
-    /// Runs only where conditions are off.
+    /// Runs only in the nested launch above, which deactivates conditions.
     @EnabledIfSystemProperty(named = "never", matches = "set")
     static final class Failing {
         @ZkTest(seed = 42)

@@ -22,9 +22,9 @@ import org.springframework.test.context.event.EventPublishingTestExecutionListen
 import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
 import org.springframework.test.context.support.DependencyInjectionTestExecutionListener;
 
-/// After a test class of Spring, its context closes, and then its ensemble.
+/// After a Spring test class, the context is closed first, then the ensemble.
 final class SpringTestListenerTest {
-    /// Those that still served when their context closed.
+    /// The ensembles that were still running when their context was closed.
     private static final List<Zk> OUTLIVING = new ArrayList<>();
 
     @ParameterizedTest
@@ -59,7 +59,7 @@ final class SpringTestListenerTest {
         }
     }
 
-    /// These run only where conditions are off.
+    /// These classes run only in the nested launch above, which deactivates conditions.
     @EnabledIfSystemProperty(named = "never", matches = "set")
     @ZkTest
     @SpringJUnitConfig(NoBeans.class)
@@ -71,7 +71,7 @@ final class SpringTestListenerTest {
     @TestExecutionListeners(DependencyInjectionTestExecutionListener.class)
     static final class WithOwnListeners extends Application {}
 
-    /// Spring's extension ends after ours, and has a listener that needs a context.
+    /// Spring's `afterAll` runs after that of {@link ZkExtension}, with a listener that needs a context.
     @EnabledIfSystemProperty(named = "never", matches = "set")
     @SpringJUnitConfig(NoBeans.class)
     @ZkTest

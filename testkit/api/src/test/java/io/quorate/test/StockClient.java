@@ -21,7 +21,7 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.jspecify.annotations.Nullable;
 
-/// ZooKeeper's own client, and what it was told.
+/// ZooKeeper's Java client, with a queue of the events that it has received.
 final class StockClient implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 20_000;
 
@@ -68,7 +68,7 @@ final class StockClient implements AutoCloseable {
         }
     }
 
-    /// The next change of a znode.
+    /// Waits for the next watch event, skipping connection state events.
     WatchedEvent nextChange() throws InterruptedException {
         WatchedEvent event = next();
         while (event.getType() == EventType.None) {

@@ -19,7 +19,7 @@ import org.apache.zookeeper.ZooDefs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// What tests of applications do with it, with ZooKeeper's own client.
+/// Uses the test kit as an application's tests would, with ZooKeeper's Java client.
 @Timeout(60)
 final class ZkEnsembleTest {
     private static final long SEED = 1;
@@ -260,7 +260,7 @@ final class ZkEnsembleTest {
                 Thread.onSpinWait();
             }
             assertThat(reply).isCompletedWithValue(0);
-            // Otherwise the client would wait for it to hear that its session is closed.
+            // Otherwise closing the client would wait for the delayed reply to closeSession.
             ensemble.heal();
         }
     }
@@ -273,8 +273,8 @@ final class ZkEnsembleTest {
             assertThatThrownBy(() -> ensemble.drop(5)).hasMessage("no client is connected with session 0x5");
             ensemble.kill(1);
             ensemble.kill(2);
-            assertThatThrownBy(() -> ensemble.expire(5)).hasMessage("session 0x5 cannot expire: no server leads");
+            assertThatThrownBy(() -> ensemble.expire(5)).hasMessage("session 0x5 cannot expire: there is no leader");
         }
-        assertThatThrownBy(() -> Zk.start(8, SEED)).hasMessage("an ensemble of 8 servers; expected 1 to 7");
+        assertThatThrownBy(() -> Zk.start(8, SEED)).hasMessage("invalid number of servers: 8; expected 1 to 7");
     }
 }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
 
-/// Uses the annotation as others do, on a class and on one of its methods.
+/// Uses the annotation on a class and on one of its methods.
 @ZkTest
 final class ZkExtensionTest {
     private static @Nullable Zk former;

@@ -14,10 +14,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The port, directory and settings of one server. A negative number or null asks for the default.
+/// The port, directory and settings of one server. A negative number or null selects the default.
 ///
-/// A free port is chosen by the server that gets this, without a race, unless somebody has asked for it earlier.
-/// Servers listen on loopback whatever the host name, and on no election or quorum port.
+/// By default, the server binds a free port itself, which avoids a race with other processes. If
+/// {@link #getPort} is called before that, it chooses the port. Servers always listen on loopback, regardless
+/// of the host name, and do not open election or quorum ports.
 public class InstanceSpec {
     private static final AtomicInteger LAST_ID = new AtomicInteger();
 
@@ -86,7 +87,9 @@ public class InstanceSpec {
                 null);
     }
 
-    /// @param customProperties keys of `zoo.cfg`
+    /// Creates a spec with all options.
+    ///
+    /// @param customProperties additional `zoo.cfg` keys
     public InstanceSpec(
             @Nullable File dataDirectory,
             int port,
@@ -110,17 +113,17 @@ public class InstanceSpec {
         this.hostname = Objects.requireNonNullElse(hostname, "127.0.0.1");
     }
 
-    /// With all defaults.
+    /// Returns a spec with all defaults.
     public static InstanceSpec newInstanceSpec() {
         return new InstanceSpec(null, -1, -1, -1, true, -1);
     }
 
-    /// The next default id is 1.
+    /// Restarts the numbering of default server ids at 1.
     public static void reset() {
         LAST_ID.set(0);
     }
 
-    /// A port that was free a moment ago. Prefer -1, with which nobody else can take it meanwhile.
+    /// Returns a port that is currently free. Another process may take it, so prefer to pass -1 as the port.
     public static int getRandomPort() {
         try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             return socket.getLocalPort();
@@ -136,7 +139,7 @@ public class InstanceSpec {
         return port;
     }
 
-    /// 0 if the server may choose.
+    /// Returns 0 if the server may choose the port.
     synchronized int wantedPort() {
         return port;
     }
@@ -156,14 +159,15 @@ public class InstanceSpec {
         return dataDirectory;
     }
 
-    /// Its server could not start. Deletes only an empty directory: data in it may be those of a running server.
+    /// Cleans up after a failed start. Deletes the directory only if it is empty, as a running server may be
+    /// using it.
     void abandon() {
         if (deleteDataDirectoryOnClose) {
             boolean unused = getDataDirectory().delete();
         }
     }
 
-    /// Its server is closed.
+    /// Cleans up after the server is closed.
     void cleanUp() throws IOException {
         Path directory = getDataDirectory().toPath();
         if (deleteDataDirectoryOnClose && Files.exists(directory)) {
@@ -211,7 +215,7 @@ public class InstanceSpec {
         return hostname;
     }
 
-    /// By where clients connect. One that has no port yet is equal only to itself.
+    /// Compares host name and port. A spec that has no port yet is equal only to itself.
     @Override
     public boolean equals(@Nullable Object other) {
         if (this == other) {
@@ -223,7 +227,7 @@ public class InstanceSpec {
                 && hostname.equals(((InstanceSpec) other).hostname);
     }
 
-    /// Without the port, which may come later.
+    /// Excludes the port, which may be assigned later.
     @Override
     public int hashCode() {
         return hostname.hashCode();

@@ -16,10 +16,10 @@ import java.util.stream.IntStream;
 import org.apache.zookeeper.ZooKeeper;
 import org.jspecify.annotations.Nullable;
 
-/// An ensemble, which serves after {@link #start}. Servers are numbered in the order of their specs, and all have the
-/// settings of all specs.
+/// An ensemble that accepts clients after {@link #start}. Servers are numbered in the order of their specs. The
+/// settings of all specs are merged and apply to every server.
 public class TestingCluster implements Closeable {
-    /// Curator's, and its shortest session timeout.
+    /// Curator's default tick time, which is also its minimum session timeout.
     private static final int TICK_MILLIS = 1000;
 
     private final List<InstanceSpec> specs;
@@ -34,13 +34,15 @@ public class TestingCluster implements Closeable {
         this(List.of(specs));
     }
 
-    /// @param specs each server, and the members that it knows: all of them
+    /// Creates an ensemble from the result of {@link #makeSpecs}.
+    ///
+    /// @param specs maps each server to its members, which must be all servers of the ensemble
     public TestingCluster(Map<InstanceSpec, Collection<InstanceSpec>> specs) {
         this(members(specs));
     }
 
     public TestingCluster(Collection<InstanceSpec> specs) {
-        // Not List.copyOf, in which nobody may search for null.
+        // Not List.copyOf, whose indexOf and contains throw on null.
         this.specs = Collections.unmodifiableList(new ArrayList<>(specs));
         zk = prepare(this.specs);
         for (int number = 1; number <= specs.size(); number++) {
@@ -53,7 +55,7 @@ public class TestingCluster implements Closeable {
     private static Collection<InstanceSpec> members(Map<InstanceSpec, Collection<InstanceSpec>> specs) {
         if (!specs.values().stream().allMatch(known -> Set.copyOf(known).equals(specs.keySet()))) {
             throw new IllegalArgumentException(
-                    "servers with different members; expected each to know exactly those of this cluster");
+                    "the servers have different member lists; each must list exactly the servers of this cluster");
         }
         return specs.keySet();
     }
@@ -66,7 +68,7 @@ public class TestingCluster implements Closeable {
                 .findFirst()
                 .orElse(TICK_MILLIS);
         builder.set("tickTime", tick).set("minSessionTimeout", tick);
-        // ZooKeeper's default: tests that were written for it expect empty containers to stay for a while.
+        // Use ZooKeeper's default: tests written for it expect empty containers to remain for a while.
         builder.set("znode.container.checkIntervalMs", Integer.getInteger("znode.container.checkIntervalMs", 60_000));
         for (InstanceSpec spec : specs) {
             builder.ports(spec.wantedPort()).directories(spec.getDataDirectory().toPath());
@@ -87,7 +89,9 @@ public class TestingCluster implements Closeable {
         return makeSpecs(servers, true);
     }
 
-    /// @param fromOne whether their ids begin with 1
+    /// Returns default specs for an ensemble.
+    ///
+    /// @param resetIds whether the server ids start at 1
     public static Map<InstanceSpec, Collection<InstanceSpec>> makeSpecs(int servers, boolean fromOne) {
         List<InstanceSpec> all = IntStream.rangeClosed(1, servers)
                 .mapToObj(id -> new InstanceSpec(null, -1, -1, -1, true, fromOne ? id : -1))
@@ -97,7 +101,7 @@ public class TestingCluster implements Closeable {
         return specs;
     }
 
-    /// For the faults that Curator's class does not have.
+    /// Returns the ensemble, to inject faults that Curator's class does not offer.
     public Zk zk() {
         return zk;
     }
@@ -114,19 +118,19 @@ public class TestingCluster implements Closeable {
         return specs.stream().map(InstanceSpec::getConnectString).collect(Collectors.joining(","));
     }
 
-    /// The servers serve when this returns.
+    /// Starts all servers and returns when they accept clients.
     public void start() throws Exception {
         for (TestingZooKeeperServer server : servers) {
             server.start();
         }
     }
 
-    /// Their data stay.
+    /// Stops all servers and keeps their data.
     public void stop() throws IOException {
         servers.forEach(TestingZooKeeperServer::kill);
     }
 
-    /// @return whether it is one of these servers
+    /// Crashes a server. Returns false if it is not a member of this ensemble.
     public boolean killServer(InstanceSpec spec) throws Exception {
         int index = specs.indexOf(spec);
         if (index >= 0) {
@@ -135,7 +139,7 @@ public class TestingCluster implements Closeable {
         return index >= 0;
     }
 
-    /// @return whether it is one of these servers
+    /// Restarts a server. Returns false if it is not a member of this ensemble.
     public boolean restartServer(InstanceSpec spec) throws Exception {
         int index = specs.indexOf(spec);
         if (index >= 0) {
@@ -144,7 +148,7 @@ public class TestingCluster implements Closeable {
         return index >= 0;
     }
 
-    /// The server to which the client is connected; null if there is none.
+    /// Returns the server that the client is connected to, or null if it is not connected.
     public @Nullable InstanceSpec findConnectionInstance(ZooKeeper client) throws Exception {
         int number = zk.serverOf(client.getSessionId());
         return number == 0 ? null : specs.get(number - 1);

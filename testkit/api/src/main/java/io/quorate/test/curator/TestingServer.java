@@ -6,7 +6,8 @@ import java.io.File;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/// One server, which serves when its constructor returns unless `start` is false. A port of 0 or less is a free one.
+/// A single server. It accepts clients when the constructor returns, unless `start` is false. A port of 0 or
+/// less selects a free port.
 public class TestingServer implements Closeable {
     private final TestingCluster cluster;
     private final TestingZooKeeperServer server;
@@ -31,7 +32,9 @@ public class TestingServer implements Closeable {
         this(port, directory, true);
     }
 
-    /// @param directory is deleted by {@link #close}; null for a temporary one
+    /// Creates a server with the given port and data directory.
+    ///
+    /// @param directory the data directory, which {@link #close} deletes; null for a temporary directory
     public TestingServer(int port, @Nullable File directory, boolean start) throws Exception {
         this(new InstanceSpec(directory, port, -1, -1, true, -1), start);
     }
@@ -50,7 +53,7 @@ public class TestingServer implements Closeable {
         }
     }
 
-    /// For the faults that Curator's class does not have.
+    /// Returns the ensemble, to inject faults that Curator's class does not offer.
     public Zk zk() {
         return cluster.zk();
     }
@@ -71,7 +74,7 @@ public class TestingServer implements Closeable {
         server.start();
     }
 
-    /// Its data stay. Another server may be started with its port and directory.
+    /// Stops the server and keeps its data. Another server can then be started with the same port and directory.
     public void stop() throws IOException {
         server.stop();
     }

@@ -24,7 +24,7 @@ public class TestingZooKeeperServer implements Closeable {
         return specs.get(number - 1);
     }
 
-    /// Of all servers of its ensemble.
+    /// Returns the specs of all servers of the ensemble.
     public Collection<InstanceSpec> getInstanceSpecs() {
         return specs;
     }
@@ -33,7 +33,7 @@ public class TestingZooKeeperServer implements Closeable {
         return getInstanceSpec().getPort();
     }
 
-    /// Does nothing if it runs.
+    /// Starts the server, unless it is already running.
     public synchronized void start() throws Exception {
         if (!running) {
             restart();
@@ -55,12 +55,13 @@ public class TestingZooKeeperServer implements Closeable {
         }
     }
 
-    /// Its data stay.
+    /// Stops the server and keeps its data.
     public void stop() throws IOException {
         kill();
     }
 
-    /// Stops it for good, and deletes its directory if its {@link InstanceSpec} says so.
+    /// Stops the server permanently. Deletes its directory if {@link InstanceSpec#deleteDataDirectoryOnClose}
+    /// is true.
     @Override
     public synchronized void close() throws IOException {
         kill();

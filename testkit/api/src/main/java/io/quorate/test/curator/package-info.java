@@ -1,5 +1,6 @@
-/// Classes with the names and methods of those in `org.apache.curator.test`, so that a test changes only its imports.
-/// As there, servers have data directories and ticks of one second. `zk()` gives access to the faults.
+/// Replacements for the classes of `org.apache.curator.test`, with the same names and methods: a test only
+/// changes its imports. As in Curator, servers have data directories and a tick time of one second. Use `zk()`
+/// to inject faults.
 @NullMarked
 package io.quorate.test.curator;
 

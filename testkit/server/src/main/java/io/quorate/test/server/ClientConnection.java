@@ -24,28 +24,28 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
-/// One client's connection.
+/// The server side of one client connection.
 ///
-/// Its session lives as long as the connection does: a client that has no processor to say that it is alive is still
-/// there. So the server hears from it what it would say on a machine with nothing else to do.
+/// The session stays alive as long as the connection is open, even if the client gets no CPU time to send
+/// pings: this class sends pings to the server on the client's behalf.
 final class ClientConnection implements EnsembleThread.Ready {
     private enum Phase {
-        /// A handshake is awaited.
+        /// Waiting for the connect request.
         GREETING,
-        /// Its answer is awaited.
+        /// Waiting for the server's connect response.
         ADMISSION,
         OPEN,
-        /// What still comes in is thrown away.
+        /// Further input is discarded.
         CLOSING
     }
 
-    /// More requests wait in the socket.
+    /// At this limit, the connection stops reading from the socket.
     private static final int MOST_OUTSTANDING = 1000;
 
-    /// Who lets more wait than this does not read.
+    /// The connection is closed if the client leaves more bytes than this unread.
     private static final long MOST_UNREAD_BYTES = 64 << 20;
 
-    /// For a client to hear the last words and hang up, too.
+    /// How long a client has to read the last replies and close its side of the connection.
     private static final long FAREWELL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final ConnectionId id;
@@ -65,19 +65,20 @@ final class ClientConnection implements EnsembleThread.Ready {
     private long received;
     private long sent;
 
-    /// For each ping that is not answered whether it was said for the client.
+    /// One entry per ping in flight: true if the ping was sent on the client's behalf.
     private final ArrayDeque<Boolean> pings = new ArrayDeque<>();
 
-    /// Xids without a reply yet: of writes, and of requests whose reply is to be lost.
+    /// The xids of the writes in flight.
     private final Set<Integer> writes = new HashSet<>();
 
+    /// The xids of the requests in flight whose replies will be lost.
     private final Set<Integer> doomed = new HashSet<>();
 
     private final DelayLine requests;
     private final DelayLine replies;
     private final SplittableRandom dice;
 
-    /// Whether the last has been said.
+    /// Whether the last reply is queued, so that the output is shut down once it is written.
     private boolean leaving;
 
     ClientConnection(
@@ -106,7 +107,7 @@ final class ClientConnection implements EnsembleThread.Ready {
         return session;
     }
 
-    /// Whether a session goes on here.
+    /// Whether the connection has an established session.
     boolean isOpen() {
         return phase == Phase.OPEN;
     }
@@ -143,7 +144,7 @@ final class ClientConnection implements EnsembleThread.Ready {
                 read();
             }
         } catch (IOException ignored) {
-            // The client is gone.
+            // The client has disconnected.
             drop();
         }
     }
@@ -157,7 +158,7 @@ final class ClientConnection implements EnsembleThread.Ready {
         }
     }
 
-    /// The network has been cut or healed.
+    /// Called after the network is cut or healed.
     void faultsChanged() {
         if (!faults.isCut()) {
             requests.flush();
@@ -170,7 +171,7 @@ final class ClientConnection implements EnsembleThread.Ready {
         }
     }
 
-    /// Ends the connection at once. Its session may go on over another one.
+    /// Closes the connection immediately. The session can be resumed on another connection.
     void drop() {
         if (socket.isOpen()) {
             boolean known = phase != Phase.GREETING;
@@ -185,7 +186,7 @@ final class ClientConnection implements EnsembleThread.Ready {
         }
     }
 
-    // ---- what the client says
+    // ---- requests
 
     private void read() throws IOException {
         if (!socket.read()) {
@@ -211,7 +212,7 @@ final class ClientConnection implements EnsembleThread.Ready {
         watchSocket();
     }
 
-    /// @return whether there was a whole frame
+    /// Handles the next frame. Returns false if the buffer does not hold a complete frame.
     private boolean passOnNext(ByteBuffer in) {
         if (in.remaining() < Integer.BYTES) {
             return false;
@@ -238,7 +239,7 @@ final class ClientConnection implements EnsembleThread.Ready {
         return true;
     }
 
-    /// Whether these bytes are four letters; no frame is as long as they are as a number.
+    /// Whether the bytes are four lowercase letters. As a frame length, they would exceed any limit.
     private static boolean isWord(int bytes) {
         for (int shift = 0; shift < Integer.SIZE; shift += Byte.SIZE) {
             int letter = (bytes >>> shift) & 0xff;
@@ -272,7 +273,7 @@ final class ClientConnection implements EnsembleThread.Ready {
         OpCode op = said.request().op();
         received++;
         if (op == OpCode.PING) {
-            // How many there are depends on the time, so they must not use up random numbers.
+            // The number of pings depends on timing, so pings must not consume random numbers.
             ping(false);
             return;
         }
@@ -305,7 +306,7 @@ final class ClientConnection implements EnsembleThread.Ready {
         });
     }
 
-    // ---- what the client hears
+    // ---- replies and watch events
 
     void say(ServerMessage message) {
         if (phase == Phase.CLOSING) {
@@ -341,7 +342,7 @@ final class ClientConnection implements EnsembleThread.Ready {
         }
     }
 
-    /// Ends the connection after what has been said.
+    /// Closes the connection after the queued replies are sent.
     void hangUp() {
         phase = Phase.CLOSING;
         tell(() -> leaving = true);
@@ -362,7 +363,7 @@ final class ClientConnection implements EnsembleThread.Ready {
         return frame.putInt(0, frame.remaining() - Integer.BYTES);
     }
 
-    /// What is said in one turn leaves together.
+    /// Schedules one socket write for all messages of the current batch.
     private void awaitWrite() {
         if (!writeAwaited) {
             writeAwaited = true;
@@ -389,7 +390,7 @@ final class ClientConnection implements EnsembleThread.Ready {
             socket.finish();
             timeline.in(FAREWELL_NANOS, this::drop);
         }
-        // There may have been requests waiting for this.
+        // Back-pressure from unwritten replies may have held up requests.
         passOn();
     }
 }

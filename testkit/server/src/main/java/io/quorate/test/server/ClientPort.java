@@ -17,14 +17,14 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Where the clients of one server connect, with TLS or without, and their connections.
+/// The client ports of one server, plaintext and TLS, and their connections.
 final class ClientPort {
     private final ServerProcess server;
     private final Timeline timeline;
     private final Faults faults;
     private final Selector selector;
 
-    /// The usual one, and perhaps one for TLS.
+    /// The plaintext port, followed by the TLS port if there is one.
     private final List<ReservedPort> ports = new ArrayList<>();
 
     private final Map<ConnectionId, ClientConnection> connections = new LinkedHashMap<>();
@@ -37,7 +37,7 @@ final class ClientPort {
         this.selector = selector;
     }
 
-    /// @param port 0 for a free one
+    /// @param port 0 selects a free port
     void reserve(int port, boolean alsoSecure) throws IOException {
         ports.add(new ReservedPort(port, selector));
         if (alsoSecure) {
@@ -49,7 +49,7 @@ final class ClientPort {
         return ports.getFirst().number();
     }
 
-    /// -1 if there is none.
+    /// Returns the TLS port, or -1 if there is none.
     int secureNumber() {
         return ports.size() > 1 ? ports.getLast().number() : -1;
     }
@@ -65,7 +65,7 @@ final class ClientPort {
 
     private void accept(SocketChannel channel, @Nullable Certificates certificates, boolean allowsPlain) {
         var socket = new ClientSocket(channel, certificates, allowsPlain);
-        // All clients have one address.
+        // All clients connect from loopback, so the per-address limit applies to their total.
         ServerConfig.Clients limits = server.config().clients();
         if (isReached(limits.maxPerAddress()) || isReached(limits.maxConnections())) {
             socket.close();
@@ -75,7 +75,7 @@ final class ClientPort {
         try {
             connections.put(id, new ClientConnection(id, server, socket, selector, timeline, faults));
         } catch (IOException ignored) {
-            // The client has gone already.
+            // The client has already disconnected.
             socket.close();
         }
     }
@@ -88,7 +88,7 @@ final class ClientPort {
         return connections.values();
     }
 
-    /// Null if its client is not connected here.
+    /// Returns null if the session is not connected to this server.
     @Nullable
     ClientConnection connection(SessionId session) {
         for (ClientConnection connection : connections.values()) {
@@ -117,12 +117,12 @@ final class ClientPort {
         connections.remove(id);
     }
 
-    /// The network has changed.
+    /// Called after the network is cut or healed.
     void faultsChanged() {
         List.copyOf(connections.values()).forEach(ClientConnection::faultsChanged);
     }
 
-    /// Ends all connections and refuses new ones. The ports stay reserved.
+    /// Closes all connections and refuses new ones. The ports stay reserved.
     void close() {
         List.copyOf(connections.values()).forEach(ClientConnection::drop);
         try {

@@ -11,11 +11,11 @@ import java.nio.channels.SocketChannel;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
-/// The bytes of a client's connection, which are encrypted if the client begins with TLS.
+/// The buffered socket of a client connection, plaintext or TLS.
 final class ClientSocket {
     private static final int BUFFER_BYTES = 16 << 10;
 
-    /// The first byte of TLS. No frame and no four-letter word begins with it.
+    /// The first byte of a TLS handshake. No frame or four-letter word starts with it.
     private static final int TLS_HANDSHAKE = 0x16;
 
     private final SocketChannel channel;
@@ -48,13 +48,13 @@ final class ClientSocket {
         return tls != null;
     }
 
-    /// Of the client's certificate; null without one.
+    /// Returns the subject of the client's certificate, or null if there is no certificate.
     @Nullable
     String subject() {
         return tls == null ? null : tls.subject();
     }
 
-    /// What has been read and not consumed.
+    /// Returns the plaintext that has been read but not yet consumed.
     ByteBuffer in() {
         if (!in.hasRemaining() && in.capacity() > 0) {
             in = ByteBuffer.allocate(0);
@@ -80,7 +80,7 @@ final class ClientSocket {
         return true;
     }
 
-    /// What remains of both, in the first one if it has room.
+    /// Concatenates the remaining bytes of both buffers. Reuses the first buffer if it is large enough.
     static ByteBuffer joined(ByteBuffer first, ByteBuffer second) {
         int bytes = first.remaining() + second.remaining();
         ByteBuffer both = bytes <= first.capacity()
@@ -89,7 +89,7 @@ final class ClientSocket {
         return both.put(second).flip();
     }
 
-    /// Leaves with the next {@link #write}.
+    /// Queues bytes for the next {@link #write}.
     void add(ByteBuffer bytes) throws IOException {
         if (tls == null) {
             queue(bytes);
@@ -107,7 +107,7 @@ final class ClientSocket {
         return unwrittenBytes;
     }
 
-    /// As much as the system takes.
+    /// Writes as many queued bytes as the socket accepts.
     void write() throws IOException {
         if (!out.isEmpty()) {
             unwrittenBytes -= channel.write(out.toArray(ByteBuffer[]::new));
@@ -115,7 +115,7 @@ final class ClientSocket {
         }
     }
 
-    /// Tells the client that nothing follows.
+    /// Shuts down the output, so the client reads end-of-stream.
     void finish() throws IOException {
         if (tls != null) {
             tls.finish();
@@ -134,7 +134,7 @@ final class ClientSocket {
         try {
             channel.close();
         } catch (IOException ignored) {
-            // There is nothing left to end.
+            // The socket is unusable either way.
         }
     }
 }

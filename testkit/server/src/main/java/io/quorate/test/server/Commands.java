@@ -5,38 +5,38 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/// An ensemble that takes commands as lines of text: from the control port, and from a test whose class loader shares
-/// only the JDK's types with this one. Any thread may call it.
+/// Controls an ensemble with text commands. They come from the control port, or from a test in another class
+/// loader, which shares only JDK types with this one. Thread-safe.
 public final class Commands implements UnaryOperator<String>, Closeable {
     static final String HELP = """
-              connect-string [SERVER]  the addresses of all servers, or of one
-              secure-connect-string    the same for TLS
-              expire SESSION           end a session as if its timeout had passed
-              drop SESSION             close its connection
-              server-of SESSION        the server to which it is connected, or 0
-              delay TIME               replies and events arrive late (200ms, 30s, 5m, 2h, 1d)
-              reorder TIME             requests arrive up to TIME late, so clients overtake each other
-              lose PROBABILITY         close a connection instead of replying (0 to 1)
-              lose-requests PROBABILITY  close it before the request arrives
-              lose-next-write-reply    carry out the next write, and close its connection
-              slow-disk TIME           each flush takes TIME
-              cut                      nothing passes between clients and servers
-              partition SERVER...      these servers cannot reach the others
-              heal                     end all of the faults above, and freeze
-              leader                   the number of the leader, or 0
-              kill SERVER              crash a server
-              restart [SERVER]         restart one server or all, with the same data and ports
-              reset                    delete all znodes, sessions and faults
-              advance TIME             let time pass for the servers at once
-              freeze                   stop their clock
-              seed                     the seed of the random faults, or 0 if there were none
+              connect-string [SERVER]    return the connect string of all servers, or of one
+              secure-connect-string      return the connect string for TLS clients
+              expire SESSION             expire a session
+              drop SESSION               close the connection of a session
+              server-of SESSION          return the server that a session is connected to, or 0
+              delay TIME                 delay replies and watch events (200ms, 30s, 5m, 2h, 1d)
+              reorder TIME               delay each request by a random time of up to TIME
+              lose PROBABILITY           close the connection instead of replying (0 to 1)
+              lose-requests PROBABILITY  close the connection before the request arrives (0 to 1)
+              lose-next-write-reply      execute the next write, then close its connection
+              slow-disk TIME             make each disk flush take TIME
+              cut                        block all traffic between clients and servers
+              partition SERVER...        partition these servers from the others
+              heal                       remove all faults above, and unfreeze the clock
+              leader                     return the number of the leader, or 0
+              kill SERVER                crash a server
+              restart [SERVER]           restart one server or all, with the same data and ports
+              reset                      remove all znodes, sessions and faults
+              advance TIME               advance the servers' clock without waiting
+              freeze                     stop the servers' clock
+              seed                       return the seed of the random faults, or 0 if there were none
             """;
 
     private final Ensemble ensemble;
 
     /// Starts the ensemble.
     ///
-    /// @param options those of `quorate test-server`
+    /// @param options the command-line options of `quorate test-server`
     public Commands(List<String> options) {
         this(EnsembleOptions.parse(options));
     }
@@ -45,15 +45,15 @@ public final class Commands implements UnaryOperator<String>, Closeable {
         ensemble = Ensemble.start(options);
     }
 
-    /// @return the result; empty if the command has none
-    /// @throws IllegalArgumentException if the command is wrong
-    /// @throws IllegalStateException if the ensemble cannot carry it out
+    /// @return the result, or an empty string if the command has none
+    /// @throws IllegalArgumentException if the command is invalid
+    /// @throws IllegalStateException if the ensemble cannot execute the command
     @Override
     public String apply(String line) {
         return String.valueOf(answer(line));
     }
 
-    /// The same as a string or a number.
+    /// Like {@link #apply}, but a numeric result stays a number.
     Object answer(String line) {
         String[] words = line.strip().split("\\s+", -1);
         String argument = words[words.length - 1];
@@ -64,7 +64,7 @@ public final class Commands implements UnaryOperator<String>, Closeable {
             case "secure-connect-string" -> ensemble.secureConnectString();
             case "server-of _" -> ensemble.serverOf(Words.number(argument));
             case "leader" -> ensemble.leader();
-            // Too long for the numbers of JavaScript.
+            // A string, because a JavaScript number cannot hold 64 bits.
             case "seed" -> String.valueOf(ensemble.seed());
             default -> {
                 if (form.startsWith("partition _")) {
@@ -106,10 +106,10 @@ public final class Commands implements UnaryOperator<String>, Closeable {
                 .filter(line -> line.startsWith(name + " "))
                 .map(line -> "wrong number of arguments; expected " + line.substring(0, line.indexOf("  ")))
                 .findFirst()
-                .orElse("there is no command '" + name + "'; quorate test-server --help lists them");
+                .orElse("unknown command '" + name + "'; see quorate test-server --help");
     }
 
-    /// Returns when the thread and the ports are gone.
+    /// Returns when the thread has ended and the ports are released.
     @Override
     public void close() {
         ensemble.close();

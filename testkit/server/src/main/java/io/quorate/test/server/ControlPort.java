@@ -9,7 +9,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/// Takes commands on a port of loopback, one per line, and answers each with a line of JSON.
+/// Accepts commands on a loopback port, one per line, and replies to each with a line of JSON.
 final class ControlPort implements AutoCloseable {
     private static final int MOST_LINE_BYTES = 1024;
 
@@ -17,7 +17,7 @@ final class ControlPort implements AutoCloseable {
     private final Commands commands;
     private final Runnable stop;
 
-    /// @param stop carries out the command of that name
+    /// @param stop called for the `stop` command
     ControlPort(Commands commands, Runnable stop) throws IOException {
         this.commands = commands;
         this.stop = stop;
@@ -43,7 +43,7 @@ final class ControlPort implements AutoCloseable {
     private void serve(Socket socket) {
         try (socket) {
             var in = new BufferedInputStream(socket.getInputStream());
-            // A web page can have a browser send an HTTP request here, with commands as its body.
+            // Reject HTTP: a web page could make a browser post commands to this port.
             for (String line = readLine(in); line != null && !line.contains(" HTTP/"); line = readLine(in)) {
                 boolean stops = line.equals("stop");
                 if (stops) {
@@ -59,11 +59,11 @@ final class ControlPort implements AutoCloseable {
                 }
             }
         } catch (IOException ignored) {
-            // The test has gone.
+            // The test has disconnected.
         }
     }
 
-    /// Null at the end, and if the line is too long for a command.
+    /// Returns null at end-of-stream, or if the line is too long for a command.
     private static @Nullable String readLine(InputStream in) throws IOException {
         var line = new ByteArrayOutputStream();
         int next = in.read();

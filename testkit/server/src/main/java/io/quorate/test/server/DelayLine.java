@@ -2,7 +2,7 @@ package io.quorate.test.server;
 
 import java.util.ArrayDeque;
 
-/// Delays work and keeps its order, as a connection or a disk does.
+/// Delays tasks but keeps them in FIFO order, like a connection or a disk.
 final class DelayLine {
     private record Delayed(long dueNanos, Runnable work) {}
 
@@ -28,7 +28,7 @@ final class DelayLine {
         }
     }
 
-    /// Does now all that waits.
+    /// Runs all waiting tasks immediately.
     void flush() {
         runUntil(Long.MAX_VALUE);
     }

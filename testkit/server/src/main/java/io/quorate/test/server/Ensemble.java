@@ -20,15 +20,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// An ensemble in this process, for tests: real servers as far as clients can tell, but without ports between them,
-/// and with a clock of their own. Servers are numbered from 1.
+/// An in-process ensemble for tests. To clients, the servers look like real ones, but they exchange messages in
+/// memory and use a virtual clock. Servers are numbered from 1.
 ///
-/// It may be used from any thread. Every method returns when what it says is done.
+/// All methods are thread-safe and return once they have taken effect.
 final class Ensemble implements AutoCloseable {
-    /// In the servers' time, of which this takes nothing of the caller's.
+    /// How long the ensemble may take to settle. This is virtual time, so the caller does not wait that long.
     private static final long PATIENCE_NANOS = Duration.ofMinutes(10).toNanos();
 
-    /// Of a connection that there is not.
+    /// An id that no real connection has.
     private static final ConnectionId NOBODY = new ConnectionId(0);
 
     private final Timeline timeline = new Timeline(System.currentTimeMillis());
@@ -49,7 +49,7 @@ final class Ensemble implements AutoCloseable {
         thread = new EnsembleThread(timeline, selector, this::release);
     }
 
-    /// Leaves nothing behind if it fails.
+    /// Releases the thread and the ports if the start fails.
     static Ensemble start(EnsembleOptions options) {
         Ensemble ensemble;
         try {
@@ -73,7 +73,7 @@ final class Ensemble implements AutoCloseable {
                 servers.get(i).clients().reserve(options.ports().get(i), options.hasSecurePorts());
             }
         } catch (IOException e) {
-            throw new IllegalStateException("no free port at " + ReservedPort.HOST + ": " + e.getMessage(), e);
+            throw new IllegalStateException("no free port on " + ReservedPort.HOST + ": " + e.getMessage(), e);
         }
         servers.forEach(server -> server.configure(ServerConfigs.of(server, servers, options)));
         if (!options.stopped()) {
@@ -81,23 +81,20 @@ final class Ensemble implements AutoCloseable {
         }
     }
 
-    // ---- where clients connect
+    // ---- connect strings
 
-    /// Of all servers, as clients take it.
     String connectString() {
         return addresses(ClientPort::number);
     }
 
-    /// Of one server.
     String connectString(int server) {
         return ReservedPort.address(server(server).clients().number());
     }
 
-    /// For clients with TLS.
     String secureConnectString() {
         if (servers.getFirst().clients().secureNumber() < 0) {
             throw new IllegalStateException(
-                    "there is no port for TLS; set secureClientPort=0 and ssl.keyStore.location");
+                    "TLS is not configured; set secureClientPort=0 and ssl.keyStore.location");
         }
         return addresses(ClientPort::secureNumber);
     }
@@ -110,7 +107,7 @@ final class Ensemble implements AutoCloseable {
 
     // ---- sessions
 
-    /// Ends a session as if its time had passed. Its client hears of it when it connects again.
+    /// Expires a session. The client is notified when it reconnects.
     void expire(long session) {
         thread.run(() -> expire(new SessionId(session)));
     }
@@ -118,7 +115,7 @@ final class Ensemble implements AutoCloseable {
     private void expire(SessionId session) {
         ServerProcess leader = leading();
         if (leader == null) {
-            throw new IllegalStateException("session " + session + " cannot expire: no server leads");
+            throw new IllegalStateException("session " + session + " cannot expire: there is no leader");
         }
         Integer timeoutMillis = leader.replica().tree().sessions().get(session);
         ServerProcess connected = serverOf(session);
@@ -127,13 +124,13 @@ final class Ensemble implements AutoCloseable {
                 throw new IllegalArgumentException("there is no session " + session);
             }
             connected = leader;
-            // Nobody can end a session but the server of its client.
+            // Only the server that owns a session can terminate it, so first resume the session on the leader.
             byte[] password = session.password();
             ConnectRequest resumed = new ConnectRequest(0, Zxid.ZERO, timeoutMillis, session, password, false, false);
             connected.post(new Event.ClientHandshake(NOBODY, resumed, ReservedPort.HOST));
         }
         connected.post(new Event.SessionTerminated(session));
-        awaitThat("session " + session + " ends", () -> !isKnown(session) && serverOf(session) == null);
+        awaitThat("session " + session + " to expire", () -> !isKnown(session) && serverOf(session) == null);
     }
 
     private boolean isKnown(SessionId session) {
@@ -142,7 +139,7 @@ final class Ensemble implements AutoCloseable {
                         server.isServing() && server.replica().tree().sessions().get(session) != null);
     }
 
-    /// The number of the server to which a session's client is connected; 0 if there is none.
+    /// Returns the number of the server that a session is connected to, or 0 if it is not connected.
     int serverOf(long session) {
         return thread.get(() -> number(serverOf(new SessionId(session))));
     }
@@ -154,7 +151,7 @@ final class Ensemble implements AutoCloseable {
                 .orElse(null);
     }
 
-    /// Ends the connection of a session's client, which may go on with the session over another one.
+    /// Closes the connection of a session. The session stays alive, so the client can reconnect.
     void drop(long session) {
         SessionId wanted = new SessionId(session);
         thread.run(() -> servers.stream()
@@ -170,7 +167,7 @@ final class Ensemble implements AutoCloseable {
         thread.run(() -> change.accept(faults));
     }
 
-    /// From now on nothing passes between clients and servers, though their connections stand.
+    /// Blocks all traffic between clients and servers. The connections stay open.
     void cut() {
         thread.run(() -> {
             faults.cut();
@@ -178,7 +175,7 @@ final class Ensemble implements AutoCloseable {
         });
     }
 
-    /// Ends all faults and partitions, and lets the clock run. Returns when the servers serve again.
+    /// Removes all faults and partitions, and unfreezes the clock. Returns when the ensemble has settled.
     void heal() {
         thread.run(() -> {
             endFaults();
@@ -195,7 +192,7 @@ final class Ensemble implements AutoCloseable {
 
     // ---- servers
 
-    /// The number of the leader; 0 if there is none.
+    /// Returns the number of the leader, or 0 if there is no leader.
     int leader() {
         return thread.get(() -> number(leading()));
     }
@@ -204,7 +201,7 @@ final class Ensemble implements AutoCloseable {
         return server == null ? 0 : (int) server.id().value();
     }
 
-    /// Of two that believe it, the one that was elected last.
+    /// Returns the leader. If two servers are in the leading state, returns the one with the higher epoch.
     private @Nullable ServerProcess leading() {
         return servers.stream()
                 .filter(ServerProcess::isLeading)
@@ -213,7 +210,7 @@ final class Ensemble implements AutoCloseable {
                 .orElse(null);
     }
 
-    /// Ends a server's process, as if it had crashed. Returns when the others serve, if they can.
+    /// Crashes a server. Returns when the ensemble has settled.
     void kill(int server) {
         ServerProcess killed = server(server);
         thread.run(() -> {
@@ -222,7 +219,7 @@ final class Ensemble implements AutoCloseable {
         });
     }
 
-    /// Ends a server's process if it runs, and starts it again with what it had. Returns when it serves, if it can.
+    /// Restarts a running or killed server with its data. Returns when the ensemble has settled.
     void restart(int server) {
         ServerProcess restarted = server(server);
         thread.run(() -> {
@@ -232,7 +229,7 @@ final class Ensemble implements AutoCloseable {
         });
     }
 
-    /// The same with all servers at once.
+    /// Restarts all servers at once.
     void restart() {
         thread.run(() -> {
             servers.forEach(ServerProcess::kill);
@@ -240,8 +237,8 @@ final class Ensemble implements AutoCloseable {
         });
     }
 
-    /// Separates these servers from all others. Clients still reach each of them. Returns when those serve that have a
-    /// quorum on their side.
+    /// Partitions the given servers from the others. Clients can still reach all servers. Returns when the
+    /// ensemble has settled.
     void partition(int... apart) {
         List<ServerProcess> side = new ArrayList<>();
         for (int server : apart) {
@@ -253,8 +250,7 @@ final class Ensemble implements AutoCloseable {
         });
     }
 
-    /// Begins anew, at the same ports: all sessions have ended, all znodes are gone, no fault is left and every server
-    /// runs.
+    /// Removes all sessions, znodes and faults, and starts all servers on the same ports.
     void reset() {
         thread.run(() -> {
             servers.forEach(ServerProcess::kill);
@@ -282,28 +278,28 @@ final class Ensemble implements AutoCloseable {
 
     // ---- time
 
-    /// What random faults are made from; 0 if there were none.
+    /// Returns the seed of the random faults, or 0 if no random fault was injected.
     long seed() {
         return thread.get(faults::seed);
     }
 
-    /// Lets this time pass for the servers, with all that happens in it: sessions whose clients are away expire, znodes
-    /// with a TTL and empty containers go. Clients that are connected go on.
+    /// Advances the clock and runs all tasks that become due. TTL znodes, empty containers and the sessions of
+    /// disconnected clients expire. Connected clients keep their sessions.
     void advance(Duration time) {
         thread.run(() -> timeline.pass(time.toNanos()));
     }
 
-    /// From now on time passes for the servers only by {@link #advance}.
+    /// Stops the clock, so that only {@link #advance} moves it.
     void freeze() {
         thread.run(() -> timeline.freeze(true));
     }
 
-    /// Until every server serves that has a quorum on its side of the network, and no other.
+    /// Waits until the ensemble has settled: a running server serves if and only if it can reach a quorum.
     private void awaitService() {
-        // First everybody learns what has become of the others.
+        // First deliver the pending events, such as lost connections between servers.
         timeline.pass(0);
         awaitThat(
-                "exactly those servers serve that have a quorum",
+                "servers with a quorum to serve and all others to stop serving",
                 () -> servers.stream()
                         .allMatch(server -> !server.isRunning() || server.isServing() == hasQuorum(server)));
     }
@@ -319,11 +315,11 @@ final class Ensemble implements AutoCloseable {
 
     private void awaitThat(String what, BooleanSupplier done) {
         if (!timeline.skipUntil(done, PATIENCE_NANOS)) {
-            throw new IllegalStateException("the ensemble did not settle; expected that " + what);
+            throw new IllegalStateException("the ensemble timed out waiting for " + what);
         }
     }
 
-    /// Ends everything. When it returns, threads and ports are gone.
+    /// Stops the ensemble. Returns when the thread has ended and the ports are released.
     @Override
     public void close() {
         thread.close();

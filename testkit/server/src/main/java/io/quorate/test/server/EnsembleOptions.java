@@ -12,12 +12,12 @@ import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 
-/// What a test wants of its ensemble.
+/// The options of a test ensemble.
 ///
-/// @param settings keys of `zoo.cfg`
-/// @param ports for clients, one per server; 0 for a free one
-/// @param directories one per server; empty if the data stay in memory
-/// @param stopped whether the servers wait for a restart
+/// @param settings `zoo.cfg` keys and values
+/// @param ports one client port per server; 0 selects a free port
+/// @param directories one data directory per server; empty to keep the data in memory
+/// @param stopped whether the servers stay down until the `restart` command
 record EnsembleOptions(
         int servers,
         long seed,
@@ -26,23 +26,23 @@ record EnsembleOptions(
         List<Path> directories,
         boolean stopped) {
     static final String HELP = """
-              --servers N        1 to 7 (default: 1)
-              --set KEY=VALUE    a key of zoo.cfg; can be repeated
-              --config FILE      the keys of a zoo.cfg, except its ports, directories and servers
-              --seed N           repeats the random faults of an earlier run
-              --port N           the client port, once per server (default: free ones)
-              --data DIR         the data directory, once per server (default: memory)
-              --stopped          servers start with the command restart
+              --servers N        the number of servers, 1 to 7 (default: 1)
+              --set KEY=VALUE    set a zoo.cfg key; can be repeated
+              --config FILE      read a zoo.cfg, ignoring its ports, directories and servers
+              --seed N           repeat the random faults of an earlier run
+              --port N           the client port, once per server (default: free ports)
+              --data DIR         the data directory, once per server (default: data is kept in memory)
+              --stopped          do not start the servers until the restart command
             """;
 
-    /// ZooKeeper's election would not be slower with more, but nobody has them.
+    /// Larger ensembles would work, but are not used in practice.
     private static final int MOST_SERVERS = 7;
 
     private static final int LAST_PORT = 65_535;
 
-    /// Without a library, which would take longer to load than the servers to start.
+    /// Parses the options by hand: loading a library would take longer than starting the servers.
     ///
-    /// @throws IllegalArgumentException with a sentence for the user
+    /// @throws IllegalArgumentException with a message for the user
     static EnsembleOptions parse(List<String> arguments) {
         long servers = 1;
         long seed = ThreadLocalRandom.current().nextLong();
@@ -62,11 +62,11 @@ record EnsembleOptions(
                 case "--data" -> directories.add(Path.of(value.get()).toAbsolutePath());
                 case "--stopped" -> stopped = true;
                 default ->
-                    throw new IllegalArgumentException("there is no option " + option[0] + "; --help lists them");
+                    throw new IllegalArgumentException("unknown option " + option[0] + "; see --help");
             }
         }
         if (servers < 1 || servers > MOST_SERVERS) {
-            throw new IllegalArgumentException("an ensemble of " + servers + " servers; expected 1 to " + MOST_SERVERS);
+            throw new IllegalArgumentException("invalid number of servers: " + servers + "; expected 1 to " + MOST_SERVERS);
         }
         int size = (int) servers;
         checkOnePerServer("ports", ports, size);
@@ -85,7 +85,7 @@ record EnsembleOptions(
     private static void set(String line, Map<String, String> settings) {
         int equals = line.indexOf('=');
         if (equals < 1) {
-            throw new IllegalArgumentException("the setting '" + line + "'; expected KEY=VALUE");
+            throw new IllegalArgumentException("invalid setting '" + line + "'; expected KEY=VALUE");
         }
         settings.put(
                 line.substring(0, equals).strip(), line.substring(equals + 1).strip());
@@ -101,7 +101,7 @@ record EnsembleOptions(
 
     private static int port(long number) {
         if (number < 0 || number > LAST_PORT) {
-            throw new IllegalArgumentException("the port " + number + "; expected 1 to 65535, or 0 for a free one");
+            throw new IllegalArgumentException("invalid port " + number + "; expected 1 to 65535, or 0 for a free port");
         }
         return (int) number;
     }

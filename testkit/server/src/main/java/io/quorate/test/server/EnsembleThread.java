@@ -11,15 +11,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The one thread on which servers, their network and their clients' connections live. It lets the servers' clock
-/// follow the real one.
+/// The single thread that runs all servers, their network and their client connections. It advances the virtual
+/// clock in step with real time.
 final class EnsembleThread {
-    /// What the clock may gain at once: a machine that slept has not been working.
+    /// The most that the clock advances in one step. Time in which the machine was suspended does not count.
     private static final long MOST_AT_ONCE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /// What is attached to a key.
+    /// The attachment of a selection key.
     interface Ready {
-        /// The socket has something to say, or room for more.
+        /// Called when the socket is readable or writable.
         void ready() throws IOException;
     }
 
@@ -32,7 +32,7 @@ final class EnsembleThread {
     private final Cleanup cleanup;
     private final Thread thread = new Thread(this::live, "quorate-test-ensemble");
 
-    /// Guarded by itself; none is added once the thread has ended.
+    /// Guarded by its own monitor. No task is added after the thread has ended.
     private final Queue<Runnable> tasks = new ArrayDeque<>();
 
     private volatile boolean ended;
@@ -45,7 +45,7 @@ final class EnsembleThread {
         this.selector = selector;
         this.cleanup = cleanup;
         thread.setDaemon(true);
-        // Not that of a test that may end before.
+        // Do not inherit the class loader of a test, which may finish before this thread.
         thread.setContextClassLoader(EnsembleThread.class.getClassLoader());
     }
 
@@ -53,7 +53,7 @@ final class EnsembleThread {
         thread.start();
     }
 
-    /// Waits until the task is done, and throws what it throws.
+    /// Runs the task on this thread, waits for it, and rethrows its exception.
     void run(Runnable task) {
         this.<@Nullable Void>get(() -> {
             task.run();
@@ -74,7 +74,7 @@ final class EnsembleThread {
             return result.join();
         } catch (CompletionException e) {
             if (e.getCause() instanceof RuntimeException cause) {
-                // Where it was asked for says more than where it was refused.
+                // The caller's stack trace is more useful than that of the ensemble thread.
                 cause.setStackTrace(e.getStackTrace());
                 throw cause;
             }
@@ -92,7 +92,7 @@ final class EnsembleThread {
         } catch (IllegalArgumentException | IllegalStateException e) {
             result.completeExceptionally(e);
         } catch (Throwable e) {
-            // Nothing goes on from there.
+            // An unexpected failure stops the whole ensemble.
             failure = e;
             result.completeExceptionally(gone());
             throw e;
@@ -103,7 +103,7 @@ final class EnsembleThread {
         return new IllegalStateException("the ensemble " + (failure == null ? "is closed" : "has failed"), failure);
     }
 
-    /// Returns when the thread and all ports are gone.
+    /// Returns when the thread has ended and the ports are released.
     void close() {
         closing = true;
         selector.wakeup();
@@ -120,7 +120,7 @@ final class EnsembleThread {
         }
     }
 
-    // ---- on the thread itself
+    // ---- code that runs on the thread
 
     private void live() {
         try (selector) {
@@ -139,7 +139,7 @@ final class EnsembleThread {
             long before = System.nanoTime();
             while (!closing) {
                 await();
-                // First, or a delay that begins now would be shorter by the time that was spent waiting.
+                // Advance the clock first. Otherwise the time spent in select would shorten new delays.
                 long now = System.nanoTime();
                 timeline.follow(Math.min(now - before, MOST_AT_ONCE_NANOS));
                 before = now;
@@ -159,7 +159,7 @@ final class EnsembleThread {
         }
     }
 
-    /// Until a socket or a caller has something to say, or something is due.
+    /// Waits until a socket is ready, a caller submits a task, or a scheduled task is due.
     private void await() throws IOException {
         long nanos = Math.min(timeline.quietNanos(), MOST_AT_ONCE_NANOS / 2);
         if (nanos > 0) {
@@ -175,7 +175,7 @@ final class EnsembleThread {
         }
     }
 
-    /// Nobody waits for ever for an ensemble that is gone.
+    /// Fails the queued tasks, so that their callers do not wait forever.
     private void end() {
         synchronized (tasks) {
             ended = true;

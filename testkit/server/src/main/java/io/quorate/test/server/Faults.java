@@ -3,7 +3,7 @@ package io.quorate.test.server;
 import java.time.Duration;
 import java.util.SplittableRandom;
 
-/// What is wrong with the clients' network and with the disks of all servers.
+/// The active faults of the client network and of the servers' disks.
 final class Faults {
     private final long seed;
     private final SplittableRandom random;
@@ -16,7 +16,7 @@ final class Faults {
     private boolean cut;
     private boolean wasRandom;
 
-    /// What happens to one request.
+    /// The faults that are injected into one request.
     record Fate(long delayNanos, boolean isLost, boolean losesReply) {}
 
     Faults(long seed) {
@@ -24,12 +24,12 @@ final class Faults {
         random = new SplittableRandom(seed);
     }
 
-    /// 0 if nothing was random.
+    /// Returns 0 if no random fault was injected.
     long seed() {
         return wasRandom ? seed : 0;
     }
 
-    /// Each connection has random numbers of its own, so its faults do not depend on when others send their requests.
+    /// Returns a separate generator for a connection, so its faults do not depend on the timing of other clients.
     SplittableRandom forConnection() {
         return random.split();
     }
@@ -41,7 +41,7 @@ final class Faults {
                 replyLoss > 0 && dice.nextDouble() < replyLoss);
     }
 
-    /// How much later than usual a client hears something.
+    /// The delay of replies and watch events.
     long delayNanos() {
         return delayNanos;
     }
@@ -63,7 +63,7 @@ final class Faults {
         diskNanos = time.toNanos();
     }
 
-    /// Whether nothing passes, though nobody is told.
+    /// Whether all client traffic is blocked while the connections stay open.
     boolean isCut() {
         return cut;
     }
@@ -86,7 +86,7 @@ final class Faults {
         losesWriteReply = true;
     }
 
-    /// A write has succeeded: whether its reply is the one to be lost.
+    /// Called for each successful write. Returns true, once, after {@link #loseNextWriteReply}.
     boolean takesWriteReply() {
         boolean takes = losesWriteReply;
         losesWriteReply = false;

@@ -15,7 +15,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// A data directory in ZooKeeper's format. The log is not synced: a test outlives no power failure.
+/// A data directory in ZooKeeper's format. The log is not fsynced, as a test need not survive a power failure.
 final class FileDisk implements ServerDisk {
     private final Path path;
     private @Nullable DataDirectory directory;

@@ -3,12 +3,12 @@ package io.quorate.test.server;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
 
-/// A flat JSON object on one line of ASCII. Strings have one kind of escape, so `quorate-test` reads them without a
-/// library.
+/// Formats a flat JSON object as one line of ASCII. Strings use only Unicode escapes, so that `quorate-test`
+/// can parse them without a library.
 final class JsonLine {
     private JsonLine() {}
 
-    /// @param fields names and values in turn
+    /// @param fields alternating names and values
     static String of(Object... fields) {
         var line = new StringJoiner(",", "{", "}\n");
         for (int i = 0; i < fields.length; i += 2) {

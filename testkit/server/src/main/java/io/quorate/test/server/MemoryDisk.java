@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// A snapshot, a log and epochs as objects.
+/// Keeps the snapshot, the txn log and the epochs in memory.
 final class MemoryDisk implements ServerDisk {
     private Tree snapshot = Tree.fresh();
     private final List<LoggedTxn> log = new ArrayList<>();
@@ -41,10 +41,10 @@ final class MemoryDisk implements ServerDisk {
 
     @Override
     public void close() {
-        // Nothing is held but memory, which the next start needs.
+        // There is nothing to release, and the data must survive a restart.
     }
 
-    /// @return the answer; null if nobody waits for one
+    /// Returns the completion event, or null if the command has none.
     private @Nullable Event carryOut(Effect.StorageOrder order) {
         return switch (order) {
             case Effect.Append(LoggedTxn txn) -> {
@@ -56,7 +56,7 @@ final class MemoryDisk implements ServerDisk {
                 currentEpoch = current;
                 yield new Event.EpochsSaved(accepted, current);
             }
-            case Effect.SaveConfigurations ignored -> throw Invariant.broken("%s is not for the disk", order);
+            case Effect.SaveConfigurations ignored -> throw Invariant.broken("%s is handled by the server, not by its disk", order);
             case Effect.SaveReaders(var bytes) -> {
                 readers = bytes;
                 yield null;

@@ -17,9 +17,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// What servers tell each other, in its order, and who can reach whom.
+/// The in-memory network between servers. Delivers messages in order and simulates partitions.
 final class PeerNetwork {
-    /// From one attempt to reach a leader to the next.
+    /// The interval between attempts to connect to a leader.
     private static final long REDIAL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     /// One end of a link between a learner and a leader.
@@ -31,13 +31,13 @@ final class PeerNetwork {
     private final Map<ServerId, ServerProcess> servers = new LinkedHashMap<>();
     private final Map<End, End> links = new LinkedHashMap<>();
 
-    /// Links that are to be.
+    /// The learner ends of links that are still connecting.
     private final Set<End> dialled = new HashSet<>();
 
-    /// The newest words that have not found their way.
+    /// The latest undelivered election notification of each route.
     private final Map<Route, ElectionNotification> undelivered = new LinkedHashMap<>();
 
-    /// On which side of the partitions each server is.
+    /// The partition that each server is in. Absent servers are in partition 0.
     private final Map<ServerProcess, Integer> sides = new HashMap<>();
 
     private int partitions;
@@ -53,7 +53,7 @@ final class PeerNetwork {
 
     // ---- faults
 
-    /// From now on these reach each other, and nobody else.
+    /// Puts the servers into a new partition, in which they can reach only each other.
     void partition(List<ServerProcess> apart) {
         partitions++;
         apart.forEach(server -> sides.put(server, partitions));
@@ -76,14 +76,14 @@ final class PeerNetwork {
         return sides.getOrDefault(server, 0).equals(sides.getOrDefault(other, 0));
     }
 
-    /// A server has been started: whoever has something to tell it finds it now.
+    /// Resends the undelivered election notifications, after a server has started or a partition has healed.
     void retry() {
         Map<Route, ElectionNotification> late = new LinkedHashMap<>(undelivered);
         undelivered.clear();
         late.forEach((route, notification) -> tell(route, notification));
     }
 
-    /// A server is gone, and the others notice.
+    /// Closes the links of a killed server and notifies the servers that could reach it.
     void lose(ServerProcess gone) {
         undelivered.keySet().removeIf(route -> route.from() == gone);
         dialled.removeIf(end -> end.server() == gone);

@@ -12,8 +12,8 @@ import java.nio.channels.SocketChannel;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// A port of loopback that a server keeps while it is down. A socket that is bound and does not listen holds it then:
-/// connections are refused, and the system gives the port to nobody who asks for a free one.
+/// A loopback port that stays reserved while its server is down. A bound socket that does not listen holds the
+/// port: connections are refused, and the operating system does not assign the port to other sockets.
 final class ReservedPort {
     static final String HOST = "127.0.0.1";
     static final int BACKLOG = 1024;
@@ -23,7 +23,7 @@ final class ReservedPort {
     private @Nullable SocketChannel reservation;
     private @Nullable ServerSocketChannel listening;
 
-    /// @param wanted 0 for a free one; another one need not be free before the server starts
+    /// @param requested 0 selects a free port. Any other port is not bound until the server starts.
     ReservedPort(int wanted, Selector selector) throws IOException {
         this.selector = selector;
         number = wanted == 0 ? reserve(0) : wanted;
@@ -66,7 +66,7 @@ final class ReservedPort {
                 }
             });
         } catch (IOException e) {
-            throw new IllegalStateException("cannot listen at " + address(number) + ": " + e.getMessage(), e);
+            throw new IllegalStateException("cannot listen on " + address(number) + ": " + e.getMessage(), e);
         }
     }
 
@@ -76,7 +76,7 @@ final class ReservedPort {
         try {
             channel.bind(address, BACKLOG);
         } catch (BindException e) {
-            // Only Linux lets both sockets have the port at once.
+            // Only Linux allows both sockets to be bound to the port at the same time.
             release();
             channel.bind(address, BACKLOG);
         }
@@ -88,13 +88,13 @@ final class ReservedPort {
         }
         listening.close();
         listening = null;
-        // A registered channel is closed by the next selection.
+        // A registered channel is not really closed until the next select.
         selector.selectNow();
         if (reservation == null) {
             try {
                 reserve(number);
             } catch (BindException ignored) {
-                // The next start reports it, if it is still in use.
+                // If the port is still in use at the next start, that start fails.
             }
         }
     }

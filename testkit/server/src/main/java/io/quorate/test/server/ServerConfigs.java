@@ -9,10 +9,11 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.regex.Pattern;
 
-/// Makes each server's configuration from a test's settings, with the reader that real servers use. So system
-/// properties count, too.
+/// Builds each server's configuration from the test's settings. Uses the same reader as a real server, so
+/// system properties apply, too.
 final class ServerConfigs {
-    /// Keys about the ports, files and members of a real installation. Ignored, so that a test can use its zoo.cfg.
+    /// Keys for the ports, files and members of a real deployment. They are ignored, so a test can use a real
+    /// zoo.cfg.
     private static final Pattern OF_AN_INSTALLATION = Pattern.compile("(server|group|weight)\\.\\d+"
             + "|(admin|metricsProvider|quorum\\.auth|ssl\\.quorum)\\..*|(secureC|c)lientPort(Address)?|data(Log)?Dir"
             + "|dynamicConfigFile|peerType|observerMasterPort|oraclePath|sslQuorum|portUnification");
@@ -26,11 +27,11 @@ final class ServerConfigs {
             "extendedTypesEnabled", "true",
             "znode.container.checkIntervalMs", "1000",
             "znode.container.maxPerMinute", "100000",
-            // What a log in memory may hold.
+            // These two keys limit the size of the in-memory log.
             "snapCount", "10000",
             "snapSizeLimitInKb", "32768");
 
-    /// Nobody listens on the ports between servers; the configuration needs some.
+    /// The configuration requires quorum and election ports, but they are never opened.
     private static final int QUORUM_PORTS_FROM = 2887;
 
     private static final int ELECTION_PORTS_FROM = 3887;
@@ -47,9 +48,9 @@ final class ServerConfigs {
                 entries.putIfAbsent(key, value);
             }
         });
-        // Never opened.
+        // A required key; this directory is never opened.
         entries.put("dataDir", "./");
-        // A server that has missed more than the others remember gets the whole tree: that takes no time here.
+        // Never synchronize a learner from the log on disk: sending a snapshot costs nothing in memory.
         entries.put("snapshotSizeFactor", "-1");
         entries.put("leaderServes", "yes");
         entries.put("clientPort", String.valueOf(server.clients().number()));

@@ -7,14 +7,14 @@ import io.quorate.runtime.configuration.ServerConfig;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// What a server finds again when it is restarted.
+/// The storage of one server, which survives restarts.
 interface ServerDisk {
-    /// For a process that starts.
+    /// Opens the storage and recovers the state when the server starts.
     Recovered open(ServerConfig config);
 
-    /// Does all of it now, in order, and tells what has become durable.
+    /// Executes the commands synchronously and in order, and passes their completion events to `done`.
     void carryOut(List<Effect.StorageOrder> orders, Consumer<Event> done);
 
-    /// The process has ended, or did not start.
+    /// Called when the server has stopped or has failed to start.
     void close();
 }

@@ -22,8 +22,7 @@ import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/// What four-letter words tell of a server here. It measures nothing and serves no operators, so much of
-/// it is empty.
+/// The statistics behind the four-letter words. A test server records no metrics, so many values are empty.
 final class ServerFigures implements ServerStats {
     private static final String WITH_ARGUMENT = "stmk";
     private static final Path NOWHERE = Path.of("");
@@ -37,7 +36,7 @@ final class ServerFigures implements ServerStats {
         this.server = server;
     }
 
-    /// What a four-letter word is answered; null if it is none.
+    /// Returns the reply to a four-letter word, or null if the word is unknown.
     static @Nullable String answer(ServerProcess server, String word) {
         ServerFigures figures = new ServerFigures(server);
         Set<String> allowed = new HashSet<>(FourLetterAnswers.KNOWN);
@@ -180,12 +179,12 @@ final class ServerFigures implements ServerStats {
 
     @Override
     public void resetTotals() {
-        // Nothing is counted but what each connection has done.
+        // The test server has only per-connection counters.
     }
 
     @Override
     public void resetConnections() {
-        // A connection of a test is too short for that.
+        // Test connections are short-lived, so their counters are not reset.
     }
 
     @Override
@@ -204,7 +203,7 @@ final class ServerFigures implements ServerStats {
     }
 
     private static UnsupportedOperationException notAnOperator() {
-        return new UnsupportedOperationException("no four-letter word asks for it");
+        return new UnsupportedOperationException("no four-letter word uses this operation");
     }
 
     @Override
@@ -219,6 +218,6 @@ final class ServerFigures implements ServerStats {
 
     @Override
     public void resetObservers() {
-        // There are none.
+        // A test ensemble has no observers.
     }
 }

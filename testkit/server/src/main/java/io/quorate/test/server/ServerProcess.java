@@ -26,9 +26,9 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// One server of the ensemble: a replica that comes and goes, and a disk that stays.
+/// One server of the ensemble. Each start creates a new replica; the disk survives restarts.
 final class ServerProcess {
-    /// A replica that wants to be woken at once is woken a little later: time has to pass.
+    /// The minimum delay of a wake-up, so that the clock advances even if the replica asks for an immediate one.
     private static final long SHORTEST_SLEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final ServerId id;
@@ -51,7 +51,7 @@ final class ServerProcess {
     private long wakeAtNanos = Long.MAX_VALUE;
     private long startMillis;
 
-    /// Which of its processes this is: what an earlier one has left to do is not done.
+    /// Incremented on each kill. Tasks that an earlier incarnation has scheduled are skipped.
     private int life;
 
     ServerProcess(
@@ -76,7 +76,7 @@ final class ServerProcess {
         return id;
     }
 
-    /// Once the ports of all servers are known.
+    /// Called once the ports of all servers are known.
     void configure(ServerConfig read) {
         config = read;
     }
@@ -85,7 +85,7 @@ final class ServerProcess {
         return Objects.requireNonNull(config);
     }
 
-    /// The members of the ensemble, as this server knows them.
+    /// Returns this server's view of the membership.
     Configurations configurations() {
         return savedConfigurations == null ? config().membership().configurations() : savedConfigurations;
     }
@@ -114,7 +114,7 @@ final class ServerProcess {
         return replica != null && replica.status().serving() && replica.status().state() == ServerState.LEADING;
     }
 
-    /// The running one.
+    /// @throws IllegalStateException if the server is down
     Replica replica() {
         if (replica == null) {
             throw new IllegalStateException("server " + id + " is down");
@@ -122,7 +122,7 @@ final class ServerProcess {
         return replica;
     }
 
-    // ---- its life
+    // ---- start and stop
 
     /// @throws IllegalStateException if its port, directory, keys or login cannot be used
     void start() {
@@ -149,7 +149,7 @@ final class ServerProcess {
         sasl = new SaslExchanges(login, settings, this::post, Runnable::run);
     }
 
-    /// What a slow disk has not written yet is lost.
+    /// Simulates a crash: writes that are still queued for a slow disk are lost.
     void kill() {
         if (replica != null) {
             life++;
@@ -168,7 +168,7 @@ final class ServerProcess {
         }
     }
 
-    /// The end of the history of a server that is down.
+    /// Returns the last zxid on disk. The server must be down.
     Zxid lastOnDisk() {
         try {
             return disk.open(config()).tree().zxid();
@@ -177,7 +177,8 @@ final class ServerProcess {
         }
     }
 
-    /// Leaves a server that is down nothing but its epochs and a zxid: clients refuse to go back to an earlier one.
+    /// Deletes the data of a stopped server. Keeps the epochs and sets the last zxid, because a client cannot
+    /// connect to a server that is behind the last zxid that the client has seen.
     void clear(Zxid zxid) {
         try {
             disk.open(config());
@@ -193,7 +194,7 @@ final class ServerProcess {
         clients.faultsChanged();
     }
 
-    /// Unless the process has ended by then.
+    /// Schedules a task, which is skipped if the server is killed before it is due.
     void in(long nanos, Runnable work) {
         int owner = life;
         timeline.in(nanos, () -> {
@@ -203,9 +204,9 @@ final class ServerProcess {
         });
     }
 
-    // ---- the replica's turns
+    // ---- events
 
-    /// Nobody hears what is posted to a server that is down.
+    /// Queues an event for the replica. The event is dropped if the server is down.
     void post(Event event) {
         if (replica != null) {
             inbox.add(event);
@@ -248,7 +249,7 @@ final class ServerProcess {
         }
     }
 
-    // ---- what it wants done
+    // ---- effects
 
     private void carryOut(List<Effect> wanted) {
         List<Effect.StorageOrder> orders = new ArrayList<>();
@@ -260,7 +261,7 @@ final class ServerProcess {
             }
         }
         if (!orders.isEmpty()) {
-            // Elections are not slowed down: whoever asks for one waits until it is over.
+            // A slow disk does not delay elections, because commands such as kill wait for the new leader.
             long nanos = faults.diskNanos() > 0 && isServing() ? faults.diskNanos() : 0;
             diskQueue.after(nanos, () -> disk.carryOut(orders, this::post));
         }
@@ -277,16 +278,16 @@ final class ServerProcess {
             case Effect.SendSnapshot(var link, var tree, var ignored) -> peers.sendSnapshot(this, link, tree);
             case Effect.DropLink(var link) -> peers.drop(this, link);
             case Effect.Report ignored -> {
-                // For operators.
+                // The test server does not log the reports for operators.
             }
-            case Effect.StorageOrder order -> throw Invariant.broken("%s is not for the disk", order);
+            case Effect.StorageOrder order -> throw Invariant.broken("%s must go through the disk queue", order);
             case Effect.Negotiate token -> Objects.requireNonNull(sasl).negotiate(token);
             case Effect.EndNegotiation(var connection) ->
                 Objects.requireNonNull(sasl).end(connection);
-            case Effect.SurveyLog ignored -> throw Invariant.broken("nobody learns from a log here: %s", effect);
-            case Effect.SendLog ignored -> throw Invariant.broken("nobody learns from a log here: %s", effect);
-            case Effect.DialObserverMaster ignored -> throw Invariant.broken("nobody observes here: %s", effect);
-            case Effect.AcceptObservers ignored -> throw Invariant.broken("nobody observes here: %s", effect);
+            case Effect.SurveyLog ignored -> throw Invariant.broken("a test server does not synchronize from the log: %s", effect);
+            case Effect.SendLog ignored -> throw Invariant.broken("a test server does not synchronize from the log: %s", effect);
+            case Effect.DialObserverMaster ignored -> throw Invariant.broken("a test ensemble has no observers: %s", effect);
+            case Effect.AcceptObservers ignored -> throw Invariant.broken("a test ensemble has no observers: %s", effect);
         }
     }
 }

@@ -10,15 +10,15 @@ import java.util.concurrent.CountDownLatch;
 public final class TestServerMain {
     private static final String HELP = """
             Usage: quorate test-server [OPTION]...
-            Runs an ensemble for tests. When it serves, prints a line of JSON with connectString and controlPort.
+            Runs an ensemble for tests. When it is ready, prints a line of JSON with connectString and controlPort.
 
             """ + EnsembleOptions.HELP + """
-              --until-eof        end when standard input is closed, as when the test's process dies
+              --until-eof        exit when standard input is closed, for example because the test has died
 
-            The control port takes one command per line and answers each with a line of JSON:
+            The control port accepts one command per line and replies to each with a line of JSON:
 
             """ + Commands.HELP + """
-              stop                     end this process
+              stop                       stop the ensemble and exit
             """;
 
     private TestServerMain() {}
@@ -36,7 +36,7 @@ public final class TestServerMain {
         try {
             serve(EnsembleOptions.parse(options), stopped);
         } catch (IllegalArgumentException | IllegalStateException | IOException e) {
-            // Where the test waits for its first line.
+            // Print to standard output, where the test waits for the first line.
             System.out.print(JsonLine.failure(e));
             System.exit(e instanceof IllegalArgumentException ? 2 : 1);
         }
@@ -61,7 +61,7 @@ public final class TestServerMain {
         try {
             System.in.transferTo(OutputStream.nullOutputStream());
         } catch (IOException ignored) {
-            // An end, too.
+            // Treat a read error as end-of-stream.
         }
         stopped.countDown();
     }

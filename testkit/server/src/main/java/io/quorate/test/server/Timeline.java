@@ -4,10 +4,10 @@ import java.util.PriorityQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/// The servers' clock, and what is to happen when. Nothing is ever late by it: however long the machine was busy, all
-/// happens in its order, each at its time. So no server misses another one for want of a processor.
+/// The servers' virtual clock and task scheduler. Tasks run in order, each at exactly its virtual time, however
+/// busy the machine is. A lack of CPU time therefore never causes a timeout between servers.
 final class Timeline {
-    /// The clock does not begin at 0, which would be as good as any.
+    /// The initial value of the clock. It is arbitrary, so the servers must not rely on 0.
     private static final long FIRST_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private record Due(long atNanos, long number, Runnable work) implements Comparable<Due> {
@@ -22,13 +22,13 @@ final class Timeline {
     private final long beganMillis;
     private long nowNanos = FIRST_NANOS;
 
-    /// What was skipped has not passed for the time of day.
+    /// The time skipped by {@link #skipUntil}, which does not count as wall-clock time.
     private long skippedNanos = FIRST_NANOS;
 
     private long scheduled;
     private boolean frozen;
 
-    /// @param wallMillis the time of day, since 1970
+    /// @param wallMillis the wall-clock time in milliseconds since 1970
     Timeline(long wallMillis) {
         beganMillis = wallMillis;
     }
@@ -45,29 +45,29 @@ final class Timeline {
         at(nowNanos + nanos, work);
     }
 
-    /// What is due at the same time happens in the order of these calls.
+    /// Schedules a task. Tasks with the same due time run in the order in which they were scheduled.
     void at(long nanos, Runnable work) {
         queue.add(new Due(Math.max(nanos, nowNanos), scheduled++, work));
     }
 
-    /// How long nothing happens by itself; `Long.MAX_VALUE` if nothing ever does.
+    /// Returns the real time until the next task is due, or `Long.MAX_VALUE` if no task becomes due by waiting.
     long quietNanos() {
         Due next = queue.peek();
         long nanos = next == null ? Long.MAX_VALUE : next.atNanos() - nowNanos;
         return nanos > 0 && frozen ? Long.MAX_VALUE : nanos;
     }
 
-    /// Whether time passes only where somebody lets it.
+    /// A frozen clock does not follow real time.
     void freeze(boolean wanted) {
         frozen = wanted;
     }
 
-    /// So much time has passed for everybody else.
+    /// Advances the clock by the real time that has elapsed, unless the clock is frozen.
     void follow(long nanos) {
         pass(frozen ? 0 : nanos);
     }
 
-    /// Lets time pass.
+    /// Advances the clock and runs all tasks that become due.
     void pass(long nanos) {
         long end = nowNanos + nanos;
         while (!queue.isEmpty() && queue.element().atNanos() <= end) {
@@ -76,9 +76,9 @@ final class Timeline {
         nowNanos = end;
     }
 
-    /// Jumps from one thing to the next until `done`, in no time for whoever looks at another clock.
+    /// Runs tasks, jumping from one due time to the next, until `done` is true. The wall clock does not advance.
     ///
-    /// @return whether that was within `mostNanos`
+    /// @return false if `done` did not become true within `maxNanos`
     boolean skipUntil(BooleanSupplier done, long mostNanos) {
         long end = nowNanos + mostNanos;
         while (!done.getAsBoolean()) {

@@ -9,13 +9,13 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
-/// The server's side of TLS on one connection, in the calling thread.
+/// The server side of TLS for one connection. All work is done on the calling thread.
 final class TlsLayer {
     private final SSLEngine engine;
     private final Consumer<ByteBuffer> received;
     private final Consumer<ByteBuffer> toSend;
 
-    /// The beginning of a record.
+    /// The bytes of an incomplete TLS record.
     private ByteBuffer unread = ByteBuffer.allocate(0);
 
     TlsLayer(SSLEngine engine, Consumer<ByteBuffer> received, Consumer<ByteBuffer> toSend) {
@@ -24,7 +24,7 @@ final class TlsLayer {
         this.toSend = toSend;
     }
 
-    /// @return false if the client has said that nothing follows
+    /// @return false if the client has closed the TLS session
     boolean decrypt(ByteBuffer bytes) throws SSLException {
         unread = ClientSocket.joined(unread, bytes);
         while (!engine.isInboundDone() && !engine.isOutboundDone()) {
@@ -47,7 +47,7 @@ final class TlsLayer {
         ByteBuffer record = ByteBuffer.allocate(engine.getSession().getPacketBufferSize());
         do {
             if (engine.wrap(plain, record.clear()).bytesProduced() == 0 && plain.hasRemaining()) {
-                throw new SSLException("the connection takes no more data");
+                throw new SSLException("the TLS connection accepts no more data");
             }
             toSend.accept(ByteBuffer.wrap(Arrays.copyOf(record.array(), record.position())));
         } while (plain.hasRemaining());
@@ -58,7 +58,7 @@ final class TlsLayer {
         encrypt(ByteBuffer.allocate(0));
     }
 
-    /// Null if the client has shown no certificate.
+    /// Returns the subject of the client's certificate, or null if there is no certificate.
     @Nullable
     String subject() {
         try {

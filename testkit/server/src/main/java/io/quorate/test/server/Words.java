@@ -5,13 +5,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Reads the arguments of options and commands. Each method throws `IllegalArgumentException` with what it expected.
+/// Parses the arguments of options and commands. Invalid input causes an `IllegalArgumentException` for the user.
 final class Words {
     private static final Pattern TIME = Pattern.compile("(-?\\d+)(ns|ms|s|m|h|d)");
 
     private Words() {}
 
-    /// Clients print session ids with a sign, without one, or in hexadecimal.
+    /// Accepts signed, unsigned and hexadecimal numbers, as clients print session ids in all three forms.
     static long number(String word) {
         try {
             if (word.startsWith("0x")) {
@@ -19,7 +19,7 @@ final class Words {
             }
             return word.startsWith("-") ? Long.parseLong(word) : Long.parseUnsignedLong(word);
         } catch (NumberFormatException e) {
-            throw new IllegalArgumentException("'" + word + "'; expected a whole number", e);
+            throw new IllegalArgumentException("invalid number '" + word + "'; expected an integer", e);
         }
     }
 
@@ -34,16 +34,16 @@ final class Words {
                 return probability;
             }
         } catch (NumberFormatException e) {
-            // Falls through to the one sentence about it.
+            // Reported below, like a value that is out of range.
         }
-        throw new IllegalArgumentException("a probability of " + word + "; expected 0 to 1");
+        throw new IllegalArgumentException("invalid probability '" + word + "'; expected 0 to 1");
     }
 
     static Duration time(String word) {
         Matcher parts = TIME.matcher(word.equals("0") ? "0s" : word);
         if (!parts.matches()) {
             throw new IllegalArgumentException(
-                    "the time '" + word + "'; expected a number and a unit: 200ms, 30s, 5m, 2h, 1d");
+                    "invalid time '" + word + "'; expected a number and a unit: 200ms, 30s, 5m, 2h, 1d");
         }
         TimeUnit unit = switch (parts.group(2)) {
             case "ns" -> TimeUnit.NANOSECONDS;
@@ -54,9 +54,9 @@ final class Words {
             default -> TimeUnit.DAYS;
         };
         Duration time = Duration.ofNanos(unit.toNanos(number(parts.group(1))));
-        // Servers live through every tick of it.
+        // The servers process every tick, so a longer time would take too long to simulate.
         if (time.isNegative() || time.toDays() > 366) {
-            throw new IllegalArgumentException("a time of " + word + "; expected 0 to a year");
+            throw new IllegalArgumentException("invalid time '" + word + "'; expected 0 to a year");
         }
         return time;
     }

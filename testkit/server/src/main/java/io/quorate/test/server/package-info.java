@@ -1,12 +1,12 @@
-/// A whole ensemble in the memory of one process, for tests of applications.
+/// An in-process ensemble for application tests.
 ///
-/// {@link io.quorate.test.server.Commands} is all that others need. The servers are the core itself; what it wants done
-/// is done here without ports between servers, by one thread
-/// ({@link io.quorate.test.server.EnsembleThread}). Only clients have real sockets.
+/// {@link io.quorate.test.server.Commands} is the entry point. The servers run the real core. One thread
+/// ({@link io.quorate.test.server.EnsembleThread}) executes their effects and delivers the messages between
+/// them in memory. Only clients use real sockets.
 ///
-/// Promises that nothing but a fault that a test asked for ends a session or an epoch: the servers' clock
-/// ({@link io.quorate.test.server.Timeline}) waits for whatever the machine is busy with. What a newcomer gets wrong:
-/// everything but the ensemble and its thread belongs to that thread, so nothing may block there.
+/// A session expires or an epoch ends only because of a fault that the test has injected: the servers use a
+/// virtual clock ({@link io.quorate.test.server.Timeline}), so a busy machine causes no timeouts. Except for
+/// the ensemble and its thread, all objects are confined to that thread, and must never block it.
 @NullMarked
 package io.quorate.test.server;
 

@@ -49,7 +49,7 @@ final class ControlPortTest {
                         "expected 0 to 1",
                         "there is no session 0x12",
                         "expected 0 to a year",
-                        "there is no command 'b\\u0022m'",
+                        "unknown command 'b\\u0022m'",
                         "\"result\":0");
     }
 

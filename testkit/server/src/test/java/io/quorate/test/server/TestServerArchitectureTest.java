@@ -1,6 +1,7 @@
 package io.quorate.test.server;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -8,12 +9,17 @@ import com.tngtech.archunit.core.importer.Location;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// What makes it fit into anybody's tests.
+/// The test server must work on the class path of any application.
 final class TestServerArchitectureTest {
-    /// What this module ships.
+    /// The main classes of this module.
     private static final JavaClasses TEST_SERVER = new ClassFileImporter()
             .importLocations(List.of(Location.of(
                     Ensemble.class.getProtectionDomain().getCodeSource().getLocation())));
+
+    @Test
+    void packagesHaveNoCycles() {
+        slices().matching("io.quorate.(**)").should().beFreeOfCycles().check(TEST_SERVER);
+    }
 
     @Test
     void itNeedsNothingButWhatIsPackagedWithIt() {
@@ -40,6 +46,7 @@ final class TestServerArchitectureTest {
                         "io.quorate.operation..",
                         "io.quorate.protocol..",
                         "io.quorate.replica",
+                        "io.quorate.replica.roles",
                         "io.quorate.tree..",
                         "io.quorate.zab..")
                 .check(TEST_SERVER);

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// What servers may rely on, however late a thread is.
+/// Tasks run in order and at their scheduled virtual time, even if the thread is late.
 final class TimelineTest {
     private final Timeline timeline = new Timeline(0);
     private final List<String> happened = new ArrayList<>();

@@ -104,7 +104,6 @@ final class ConfigReaderTest {
                 .isEqualTo(new Member(new ServerId(2), "fe80::2", 2888, 3888, Member.Role.PARTICIPANT, "0.0.0.0:2182"));
     }
 
-    /// As in ZooKeeper, resolved addresses are compared.
     /// As in ZooKeeper 3.10.
     @Test
     void theLineMaySayWhereTlsClientsConnect() throws Exception {
@@ -131,6 +130,7 @@ final class ConfigReaderTest {
         assertThat(withoutKeys.warnings()).anyMatch(warning -> warning.contains("expected ssl.keyStore.location"));
     }
 
+    /// As in ZooKeeper, resolved addresses are compared.
     @Test
     void clientPortAddressMaySayTheAddressOfTheLineInAnotherWay() throws Exception {
         myid("1");

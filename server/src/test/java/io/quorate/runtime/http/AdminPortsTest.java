@@ -64,9 +64,13 @@ final class AdminPortsTest {
     }
 
     private String get(String path, String headers) throws IOException {
+        return request("GET", path, headers);
+    }
+
+    private String request(String method, String path, String headers) throws IOException {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             socket.getOutputStream()
-                    .write(("GET " + path + " HTTP/1.1\r\n" + headers + "\r\nConnection: close\r\n\r\n")
+                    .write((method + " " + path + " HTTP/1.1\r\n" + headers + "\r\nConnection: close\r\n\r\n")
                             .getBytes(UTF_8));
             return new String(socket.getInputStream().readAllBytes(), UTF_8);
         }
@@ -98,6 +102,24 @@ final class AdminPortsTest {
                 .startsWith("HTTP/1.1 403");
         assertThat(get("/commands/gtmk", "Host: localhost")).contains("\"tracemask\" : 306");
         assertThat(get(setMask, "Host: localhost\r\nSec-Fetch-Site: none")).contains("\"tracemask\" : 1");
+    }
+
+    @Test
+    void aPartOfAnAllowedMethodIsRejected() throws Exception {
+        start("");
+        for (String path : List.of("/live", "/commands/ruok", "/commands/stmk?traceMask=1", "/commands/snapshot")) {
+            for (String method : List.of("ET", "GE", "EAD")) {
+                assertThat(request(method, path, "Host: localhost"))
+                        .as("%s %s", method, path)
+                        .startsWith("HTTP/1.1 405");
+            }
+        }
+        for (String command : List.of("stmk?traceMask=1", "restore", ShedPage.NAME)) {
+            assertThat(request("OST", "/commands/" + command, "Host: localhost"))
+                    .as(command)
+                    .startsWith("HTTP/1.1 405");
+        }
+        assertThat(get("/commands/gtmk", "Host: localhost")).contains("\"tracemask\" : 306");
     }
 
     /// As behind a proxy on the same machine.

@@ -1,9 +1,9 @@
 #!/usr/bin/env node
-// The first minutes of a new user, done in a checkout or an unpacked archive, in a terminal and a browser:
+// Plays a new user's first minutes in a terminal and a browser, in a checkout or an unpacked archive:
 //
 //     docs/pictures/first-minutes.js [HOME_OF_QUORATE [OPTIONS OF up]]
 //
-// Ends with 0 if each step showed what it should. In a terminal, you can watch it. Needs tmux, Node.js with npm and
+// Exits with 0 if each step shows the expected output. You can watch it in a terminal. Needs tmux, Node.js with npm and
 // /usr/bin/chromium. To record it for the README, see record.py.
 'use strict';
 
@@ -13,7 +13,7 @@ const fs = require('node:fs');
 const os = require('node:os');
 const path = require('node:path');
 
-// Half seconds: the first start in a checkout builds everything.
+// In half seconds. The first start in a checkout runs the build.
 const BUILD = 1200;
 
 const sources = path.resolve(__dirname, '../..');
@@ -27,14 +27,14 @@ const tmux = (...words) => execFileSync('tmux', ['-S', `${work}/tmux`, '-f', '/d
 const read = (pane) => tmux('capture-pane', '-p', '-J', '-S', '-', '-t', `:.${pane}`);
 const pause = (millis) => new Promise((resolve) => { setTimeout(resolve, millis); });
 
-// Types a line and Enter, at a pace that an onlooker can follow.
+// Types a line and Enter, slowly enough for a viewer to follow.
 async function type(pane, line) {
   tmux('send-keys', '-l', '-t', `:.${pane}`, line);
   await pause(1000);
   tmux('send-keys', '-t', `:.${pane}`, 'Enter');
 }
 
-// Waits until a pane shows something; returns the first group.
+// Waits until a pane matches the pattern, and returns the first group.
 async function see(pane, pattern, patience = 120) {
   for (let polls = 0; polls < patience; polls++) {
     const found = read(pane).match(pattern);
@@ -127,7 +127,7 @@ async function main() {
   if (process.stdout.isTTY) {
     spawn('tmux', ['-S', `${work}/tmux`, 'attach'], { env: environment, stdio: 'inherit' });
   }
-  // Whatever ends this program, the servers end with their terminal.
+  // However this program exits, close the terminal, which stops the servers.
   process.once('exit', () => {
     tmux('kill-server');
     fs.rmSync(work, { recursive: true });

@@ -1,11 +1,11 @@
 #!/usr/bin/env python3
-"""Records a command in a terminal of fixed size and writes what was seen as an animated SVG.
+"""Records a command in a terminal of fixed size and writes its output as an animated SVG.
 
     docs/pictures/record.py docs/pictures/up.svg 100x40 300 docs/pictures/first-minutes.js
 
-The arguments are the picture, columns x rows, how many seconds to watch at most, and the command. Needs tmux, and
-nothing else that Python lacks. Waiting is cut, so that the picture repeats in less than a minute. It begins with the
-last frame, as that is all that some readers see.
+The arguments are the output file, columns x rows, the time limit in seconds, and the command. Needs only tmux and
+Python's standard library. Pauses are shortened, so that the animation loops in less than a minute. It starts with
+the last frame, because some viewers show only the first frame.
 """
 import html
 import os
@@ -20,7 +20,7 @@ LONGEST_LOOP = 45
 CELL_WIDTH, CELL_HEIGHT, MARGIN = 7.8, 17, 14
 COLOURS = {"31": "#ff7b72", "32": "#7ee787", "33": "#e3b341", "2": "#8b949e"}
 BACKGROUND, FOREGROUND = "#0d1117", "#d6dde5"
-# Without it, a tmux within this one leaves letters behind.
+# Without a UTF-8 locale, a nested tmux leaves stray characters on the screen.
 ENVIRONMENT = {**os.environ, "LC_ALL": "C.UTF-8", "TERM": "xterm-256color"}
 
 
@@ -30,7 +30,7 @@ def tmux(*arguments):
 
 
 def record(size, seconds, command):
-    """Returns (seconds shown, lines) for each picture that differed from the one before."""
+    """Returns (seconds shown, lines) for each frame that differs from the previous one."""
     columns, rows = size.split("x")
     tmux("new-session", "-d", "-x", columns, "-y", rows, f"{command}; echo; echo {ENDED}; exec sleep 60")
     frames, end = [], time.time() + seconds
@@ -41,12 +41,12 @@ def record(size, seconds, command):
             if ENDED in lines:
                 break
             if any(re.fullmatch(r"\[(server )?exited\]\s*", line) for line in lines):
-                continue  # a tmux within this one has ended, and its screen is gone
+                continue  # a nested tmux has exited, and its screen is gone
             if not frames or frames[-1][1] != lines:
                 frames.append((now, lines))
             time.sleep(0.1)
     finally:
-        # Once the command has ended, tmux may have ended by itself.
+        # tmux may already have exited together with the command.
         for order in ("send-keys", "C-c"), ("kill-server",):
             subprocess.run(["tmux", "-L", "record", *order], stderr=subprocess.DEVNULL, check=False)
             time.sleep(5)
@@ -57,7 +57,7 @@ def record(size, seconds, command):
 
 
 def spans(line):
-    """A line with colour codes as (text, colour, bold)."""
+    """Splits a line with colour codes into (text, colour, bold)."""
     colour, bold = None, False
     for part in re.split(r"(\x1b\[[0-9;]*m)", line):
         if not part.startswith("\x1b"):
@@ -77,7 +77,7 @@ def draw_line(line, row):
     column, texts = 0, []
     for text, colour, bold in spans(line):
         style = (f' fill="{colour}"' if colour else "") + (' font-weight="bold"' if bold else "")
-        # Where blanks align something, each piece gets a place of its own: fonts differ in width.
+        # Position each aligned piece separately, because character widths differ between fonts.
         for piece in re.finditer(r"\S+(?: \S+)*", text):
             x = MARGIN + (column + piece.start()) * CELL_WIDTH
             texts.append(
@@ -93,7 +93,7 @@ def draw(size, frames):
     columns, rows = map(int, size.split("x"))
     width, height = columns * CELL_WIDTH + 2 * MARGIN, rows * CELL_HEIGHT + 2 * MARGIN
     total = sum(seconds for seconds, _ in frames)
-    # Each line that looks the same on the same row is drawn once, and shown whenever it is on.
+    # Identical lines on the same row are drawn once, and made visible whenever they are on screen.
     shown, at = {}, 0.0
     for seconds, lines in frames:
         for row, line in enumerate(lines):
@@ -133,7 +133,7 @@ if __name__ == "__main__":
         sys.exit(__doc__)
     picture, size, seconds, command = sys.argv[1:]
     frames = record(size, float(seconds), command)
-    # The last picture stays long enough to be read.
+    # Show the last frame long enough to be read.
     frames = [(6.0, frames[-1][1])] + frames[:-1]
     with open(picture, "w", encoding="utf-8") as file:
         file.write(draw(size, frames))

@@ -1,7 +1,7 @@
-/* What an application in C does: c_client CONNECT_STRING
+/* Uses the C client as an application would: c_client CONNECT_STRING
  *
- * Each step is printed once it is done; the first surprise ends the program. What it cannot do to servers by
- * itself it asks for, and waits for an answer. */
+ * Prints each step when it is done, and exits at the first unexpected result. To inject a fault, it prints a
+ * request for the Java test and waits for the reply. */
 #include <errno.h>
 #include <pthread.h>
 #include <stdio.h>
@@ -47,7 +47,7 @@ static void ask(const char *wish, const char *about) {
 }
 
 static const char *below(const char *name) {
-    /* Several may be in use at once. */
+    /* A ring of buffers, because several paths may be in use at once. */
     static char paths[8][PATH_SIZE];
     static int next;
     char *path = paths[next++ % 8];
@@ -55,7 +55,7 @@ static const char *below(const char *name) {
     return path;
 }
 
-/* ---- events: the library's threads write them down, the program waits for them */
+/* ---- events: the library's threads record them, the main thread waits for them */
 
 struct event {
     int type;
@@ -133,7 +133,7 @@ static zhandle_t *open_session(int timeout_millis, struct diary *diary) {
     return zh;
 }
 
-/* ---- answers that come later */
+/* ---- asynchronous replies */
 
 struct answer {
     pthread_mutex_t lock;
@@ -345,7 +345,7 @@ static void guards_by_acls(zhandle_t *zh) {
     struct ACL entries[] = {{ZOO_PERM_READ, {"ip", "127.0.0.0/8"}}};
     struct ACL_vector by_address = {1, entries};
     EXPECT(zoo_set_acl(zh, below("/mine"), 0, &by_address), ZOK);
-    // The stranger may be at another server, which knows of it a moment later.
+    // The second client may be connected to another server, which applies the write later.
     struct single synced = SINGLE;
     EXPECT(zoo_async(stranger, below("/mine"), on_string, &synced), ZOK);
     EXPECT(await_single(&synced), ZOK);

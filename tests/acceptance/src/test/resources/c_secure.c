@@ -1,4 +1,4 @@
-/* Creates a znode that only its owner may read, and tells who that is:
+/* Creates a znode that only its owner may read, and prints the owner's id:
  *
  *   c_secure PATIENCE_SECONDS SERVER tls TRUSTED,CERTIFICATE,KEY,PASSWORD
  *   c_secure PATIENCE_SECONDS SERVER sasl NAME FILE_WITH_PASSWORD

@@ -1,5 +1,5 @@
-/* Preloaded into a server: every flush waits while the file named by HANGING_DISK exists, and takes
-   0.3 s longer while the one named by SLOW_DISK does. */
+/* Preloaded into a server. Every fsync blocks while the file named by HANGING_DISK exists, and takes
+   0.3 s longer while the file named by SLOW_DISK exists. */
 #define _GNU_SOURCE
 #include <stdlib.h>
 #include <sys/syscall.h>

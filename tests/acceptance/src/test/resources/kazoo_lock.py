@@ -1,4 +1,4 @@
-"""Whether a lock is free: kazoo_lock.py CONNECT_STRING PATH MARK"""
+"""Prints whether a lock is free: kazoo_lock.py CONNECT_STRING PATH MARK"""
 import sys
 
 from kazoo.client import KazooClient

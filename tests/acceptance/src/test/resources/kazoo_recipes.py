@@ -1,7 +1,7 @@
-"""What applications in Python do with kazoo: python3 kazoo_recipes.py CONNECT_STRING
+"""Uses kazoo as an application would: python3 kazoo_recipes.py CONNECT_STRING
 
-Each step is printed once it is done; the first surprise ends the script with a traceback. What it cannot do
-to servers by itself it asks for, and waits for an answer.
+Prints each step when it is done, and exits at the first unexpected result. To inject a fault, it prints a
+request for the Java test and waits for the reply.
 """
 import sys
 import threading
@@ -89,7 +89,7 @@ def in_parallel(clients, work):
 
 
 def version(clients):
-    # kazoo decides by it what it may ask for.
+    # kazoo uses the server version to decide which operations it may send.
     if clients[0].server_version()[:2] < (3, 5):
         raise AssertionError("version %r" % (clients[0].server_version(),))
     done("reads the version")
@@ -395,7 +395,7 @@ def tree_cache(clients, root):
 
 
 def session(connect_string, timeout):
-    """A session, and a way to wait for what becomes of it."""
+    """Returns a client, and a function that waits for a state of its session."""
     client = KazooClient(hosts=connect_string, timeout=timeout)
     states = []
     changed = threading.Condition()
@@ -410,7 +410,7 @@ def session(connect_string, timeout):
         with changed:
             if not changed.wait_for(lambda: state in states, PATIENCE_SECONDS):
                 raise AssertionError("no %s in %r" % (state, states))
-            # What came after it is still to be waited for.
+            # Keep the later states for the next wait.
             del states[: states.index(state) + 1]
 
     client.start(timeout=PATIENCE_SECONDS)

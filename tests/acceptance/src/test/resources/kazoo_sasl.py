@@ -1,4 +1,4 @@
-"""Creates a znode that only its owner may read, and tells who that is: SERVER NAME PASSWORD."""
+"""Creates a znode that only its owner may read, and prints the owner's id: SERVER NAME PASSWORD."""
 
 import sys
 

@@ -1,4 +1,4 @@
-"""Creates a znode over TLS that only its owner may read, and tells who that is: SERVER KEYS TRUSTED."""
+"""Creates a znode over TLS that only its owner may read, and prints the owner's id: SERVER KEYS TRUSTED."""
 
 import sys
 

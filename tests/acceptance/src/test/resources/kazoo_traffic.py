@@ -1,9 +1,12 @@
-"""What applications in Python do with kazoo while servers are replaced: python3 kazoo_traffic.py CONNECT_STRING MILLIS
+"""Runs a kazoo workload while servers are replaced: python3 kazoo_traffic.py CONNECT_STRING MILLIS
 
-MILLIS is the timeout of sessions. Says `ready` and goes on until it is told to stop. Orders come line by line, and each
-is answered by a line: `report` by how much was done and the longest time without success, in milliseconds; `pause` once
-nothing is done any more and all that was acknowledged is found again; `end` once all sessions are closed. The first
-surprise ends the script.
+MILLIS is the session timeout. Prints `ready`, then reads one command per line and replies to each with a line:
+
+    report  prints the number of operations and the longest time without a success, in milliseconds
+    pause   stops the workload and verifies that all acknowledged writes exist
+    end     closes all sessions
+
+The script exits at the first unexpected result.
 """
 import os
 import sys
@@ -107,7 +110,7 @@ class Traffic:
     # ---- writes
 
     def until(self, write):
-        """Repeats what does no harm when done twice, for as long as the answer gets lost."""
+        """Retries an idempotent operation until it gets a reply."""
         while True:
             try:
                 return write()
@@ -131,7 +134,7 @@ class Traffic:
         try:
             self.writer.set(ROOT + "/counter", value, version=self.version)
         except BadVersionError:
-            # The attempt before this one has done it.
+            # The previous attempt has succeeded.
             expect(self.writer.get(ROOT + "/counter")[0], value)
 
     # ---- a lock
@@ -141,7 +144,7 @@ class Traffic:
         try:
             lock.acquire()
         except LOST_ANSWER:
-            # It may stand in the queue: out again.
+            # The client may already be queued for the lock, so leave the queue.
             client.retry(lock.cancel)
             client.retry(lock.release)
             await_connected(client)
@@ -153,7 +156,7 @@ class Traffic:
         client.retry(lock.release)
         self.turns.worked()
 
-    # ---- orders
+    # ---- commands
 
     def report(self):
         return "writes %d %d lock %d %d" % (
@@ -177,7 +180,7 @@ class Traffic:
             left.remove(name)
             expect(self.writer.get(ROOT + "/sequence/" + name)[0], b"%d" % number)
         for name in left:
-            # Each at most once, and only what nobody has got an answer about.
+            # Any other znode must come from a create whose reply was lost, and may exist only once.
             self.unknown.remove(int(self.writer.get(ROOT + "/sequence/" + name)[0]))
         return "paused"
 

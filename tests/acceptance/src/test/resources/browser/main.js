@@ -1,7 +1,7 @@
 'use strict';
 
-// A tour of the console in a browser: node main.js PORT TOKEN DIRECTORY_FOR_PICTURES PID...
-// The servers of the ensemble have consecutive ports, and their processes the given ids.
+// Visits every page of the console in a browser: node main.js PORT TOKEN DIRECTORY_FOR_PICTURES PID...
+// The servers of the ensemble have consecutive ports and the given process ids.
 // Exits with 0 if every step succeeds.
 
 const assert = require('node:assert/strict');
@@ -14,7 +14,7 @@ const { visitFaults } = require('./faults.js');
 const [port, token, pictures, ...pids] = process.argv.slice(2);
 const url = `http://127.0.0.1:${port}`;
 
-// For each step. Builds do not run on idle machines.
+// The timeout of each step. It is long, because build machines are busy.
 const PATIENCE_MILLIS = 60_000;
 
 const PAGES = ['Ensemble', 'Znodes', 'Sessions', 'Latencies', 'Backups'];
@@ -34,7 +34,7 @@ async function visitEnsemble(page, picture) {
   await page.locator('tr.following').nth(1).waitFor();
   await page.getByText(/^Server \d leads since/).waitFor();
   await page.getByText('Votes', { exact: true }).press('Enter');
-  // There are two such lines if a better vote came just after this server had chosen.
+  // There are two such lines if a better vote arrived just after this server had decided.
   await page.getByText(/follows \d, whom a majority has chosen|is elected and leads/).first().waitFor();
   await picture('ensemble');
 
@@ -50,7 +50,7 @@ async function visitEnsemble(page, picture) {
 
 async function visitSessions(page, picture) {
   await page.getByRole('link', { name: 'Sessions' }).click();
-  await page.getByLabel('Sort by').waitFor(); // the page before has a search of its own
+  await page.getByLabel('Sort by').waitFor(); // the previous page also has a search box
   const search = page.getByRole('searchbox');
   await page.locator('tbody tr').nth(1).waitFor();
   await search.pressSequentially('/app/he');
@@ -115,7 +115,7 @@ async function sign(page) {
   await panel.getByText('Sign in', { exact: true }).first().waitFor();
 }
 
-/// In Chinese, in the dark theme, and at the width of a phone.
+/// Checks the console in Chinese, in the dark theme, and at the width of a phone.
 async function readElsewhere(page, picture) {
   await page.getByRole('button', { name: '中文' }).click();
   const before = await page.evaluate(() => document.documentElement.dataset.theme);
@@ -136,7 +136,7 @@ async function readElsewhere(page, picture) {
 }
 
 async function leaveHidden(browser, storageState) {
-  // The clock counts for all pages of a context.
+  // Use a separate context, because the fake clock applies to all pages of a context.
   const context = await browser.newContext({ storageState });
   const page = await context.newPage();
   page.setDefaultTimeout(PATIENCE_MILLIS);

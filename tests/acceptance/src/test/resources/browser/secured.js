@@ -2,7 +2,7 @@
 
 // Opens each page of a secured server that has the znode /app:
 // node secured.js PORT TOKEN USER:PASSWORD DIRECTORY_FOR_PICTURES
-// The token is empty if there is none, the user if nobody has to sign in. Ends with 0 if all is as expected.
+// TOKEN is empty if there is none. USER is empty if no sign-in is required. Exits with 0 if every step succeeds.
 
 const assert = require('node:assert/strict');
 const path = require('node:path');
@@ -10,7 +10,7 @@ const { chromium } = require('playwright-core');
 
 const [port, token, credentials, pictures] = process.argv.slice(2);
 
-// For each step. Builds do not run on idle machines.
+// The timeout of each step. It is long, because build machines are busy.
 const PATIENCE_MILLIS = 60_000;
 
 async function look(page, name) {

@@ -1,6 +1,6 @@
 'use strict';
 
-// Somebody who looks at znodes in the console, and changes some, while others do the same.
+// Browses and edits znodes in the console, while another visitor changes the same znodes.
 
 const assert = require('node:assert/strict');
 const fs = require('node:fs/promises');
@@ -30,7 +30,7 @@ async function visitZnodes(page, url, picture) {
     await page.waitForFunction((wanted) => document.querySelector('article textarea')?.value === wanted, text);
   };
 
-  // The tree, by keyboard.
+  // Navigate the tree with the keyboard.
   await page.getByRole('link', { name: 'Znodes' }).click();
   await item('/').press('ArrowDown');
   await page.keyboard.press('ArrowRight');
@@ -42,7 +42,7 @@ async function visitZnodes(page, url, picture) {
   assert.equal(await page.evaluate(() => document.activeElement.dataset.path), '/app/config');
   await picture('znodes');
 
-  // JSON keeps its layout, and what is none is not saved by accident.
+  // JSON keeps its formatting, and saving invalid JSON needs confirmation.
   await data.fill('{"port": 443');
   await data.press('Control+s');
   await dialog.getByText('This is not valid JSON').waitFor();
@@ -53,7 +53,7 @@ async function visitZnodes(page, url, picture) {
   await page.getByRole('tab', { name: 'text' }).click();
   await shows('{"port":443}');
 
-  // What others change appears by itself, but not in place of unsaved text.
+  // Changes by others appear automatically, but do not replace unsaved text.
   await somebodyElse('PUT', '/app/config', '{"port":1}');
   await shows('{"port":1}');
   await data.fill('{"port":2}');
@@ -67,20 +67,20 @@ async function visitZnodes(page, url, picture) {
   await button('Overwrite with my text').click();
   await see('Saved.');
 
-  // One click restores what was there.
+  // One click restores an earlier value.
   await page.getByText('Recent changes').click();
   await page.locator('.past summary').nth(2).click();
   await button('Restore these data').first().click();
   await shows('{"port":1}');
 
-  // A path that does not exist: nothing there can be deleted.
+  // A path that does not exist cannot be deleted.
   await page.getByRole('combobox', { name: 'path' }).fill('/app/typo');
   await button('Go').click();
   await heading('/app/typo');
   await see('/app/typo does not exist.');
   assert.equal(await button('Delete …').count(), 0);
 
-  // New znodes, with their parents; a move; the question before all is deleted.
+  // Create a znode with its parents, move it, and confirm a recursive delete.
   await open('/app');
   await button('New child').click();
   await dialog.getByRole('textbox', { name: 'path' }).fill('/app/new/a b/"c"');
@@ -108,7 +108,7 @@ async function visitZnodes(page, url, picture) {
   await dialog.getByRole('button', { name: 'Import' }).click();
   await heading('/app/imported');
 
-  // Nobody deletes everything.
+  // Deleting the root is rejected.
   assert.equal((await send('DELETE', 'subtree', {})).status, 400);
   assert.equal((await send('DELETE', 'subtree', { path: '/' })).status, 400);
 
@@ -123,7 +123,7 @@ async function visitZnodes(page, url, picture) {
   const [packed] = await Promise.all([page.waitForEvent('download'), button('Download').click()]);
   assert.equal(zlib.gunzipSync(await fs.readFile(await packed.path())).toString(), 'packed again');
 
-  // Nobody locks themselves out without a question.
+  // An ACL that locks the visitor out needs confirmation.
   await page.getByText('Permissions (ACL)').click();
   await page.getByRole('checkbox', { name: 'admin' }).uncheck();
   await button('Save the ACL').click();
@@ -131,7 +131,7 @@ async function visitZnodes(page, url, picture) {
   await dialog.getByRole('button', { name: 'Cancel' }).click();
   await button('Discard').last().click();
 
-  // No path, id or data can reverse the text of the page, and editing keeps them as they are.
+  // Bidirectional control characters in a path, an id or data cannot reverse the page's text, and editing keeps them.
   const odd = '/app/a\u202eb';
   const acl = ['world:anyone:cdrwa', 'digest:x\u202e\ny:z:r'];
   await somebodyElse('POST', odd, 'c\u202ed <U+202E>');
@@ -151,13 +151,13 @@ async function visitZnodes(page, url, picture) {
   assert.deepEqual([saved.text, saved.acl], ['c\u202ed <U+202E>!', [acl[0], `${acl[1]}w`]]);
   await somebodyElse('DELETE', odd);
 
-  // Somebody deletes the open znode.
+  // Another visitor deletes the open znode.
   await open('/app/imported/a b/"c"');
   await shows('<b>text</b>');
   await somebodyElse('DELETE', '/app/imported/a b/"c"');
   await see('/app/imported/a b/"c" was deleted by somebody else.');
 
-  // What is not for everybody.
+  // A znode with a restrictive ACL, and its history, need a sign-in.
   await open('/app/secret');
   await page.getByRole('alert').waitFor();
   await page.getByText('Sign in', { exact: true }).first().click();
@@ -168,7 +168,7 @@ async function visitZnodes(page, url, picture) {
   await shows('for alice');
   assert.equal((await send('GET', 'history', { path: '/app/secret' })).status, 403);
 
-  // Nor are values of a deleted znode that only she could read.
+  // The history of a deleted znode hides the values that only alice could read.
   const path = '/app/private';
   const alice = { authorization: 'digest alice%3Awonder' };
   const { id } = await send('POST', 'digest', {}, 'alice:wonder');

@@ -1,4 +1,4 @@
-/* What ZooKeeper's client for C asks of a system, as Linux and macOS have it; with TLS and SASL. */
+/* The build configuration of ZooKeeper's C client for Linux and macOS, with TLS and SASL. */
 #define HAVE_ARPA_INET_H 1
 #define HAVE_CYRUS_SASL_H 1
 #define HAVE_NETDB_H 1

@@ -1,7 +1,7 @@
-// What an application in JavaScript does: node main.js CONNECT_STRING
+// Uses the Node.js client as an application would: node main.js CONNECT_STRING
 //
-// Each step is printed once it is done; the first surprise ends the program. What it cannot do to servers by
-// itself it asks for, and waits for an answer.
+// Prints each step when it is done, and exits at the first unexpected result. To inject a fault, it prints a
+// request for the Java test and waits for the reply.
 'use strict';
 
 const assert = require('assert');
@@ -32,7 +32,7 @@ function within(what, promise) {
   return Promise.race([promise, late]).finally(() => clearTimeout(timer));
 }
 
-// A session, with promises for callbacks and its states remembered.
+// A session that wraps callbacks in promises and records its state changes.
 class Session {
   constructor(connectString, timeoutMillis) {
     this.client = zookeeper.createClient(connectString, { sessionTimeout: timeoutMillis });
@@ -56,7 +56,7 @@ class Session {
     return within(name, new Promise((resolve) => this.client.once(name, resolve)));
   }
 
-  // A read that leaves a watch, and what the watch will tell.
+  // Reads with a watch, and returns the type and path of the watch event.
   async watching(read, path) {
     let told;
     const event = new Promise((resolve) => {
@@ -72,7 +72,7 @@ class Session {
 }
 
 function stat(call) {
-  // The library hands two results over where others hand over one.
+  // Here the library passes two results to the callback instead of one.
   return new Promise((resolve, reject) => call((error, first, second) => (error ? reject(error) : resolve([first, second]))));
 }
 
@@ -155,7 +155,7 @@ async function guardsByAcls(session, connectString, root) {
   await fails(Exception.NO_AUTH, stranger.getData(root + '/mine'));
   await fails(Exception.INVALID_ACL, stranger.create(root + '/mine-too', ACL.CREATOR_ALL_ACL));
   await session.setACL(root + '/mine', [new ACL(Permission.READ, new Id('ip', '127.0.0.1'))]);
-  // A write comes back when its server knows of all writes before it; there is no sync in this library.
+  // This library has no sync. A write has the same effect: it returns once its server has applied all earlier writes.
   await stranger.create(root + '/caught-up');
   await stranger.getData(root + '/mine');
   stranger.client.close();

@@ -6,11 +6,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/// A request that waits to be sent or for its reply.
+/// A request that is waiting to be sent or waiting for its reply.
 ///
-/// @param request with paths that include the chroot
-/// @param path as the caller gave it, for messages
-/// @param sizeBytes of its frame, after it was sent
+/// @param request the request, whose paths include the chroot
+/// @param path the path as the caller gave it, for error messages
+/// @param sizeBytes the size of the frame, once it has been sent
 record Call(Request request, @Nullable String path, CompletableFuture<Response> answer, AtomicInteger sizeBytes) {
     /// The default size limit of servers.
     private static final int USUAL_LIMIT_BYTES = 0xfffff;

@@ -28,7 +28,7 @@ final class CallQueue {
     private final Condition changed = lock.newCondition();
     private final Deque<Call> waiting = new ArrayDeque<>();
     private final Deque<Sent> sent = new ArrayDeque<>();
-    /// Replies to these have an xid of their own, and may overtake those to other calls.
+    /// Auth replies have a fixed xid, and may overtake the replies to other calls.
     private final Deque<Call> sentCredentials = new ArrayDeque<>();
     /// All credentials of this client; sent again on each new connection.
     private final List<Call> credentials = new ArrayList<>();
@@ -109,7 +109,7 @@ final class CallQueue {
                 yield new Sent(ClientCodec.AUTH_XID, call);
             }
             case Request.SetWatches ignored -> new Sent(SET_WATCHES_XID, call);
-            // Replies to all others come in order.
+            // Replies to all other requests arrive in order.
             default -> {
                 lastXid = lastXid == Integer.MAX_VALUE ? 1 : lastXid + 1;
                 Sent next = new Sent(lastXid, call);
@@ -146,7 +146,7 @@ final class CallQueue {
         }
     }
 
-    /// The credential that the next reply with the xid of credentials belongs to.
+    /// Returns the auth call that the next auth reply belongs to.
     @Nullable
     Call credentialAnswered() {
         lock.lock();

@@ -27,7 +27,7 @@ public final class Client implements AutoCloseable {
     /// How long {@link #close} waits for the reply; without it the session expires by itself.
     private static final long GOODBYE_MILLIS = 5000;
 
-    /// As a version: do not check it.
+    /// A version argument that matches any version.
     public static final int ANY_VERSION = -1;
 
     private final ClientSettings settings;
@@ -62,7 +62,7 @@ public final class Client implements AutoCloseable {
         return new Client(settings, null, listener).started();
     }
 
-    /// The same over connections that `dialer` opens.
+    /// Like the other `open`, but `dialer` opens the connections.
     public static Client open(ClientSettings settings, Dialer dialer, Consumer<WatchEvent> listener) {
         return new Client(settings, dialer, listener).started();
     }
@@ -111,7 +111,8 @@ public final class Client implements AutoCloseable {
         return session.unanswered();
     }
 
-    /// Whether the last attempt at each server found nothing listening, or an unknown host. False while connected.
+    /// Whether the last attempt on every server failed with "connection refused" or an unknown host. False
+    /// while connected.
     public boolean allServersDown() {
         return session.allServersDown();
     }
@@ -178,8 +179,8 @@ public final class Client implements AutoCloseable {
                 new Request.Watchable(OpCode.GET_CHILDREN2, outward(path), watch), path, Response.NamesAndStat.class);
     }
 
-    /// The same without a watch, for any number of children: many children are requested in parts if the server
-    /// supports it. Children that are created or deleted meanwhile may be included or not.
+    /// Lists any number of children, without a watch. A long list is requested in pages if the server supports
+    /// that. Children that are created or deleted meanwhile may or may not be included.
     public CompletableFuture<Response.NamesAndStat> getAllChildren(String path) {
         return exists(path, false)
                 .thenCompose(stat -> stat.isPresent() && stat.get().numChildren() > PagedChildren.MANY
@@ -311,7 +312,7 @@ public final class Client implements AutoCloseable {
     private <T extends Response> CompletableFuture<T> call(Request request, @Nullable String path, Class<T> type) {
         Call call = Call.of(request, path);
         calls.add(call);
-        // The timeout is not on `answer` itself, as the call must keep its place in the order of replies.
+        // The timeout is not set on the call's own future, as the call must keep its place in the order of replies.
         return call.answer()
                 .orTimeout(settings.requestTimeoutMillis(), TimeUnit.MILLISECONDS)
                 .handle((response, failure) -> {

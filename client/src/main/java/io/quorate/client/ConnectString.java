@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The servers of an ensemble, and an optional chroot (`host:port,host:port/chroot`).
 ///
-/// @param service the DNS name from whose SRV records the servers are, and will be again; null if they were listed
+/// @param service the DNS name whose SRV records list the servers, for later lookups; null for a fixed list
 public record ConnectString(
         List<ServerAddress> servers,
         Chroot chroot,

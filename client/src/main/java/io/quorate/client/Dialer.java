@@ -3,7 +3,7 @@ package io.quorate.client;
 import java.io.IOException;
 import java.net.Socket;
 
-/// Opens the connections of a client that does not simply connect to the addresses of its servers.
+/// Opens a client's connections in a custom way, instead of connecting directly to the server's address.
 @FunctionalInterface
 public interface Dialer {
     /// Called by the client's threads, possibly at the same time.

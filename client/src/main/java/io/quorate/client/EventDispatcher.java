@@ -41,7 +41,7 @@ final class EventDispatcher {
     void drain() throws InterruptedException {
         CountDownLatch reached = new CountDownLatch(1);
         queue.put(new Item.Mark(reached));
-        // Checked after the mark was added: the thread releases all marks after it has set this.
+        // Check after adding the mark: the dispatcher thread sets this flag, then releases all marks.
         if (!ended) {
             reached.await();
         }

@@ -24,7 +24,7 @@ record MultiCall(Chroot chroot, List<Request> operations) {
         List<Response.Result> results = new ArrayList<>();
         for (int i = 0; i < response.results().size(); i++) {
             Response.Result result = response.results().get(i);
-            // Operations before the failed one have no error, those after it RUNTIME_INCONSISTENCY.
+            // Operations before the failed one report no error; those after it report RUNTIME_INCONSISTENCY.
             if (result.error() != ErrorCode.OK && result.error() != ErrorCode.RUNTIME_INCONSISTENCY) {
                 throw new RequestException(result.error().code(), path(i), null);
             }

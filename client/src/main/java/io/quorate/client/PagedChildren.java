@@ -7,8 +7,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
-/// Lists children that may not fit into one reply. Quorate's servers return them in parts, each after a name. On
-/// other servers the path of a part does not exist, and one request returns all children.
+/// Lists children that may not fit into one reply. Quorate's servers return them in pages, each starting after
+/// a given name. Other servers report that the page's path does not exist; then one request gets all children.
 final class PagedChildren {
     /// Fewer children always fit into one reply.
     static final int MANY = 2000;

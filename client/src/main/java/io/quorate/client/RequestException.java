@@ -50,7 +50,7 @@ public final class RequestException extends RuntimeException {
         return path;
     }
 
-    /// What the client knows beside the error code, such as the servers that do not reply; null if nothing.
+    /// Returns details beyond the error code, such as the unreachable servers; null if there are none.
     public @Nullable String detail() {
         return detail;
     }

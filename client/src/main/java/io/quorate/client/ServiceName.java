@@ -63,7 +63,7 @@ record ServiceName(String name) {
                 try {
                     return lookUp(dns, name + "." + domain);
                 } catch (NameNotFoundException ignored) {
-                    // Perhaps it is in the next domain.
+                    // Try the next search domain.
                 }
             }
             throw e;
@@ -93,7 +93,7 @@ record ServiceName(String name) {
             String[] fields = found.toString().split(" ", -1);
             String host = fields[TARGET_FIELD].replaceAll("\\.$", "");
             int port = Integer.parseInt(fields[PORT_FIELD]);
-            // The root as the target: there is no such service.
+            // A target of "." means that the service is not available.
             if (!host.isEmpty() && port > 0) {
                 servers.add(new ServerAddress(host, port));
             }
@@ -101,7 +101,7 @@ record ServiceName(String name) {
         return servers;
     }
 
-    /// In which the system completes short names. The JVM's provider does not.
+    /// Returns the system's DNS search domains. The JVM's DNS provider does not apply them to short names.
     private static List<String> searchDomains() {
         try {
             return Files.readAllLines(Path.of("/etc/resolv.conf")).stream()

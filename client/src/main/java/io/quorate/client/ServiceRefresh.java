@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Looks up the servers of a service again before the client connects, unless it has done so a short time ago. Servers
-/// may come and go while it is connected: that is left as it is, as by ZooKeeper's client.
+/// Repeats the SRV lookup before the client connects, unless the last lookup is recent. As in ZooKeeper's
+/// client, a change of the records does not affect an established connection.
 final class ServiceRefresh {
     /// ZooKeeper's system property; 0 keeps the first servers.
     private static final String INTERVAL = "zookeeper.hostProvider.dnsSrvRefreshIntervalSeconds";
@@ -29,7 +29,7 @@ final class ServiceRefresh {
                 : new ServiceRefresh(new ServiceName(service), TimeUnit.SECONDS.toNanos(seconds));
     }
 
-    /// @param known what stays if DNS does not reply
+    /// @param known the servers to keep if DNS does not reply
     List<ServerAddress> servers(List<ServerAddress> known) {
         if (System.nanoTime() - askedNanos < intervalNanos) {
             return known;
@@ -37,7 +37,7 @@ final class ServiceRefresh {
         try {
             return service.servers();
         } catch (IllegalArgumentException ignored) {
-            // The ensemble may be well all the same.
+            // The ensemble may be healthy even though DNS is not.
             return known;
         } finally {
             askedNanos = System.nanoTime();

@@ -22,7 +22,7 @@ final class Session {
     /// The interval to check for the end of the writer, which ends soon after the connection was closed.
     private static final Duration LONGEST_WRITE = Duration.ofSeconds(1);
 
-    /// After a connection that was shorter, the client pauses before it reconnects.
+    /// If a connection lasted less than this, the client pauses before it reconnects.
     private static final long SHORT_NANOS = Duration.ofMillis(200).toNanos();
 
     private final ClientSettings settings;
@@ -41,7 +41,7 @@ final class Session {
     private @Nullable ServerAddress server;
     private boolean closing;
 
-    /// Whether the event of the current connection is on its way to the listener.
+    /// Whether the event for the current connection has been queued for the listener.
     private boolean announced;
 
     // Written by the session's thread only.
@@ -170,7 +170,7 @@ final class Session {
         try {
             connectAndConverse();
         } catch (RuntimeException e) {
-            // A bug in this client. No call may wait for a reply that nobody reads.
+            // A bug in this client. Fail all calls, as no thread reads their replies any more.
             end(ConnectionState.CLOSED, Failure.SYSTEM_ERROR, e.toString());
             throw e;
         }
@@ -296,7 +296,7 @@ final class Session {
         opened.close();
         search.interrupt();
         writer.interrupt();
-        // Wait, as this writer would take calls from the next connection.
+        // Wait for the old writer to end, or it would take calls that are meant for the next connection.
         join(writer);
         disconnected(with + " " + why);
         if (System.nanoTime() - begun < SHORT_NANOS) {

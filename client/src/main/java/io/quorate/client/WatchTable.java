@@ -81,8 +81,8 @@ final class WatchTable {
         return any;
     }
 
-    /// The requests that restore all watches on a new connection. By `lastZxid` the server finds the events that
-    /// this client has missed.
+    /// Returns the requests that restore all watches on a new connection. The server uses `lastZxid` to find
+    /// the events that this client has missed.
     synchronized List<Request.SetWatches> restore(long lastZxid) {
         List<Request.SetWatches> batches = new ArrayList<>();
         Map<Kind, List<String>> batch = emptyBatch();

@@ -5,7 +5,7 @@
 /// the calls, that the client reconnects within the session timeout and restores its watches, and that the
 /// listener receives the event of a change before any reply shows the change.
 ///
-/// What a newcomer gets wrong: futures complete on the thread that reads, so a dependent stage must not wait for
+/// Note: futures complete on the thread that reads, so a dependent stage must not wait for
 /// another call of the same client; the listener may.
 @NullMarked
 package io.quorate.client;

@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Sends a server one of the four-letter words: connect, send four bytes, read until the server closes.
 public final class FourLetterWord {
-    /// More than any reply; whatever else listens on the port may send without end.
+    /// Larger than any valid reply. Another service on the port might send data forever.
     private static final int MAX_REPLY_BYTES = 1 << 24;
 
-    /// A port for TLS waits for a fifth byte. After this time without a reply, it is told that none follows.
+    /// A TLS port waits for a fifth byte. After this time without a reply, the output is shut down to end that wait.
     private static final int FIRST_BYTE_MILLIS = 300;
 
     private FourLetterWord() {}

@@ -28,7 +28,7 @@ public final class Probe {
     private final @Nullable Tls tls;
     private final boolean plainAllowed;
 
-    /// The servers that have turned out not to use TLS, where that is allowed.
+    /// The servers that were found not to use TLS, if plaintext is allowed as a fallback.
     private final Set<ServerAddress> plain = ConcurrentHashMap.newKeySet();
 
     private Probe(@Nullable Tls tls, boolean plainAllowed) {
@@ -41,7 +41,7 @@ public final class Probe {
         return new Probe(tls, false);
     }
 
-    /// The same, but a port that does not use TLS is asked without it.
+    /// Returns a probe that falls back to plaintext for a port without TLS.
     public Probe orPlain() {
         return new Probe(tls, true);
     }

@@ -8,7 +8,7 @@ import java.security.cert.CertificateNotYetValidException;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Why a server that runs cannot be asked, and what its operator has to give to the command.
+/// Why a running server cannot be queried, and which TLS settings the command needs.
 public enum Refusal {
     TLS_REQUIRED(
             "the port requires TLS",
@@ -47,12 +47,12 @@ public enum Refusal {
         this.remedy = remedy;
     }
 
-    /// A clause without a full stop.
+    /// The reason, as a clause without a period.
     public String reason() {
         return reason;
     }
 
-    /// Whole sentences.
+    /// The remedy, in whole sentences.
     public String remedy() {
         return remedy;
     }
@@ -72,7 +72,7 @@ public enum Refusal {
         if (has(failure, CertPathBuilderException.class) || has(failure, CertPathValidatorException.class)) {
             return Optional.of(UNTRUSTED);
         }
-        // Java tells the remaining cases by their texts only.
+        // Java distinguishes the remaining cases only by their exception messages.
         String text = String.valueOf(failure.getMessage());
         if (has(failure, CertificateException.class)) {
             boolean name = text.contains("No subject alternative") || text.contains("No name matching");

@@ -38,7 +38,7 @@ public record RunningServer(
     /// Only words that change nothing.
     private static final List<String> WORDS = List.of("conf", "mntr", "envi", "hash", "hotp");
 
-    /// Apache's servers take these for the length of a frame, and log a warning.
+    /// ZooKeeper interprets these words as a frame length, and logs a warning.
     private static final Set<String> OURS = Set.of("hash", "hotp");
 
     public RunningServer {

@@ -44,7 +44,7 @@ public record ServerEntry(long id, String host, int quorumPort, int electionPort
         return client.split(";", 2)[0].strip();
     }
 
-    /// The same for clients with TLS: nothing else is to be sent there.
+    /// The address for TLS clients. That port accepts no plaintext.
     public String secureClientAddress() {
         int semicolon = client.indexOf(';');
         return semicolon < 0 ? "" : client.substring(semicolon + 1).strip();

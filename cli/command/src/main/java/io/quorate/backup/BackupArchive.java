@@ -46,7 +46,7 @@ record BackupArchive(Path directory) {
         return new Chapter(next);
     }
 
-    /// Of the last chapter before `chapter` that is not empty; null if there is none.
+    /// Returns the span of the last non-empty chapter before `chapter`, or null if there is none.
     @Nullable
     Span spanBefore(Chapter chapter) throws IOException, CommandException {
         for (Chapter earlier : chapters().reversed()) {

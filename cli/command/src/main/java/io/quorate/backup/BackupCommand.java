@@ -94,7 +94,7 @@ public final class BackupCommand implements Callable<Integer> {
         }
     }
 
-    /// @return the last txn that is there now
+    /// @return the last zxid in the archive
     private Zxid write(BackupArchive archive, Consumer<String> news)
             throws IOException, InterruptedException, CommandException {
         if (chapterMib < 1) {
@@ -107,7 +107,7 @@ public final class BackupCommand implements Callable<Integer> {
         }
     }
 
-    /// Where the server of the configuration has its log files, if it is on this machine.
+    /// Returns the log directory of the configured server, if that server is on this machine.
     private @Nullable Path localLog() throws IOException {
         Path config = configuration.file();
         Path log = config == null
@@ -121,7 +121,7 @@ public final class BackupCommand implements Callable<Integer> {
             throw new CommandException("--follow cannot write a snapshot to standard output: name a directory.");
         }
         try (TemporaryBackup temporary = new TemporaryBackup()) {
-            // Standard output takes the snapshot and nothing else.
+            // Only the snapshot may be written to standard output.
             Zxid unused = write(temporary.archive(), spec.commandLine().getErr()::println);
             temporary.copyTo(System.out);
         }
@@ -152,7 +152,7 @@ public final class BackupCommand implements Callable<Integer> {
                 .toList();
     }
 
-    /// The same protection as between the servers of the configuration.
+    /// Returns the TLS and SASL settings that the configured servers use between themselves.
     private PeerSecurity security(ClientConfiguration secured) throws CommandException {
         Path config = configuration.file() != null ? configuration.file() : secured.file();
         if (config == null) {

@@ -21,25 +21,25 @@ import org.jspecify.annotations.Nullable;
 
 /// Follows a leader as an observer over one connection, and writes its txns into a chapter.
 ///
-/// A leader places a learner by a zxid alone, and another history may have the same zxids. So the backup asks for its
-/// own last txn again, and continues only if it gets the same.
+/// A leader synchronizes a learner by its zxid alone, but a different history may use the same zxids. So the
+/// backup requests its own last txn again, and continues only if it receives an identical txn.
 final class BackupObserver {
     /// Why the connection has ended.
     sealed interface End {
-        /// All txns up to now are written, and the backup does not follow, or the chapter is full.
+        /// All txns so far are written, and either the backup is not continuous or the chapter is full.
         record Complete() implements End {}
 
         /// The connection was lost or could not be made.
         record Lost() implements End {}
 
-        /// The leader cannot or will not send the txns that were asked for, only its state at `zxid`.
+        /// The leader offers only a snapshot at `zxid`, not the requested txns.
         record OnlySnapshot(Zxid zxid) implements End {}
 
         /// The leader's history is not that of the chapter.
         record OtherHistory(String why) implements End {}
     }
 
-    /// What the backup does with what happens on the connection.
+    /// Receives the events of the connection.
     interface Listener {
         void report(String message);
 
@@ -48,7 +48,7 @@ final class BackupObserver {
         /// The leader has sent the txn with which the chapter's snapshot ends.
         void snapshotDated(long millis) throws IOException;
 
-        /// Whether to go on once the chapter is up to date.
+        /// Whether to keep following the leader once the chapter is up to date.
         boolean follows();
     }
 
@@ -58,7 +58,7 @@ final class BackupObserver {
     /// Leaders ping twice in a tick.
     private static final int READ_TIMEOUT_MILLIS = 60_000;
 
-    /// How often a backup that follows records that it is still up to date.
+    /// How often a continuous backup records that it is still up to date.
     private static final int CONFIRM_EVERY_MILLIS = 5_000;
 
     private static final Pattern SERVER_LINE = Pattern.compile("(?m)^server\\.(\\d{1,18})=");
@@ -71,19 +71,19 @@ final class BackupObserver {
     /// Proposed and not committed yet.
     private final ArrayDeque<LoggedTxn> proposed = new ArrayDeque<>();
 
-    /// The end of the history as the leader is told it.
+    /// The last zxid that the backup reports to the leader.
     private final Zxid asked;
 
     private boolean awaitsLastTxn;
 
-    /// Whether the leader is known to have the history of the chapter, and not only its zxid.
+    /// Whether the leader is known to share the chapter's history, and not just its last zxid.
     private boolean sameHistory;
 
     private boolean upToDate;
     private long epoch;
     private List<Long> servers = List.of();
 
-    /// All that was committed before this time is sent before UPTODATE.
+    /// The leader sends all txns that were committed before this time ahead of UPTODATE.
     private long askedAtMillis;
 
     private long snapshotAtMillis;
@@ -106,7 +106,7 @@ final class BackupObserver {
         if (awaitsLastTxn) {
             asked = new Zxid(last.value() - 1);
         } else {
-            // Zero asks for a snapshot. The backup of an ensemble that had no txn yet wants them all.
+            // Zxid 0 would request a snapshot. If the ensemble had no txn yet, the backup needs all txns instead.
             asked = repeatsLastTxn && !chapter.isEmpty() && last.equals(Zxid.ZERO) ? Zxid.startOf(1) : last;
         }
         sameHistory = last.equals(Zxid.ZERO);
@@ -154,7 +154,7 @@ final class BackupObserver {
             }
             case Event.LinkLost ignored -> end = new End.Lost();
             default -> {
-                // For members of the ensemble only.
+                // These messages concern only members of the ensemble.
             }
         }
     }
@@ -258,7 +258,7 @@ final class BackupObserver {
         send(new PeerMessage.LearnerPing(lastProposed, Map.of()));
         long now = System.currentTimeMillis();
         if (Math.abs(now - confirmedAtMillis) >= CONFIRM_EVERY_MILLIS) {
-            // A ping that has waited in a queue, or that tells of txns to come, says nothing about the present.
+            // A ping that was queued, or that announces later txns, does not prove that the backup is up to date.
             boolean isCurrent =
                     received.isEmpty() && (lastProposed.isAtMost(chapter.last()) || lastProposed.isEpochStart());
             confirm(isCurrent ? now : 0);

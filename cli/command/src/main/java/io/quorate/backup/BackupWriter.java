@@ -36,7 +36,7 @@ final class BackupWriter implements AutoCloseable, BackupObserver.Listener {
 
     private static final int PAUSE_MILLIS = 1_000;
 
-    /// An election takes less time than so many attempts.
+    /// Enough attempts to outlast an election.
     private static final int MAX_FAILURES = 10;
 
     /// Under load, a ZooKeeper leader may be too far ahead again after each copy from the local log.
@@ -55,7 +55,7 @@ final class BackupWriter implements AutoCloseable, BackupObserver.Listener {
     private boolean follow;
     private String lastReport = "";
 
-    // Since the chapter was last up to date.
+    // The number of failures since the chapter was last up to date.
     private int failures;
     private int localCopies;
     private boolean repeatsLastTxn = true;
@@ -102,7 +102,7 @@ final class BackupWriter implements AutoCloseable, BackupObserver.Listener {
                 case End.OnlySnapshot(Zxid zxid) -> findTxnsUpTo(zxid);
                 case End.OtherHistory(String why) -> {
                     if (wasEmpty && (chapter.isEmpty() || chapter.history().lastTxn() == null)) {
-                        // Another snapshot would end alike.
+                        // Another snapshot would fail in the same way.
                         throw new CommandException("The leader's txns do not fit its own snapshot: " + why
                                 + ". Compare the servers with 'quorate doctor --server', and restart the leader.");
                     }
@@ -127,7 +127,7 @@ final class BackupWriter implements AutoCloseable, BackupObserver.Listener {
         if (chapter.isFull(chapterBytes)) {
             continueInNewChapter();
         } else if (chapter.isUndated() && connect() instanceof End.Complete) {
-            // A snapshot has no time. The second connection has asked for its last txn, which has one.
+            // A snapshot has no timestamp. The second connection requested its last txn, which has one.
             last = chapter.last();
         }
         return last;
@@ -163,7 +163,7 @@ final class BackupWriter implements AutoCloseable, BackupObserver.Listener {
                 : receivedTxns + " txns copied, up to " + Instant.ofEpochMilli(receivedUpToMillis);
     }
 
-    /// A snapshot is the last resort: what happened between the end of the chapter and it could not be restored.
+    /// A snapshot is the last resort, as the states between the chapter's end and the snapshot could not be restored.
     private void findTxnsUpTo(Zxid zxid) throws IOException, CommandException {
         Path localLog = source.localLog();
         progress.show(this::progressText);
@@ -216,12 +216,12 @@ final class BackupWriter implements AutoCloseable, BackupObserver.Listener {
     public void snapshotDated(long millis) throws IOException {
         try {
             Span before = archive.spanBefore(chapter.chapter());
-            // An ensemble that went back to an older state has not had that state all the time since.
+            // If the ensemble went back to an older state, it has not been in that state ever since the txn's time.
             if (before == null || (chapter.last().isAfter(before.last()) && millis > before.untilMillis())) {
                 chapter.backdate(millis);
             }
         } catch (CommandException ignored) {
-            // The chapter before is damaged, which `verify` tells. The time of the snapshot's arrival stays.
+            // The previous chapter is damaged, which `verify` reports. Keep the arrival time of the snapshot.
         }
     }
 

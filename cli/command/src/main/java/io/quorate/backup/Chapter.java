@@ -34,15 +34,15 @@ record Chapter(Path directory) {
         return Files.isDirectory(files()) ? new DataFileReader(DISK).logs(files()) : List.of();
     }
 
-    /// The one that it begins with; null if there is none.
+    /// Returns the snapshot that the chapter starts with, or null if there is none.
     @Nullable
     SnapshotFile snapshot() throws IOException {
         List<SnapshotFile> newestFirst = Files.isDirectory(files()) ? SnapshotFile.in(DISK, files()) : List.of();
         return newestFirst.isEmpty() ? null : newestFirst.getLast();
     }
 
-    /// The index, with a span that includes the confirmed txns that were written after it. Reads only the ends of the
-    /// log: whether all between them is whole, a {@link ChapterReplay} tells.
+    /// Returns the index, with a span that includes the confirmed txns written after it. Reads only the start
+    /// and the end of the log; {@link ChapterReplay} verifies the rest.
     ChapterIndex index() throws IOException, CommandException {
         ChapterIndex index = ChapterIndex.read(DISK, directory);
         if (index == null) {
@@ -59,8 +59,8 @@ record Chapter(Path directory) {
                         span.extendedTo(ends.getLast().zxid(), ends.getLast().timeMillis()), true, index.servers());
     }
 
-    /// Without an index, the time of the file says when the snapshot was taken. A copy of the file is younger, so the
-    /// span may begin later than it could, but never too early.
+    /// Without an index, the file's modification time is used as the time of the snapshot. A copied file is
+    /// newer, so the span may start too late, but never too early.
     private @Nullable Span spanOfSnapshot() throws IOException, CommandException {
         SnapshotFile snapshot = snapshot();
         List<TxnHeader> ends = firstAndLastTxn(logs());
@@ -77,7 +77,7 @@ record Chapter(Path directory) {
                 ends.isEmpty() ? millis : Math.min(millis, ends.getFirst().timeMillis()));
     }
 
-    /// Of the first of these files that has any; empty if none has.
+    /// Returns the first and last txn of the first non-empty file, or an empty list if all files are empty.
     private static List<TxnHeader> firstAndLastTxn(List<Path> logs) throws IOException {
         List<TxnHeader> ends = new ArrayList<>();
         for (int i = 0; i < logs.size() && ends.isEmpty(); i++) {
@@ -91,7 +91,7 @@ record Chapter(Path directory) {
         return ends;
     }
 
-    /// The highest epoch that the names and epoch files in a `version-2` directory tell of; 0 if there is none.
+    /// Returns the highest epoch in the file names and epoch files of a `version-2` directory, or 0 if there is none.
     static long highestEpoch(Path files) throws IOException {
         if (!Files.isDirectory(files)) {
             return 0;

@@ -69,7 +69,8 @@ final class ChapterReplay {
             String place = "%s: log file %d of %d, ".formatted(chapter.name(), i + 1, logs.size());
             progress.show(() -> place + txns + " txns replayed");
             DataFileReader.End end = new DataFileReader(Chapter.DISK).read(logs.get(i), this::apply);
-            // The last file of a backup that was killed may end within a txn, which the next backup copies again.
+            // If the backup was killed, its last file may end in a partial txn. The next backup copies that txn
+            // again.
             boolean mayBeCut = i == logs.size() - 1 && end.tail() != LogTail.DAMAGED;
             if (result == null && end.tail() != LogTail.CLEAN && !mayBeCut && !hasReachedMoment()) {
                 result = failed(end.complaint());

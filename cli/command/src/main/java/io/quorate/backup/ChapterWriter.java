@@ -25,10 +25,10 @@ final class ChapterWriter implements AutoCloseable {
     private final DataDirectory files;
     private HistoryReplay history = new HistoryReplay(Tree.fresh());
 
-    /// As it is on disk.
+    /// The index as it is on disk.
     private ChapterIndex index = ChapterIndex.EMPTY;
 
-    /// Of all that is written, confirmed or not; null while the chapter is empty.
+    /// The span of all written txns, confirmed or not; null while the chapter is empty.
     private @Nullable Span written;
 
     private long logBytes;
@@ -126,18 +126,18 @@ final class ChapterWriter implements AutoCloseable {
         return index.span() == null;
     }
 
-    /// The end of what is written.
+    /// Returns the last zxid written.
     Zxid last() {
         return history.tree().zxid();
     }
 
-    /// Whether it has grown to a size at which the next one should begin. Snapshots are at most a third of a backup.
+    /// Whether the chapter is large enough to start the next one. Snapshots make up at most a third of a backup.
     boolean isFull(long maxLogBytes) {
         Tree tree = history.tree();
         return logBytes > Math.max(maxLogBytes, 2 * (tree.approximateDataSize() + 100L * tree.znodeCount()));
     }
 
-    /// Whether it has nothing but a snapshot that has just arrived, and a txn could tell since when that state held.
+    /// Whether the chapter holds only a newly received snapshot, whose time could still be taken from its last txn.
     boolean isUndated() {
         return installed && history.lastTxn() == null && !last().isEpochStart();
     }
@@ -194,7 +194,7 @@ final class ChapterWriter implements AutoCloseable {
         }
     }
 
-    /// The snapshot, which is all that the chapter has, was the state of the ensemble since `millis` already.
+    /// Records that the chapter's snapshot, its only content, has been the ensemble's state since `millis`.
     void backdate(long millis) {
         written = written == null ? null : written.since(millis);
     }
@@ -206,7 +206,7 @@ final class ChapterWriter implements AutoCloseable {
         }
     }
 
-    /// All that is written is committed, and the ensemble had no later txn at `millis`.
+    /// Records that all written txns are committed, and that the ensemble had no later txn at `millis`.
     void confirm(long millis, List<Long> servers) throws IOException {
         flush();
         history.markProven();

@@ -9,13 +9,13 @@ import io.quorate.tree.Tree;
 import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
-/// Applies txns to a snapshot with the code that applies them in a server, and compares the digest of the tree with
-/// the leader's after each. Backup, `verify` and `restore` all judge a history by it.
+/// Applies txns to a snapshot with the server's own code, and compares the tree's digest with the leader's
+/// after each txn. Backup, `verify` and `restore` all use this class to validate a history.
 ///
-/// ZooKeeper sends a snapshot while its tree changes, so the snapshot may contain parts of later txns. Such a state
-/// never existed, and becomes exact when those txns have been applied.
+/// ZooKeeper's snapshots are fuzzy: they may contain parts of later txns. Such a state never existed, and
+/// becomes exact once those txns have been applied.
 final class HistoryReplay {
-    /// The newest txn that has left a trace in the snapshot.
+    /// The highest zxid that occurs in the snapshot.
     private final Zxid newestInSnapshot;
 
     private Tree tree;
@@ -80,7 +80,7 @@ final class HistoryReplay {
         return !hasDigest(txn) || after.digest().equals(txn.digest());
     }
 
-    /// Whether the ensemble had this very state, as far as can be told.
+    /// Whether the ensemble really was in this state, as far as the replay can verify.
     boolean isExact() {
         return digestsAgree && (proven || newestInSnapshot.isAtMost(tree.zxid()));
     }

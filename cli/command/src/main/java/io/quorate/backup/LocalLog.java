@@ -12,18 +12,18 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Copies txns from the log files of a server on this machine, where the leader sends a snapshot in their place.
-/// ZooKeeper's leaders do so whenever that is cheaper.
+/// Copies txns from the log files of a server on this machine when the leader offers only a snapshot. A
+/// ZooKeeper leader does that whenever a snapshot is cheaper.
 ///
-/// The files may have txns that were never committed, and holes. So each txn must come right after the chapter's last
-/// one in them, its digest must agree, and the txns count only when the leader has confirmed the last of them.
+/// The files may contain uncommitted txns and gaps. So each txn must directly follow the chapter's last txn in
+/// the files, its digest must match, and the txns count only once the leader has confirmed the last of them.
 final class LocalLog {
     private final ChapterWriter chapter;
     private final Zxid upTo;
     private final Consumer<LoggedTxn> copied;
     private boolean done;
 
-    /// Where the log ended before the txn that is read next.
+    /// The zxid that precedes the next txn in the log.
     private Zxid previous = Zxid.ZERO;
 
     private LocalLog(ChapterWriter chapter, Zxid upTo, Consumer<LoggedTxn> copied) {
@@ -54,12 +54,12 @@ final class LocalLog {
 
     private void read(LogFile file) {
         try (LogReader header = LogReader.open(Chapter.DISK, file, DataFileReader.LONGEST_RECORD_BYTES)) {
-            // ZooKeeper's files do not say it.
+            // ZooKeeper's files do not record the previous zxid.
             previous = header.previous().equals(Zxid.ZERO) ? previous : header.previous();
-            // What follows a damaged or unfinished record does not continue the chapter, so it need not be told.
+            // Txns after a damaged or partial record cannot continue the chapter, so the damage is not reported.
             DataFileReader.End unused = new DataFileReader(Chapter.DISK).read(file.path(), this::append);
         } catch (IOException ignored) {
-            // Purged meanwhile, or not this user's to read: the leader's snapshot takes its place.
+            // The file was purged or is not readable by this user. The leader's snapshot is used instead.
             done = true;
         }
     }

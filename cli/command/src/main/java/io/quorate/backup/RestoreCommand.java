@@ -118,8 +118,8 @@ public final class RestoreCommand implements Callable<Integer> {
             List<Long> newIds = newIds(targets, state.servers());
             Zxid zxid = state.tree().zxid();
             long firstEpoch = firstEpoch(archive, state, targets);
-            // With a zxid above all that there was, no server replays an old log over it or sends a difference to it.
-            // The counter tells restores of different moments apart.
+            // The zxid is higher than any earlier one, so no server replays an old log on top of the restored
+            // tree or sends it a DIFF. The zxid's counter distinguishes restores to different points in time.
             Tree restored = state.tree().as(Zxid.of(firstEpoch, zxid.counter()));
             for (int i = 0; i < targets.size(); i++) {
                 RestoreTarget target = targets.get(i);

@@ -83,7 +83,7 @@ record RestoreTarget(Path data, Path log) {
         handOver(file);
     }
 
-    /// `version-2` appears in one step: a server must not start on what an interrupted restore has left.
+    /// `version-2` is created atomically, so that a server cannot start on the remains of an interrupted restore.
     void write(Tree state) throws IOException {
         Path unfinished = data.resolve(DataDirectory.UNFINISHED + "restore");
         deleteAll(unfinished);
@@ -97,7 +97,7 @@ record RestoreTarget(Path data, Path log) {
         DISK.delete(unfinished);
         DISK.syncDirectory(data);
         handOver(files);
-        // With `datadir.autocreate=false` a server does not make it.
+        // With `datadir.autocreate=false`, a server does not create this directory.
         Path logFiles = log.resolve(ConfiguredServer.VERSION_DIRECTORY);
         DISK.createDirectories(logFiles);
         handOver(logFiles);
@@ -119,7 +119,7 @@ record RestoreTarget(Path data, Path log) {
         }
     }
 
-    /// Each directory after its content.
+    /// Lists each directory after its content.
     private static List<Path> withContent(Path path) throws IOException {
         try (Stream<Path> walk = Files.walk(path)) {
             return walk.sorted(Comparator.reverseOrder()).toList();

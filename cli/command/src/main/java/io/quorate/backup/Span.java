@@ -4,12 +4,13 @@ import io.quorate.command.PointInTime;
 import io.quorate.model.Zxid;
 import java.time.Instant;
 
-/// A part of a history in which each moment can be restored. Both ends are included.
+/// A range of a history in which any point in time can be restored. Both ends are inclusive.
 ///
 /// @param first the zxid of the first state
-/// @param fromMillis since when the ensemble is known to have had that state, in milliseconds since 1970
+/// @param fromMillis the earliest time at which the ensemble is known to have been in the first state, in
+///     milliseconds since 1970
 /// @param last the zxid of the last state
-/// @param untilMillis until when it is known to have had that one
+/// @param untilMillis the latest time at which it is known to have been in the last state
 record Span(Zxid first, long fromMillis, Zxid last, long untilMillis) {
     /// One state at one time.
     static Span at(Zxid zxid, long millis) {

@@ -32,7 +32,7 @@ final class VerifyCommand implements Callable<Integer> {
     @Parameters(paramLabel = "DIR", description = "The directory of the backup.")
     private Path directory = Path.of("");
 
-    /// What can be restored; chapters that continue each other are one span.
+    /// The restorable spans. Consecutive chapters without a gap form one span.
     private final List<Span> spans = new ArrayList<>();
 
     @Override

@@ -5,7 +5,7 @@
 /// servers: a backup consists of data directories. Promises that a restore gives a state that the ensemble had
 /// committed at the moment that was asked for, with the leader's digest, or refuses.
 ///
-/// What a newcomer gets wrong: a backup needs no client port, and no permission to read znodes.
+/// Note: a backup needs no client port, and no permission to read znodes.
 @NullMarked
 package io.quorate.backup;
 

@@ -26,7 +26,7 @@ public final class ClientConfiguration {
     public static final String VARIABLE = "QUORATE_CLIENT_CONFIGURATION";
     public static final String AUTH_VARIABLE = "QUORATE_AUTH";
 
-    /// What to do about a server that ends sessions which have not authenticated.
+    /// Advice for a server that closes unauthenticated sessions.
     public static final String AUTHENTICATION_ADVICE = "The server requires authentication. Give --client-configuration"
             + " FILE (or " + VARIABLE + ") with what it accepts: quorate.auth=USER:PASSWORD for digest,"
             + " java.security.auth.login.config for SASL, or zookeeper.ssl.keyStore.location for a certificate.";
@@ -91,11 +91,12 @@ public final class ClientConfiguration {
     /// @throws CommandException naming the store or value that is invalid
     public Probe probe() throws CommandException {
         Probe probe = Probe.with(tls());
-        // CLIENT_JVMFLAGS are often set for all commands of a machine, also where a monitor asks the plain port.
+        // CLIENT_JVMFLAGS often applies to all commands on a machine, including monitors that query the
+        // plaintext port.
         return file == null ? probe.orPlain() : probe;
     }
 
-    /// The same with TLS, whatever `zookeeper.client.secure` says.
+    /// Returns a probe that always uses TLS, regardless of `zookeeper.client.secure`.
     public Probe secureProbe() throws CommandException {
         return Probe.with(stores());
     }
@@ -118,9 +119,9 @@ public final class ClientConfiguration {
         };
     }
 
-    /// `user:password` for the scheme `digest`; null if there is none.
+    /// Returns `user:password` for the scheme `digest`, or null if there is none.
     ///
-    /// @param option the value of `--auth`, which takes precedence over the environment, and that over the file
+    /// @param option the value of `--auth`. It overrides the environment, which overrides the file.
     public @Nullable String credentials(@Nullable String option) {
         if (option != null && !option.isEmpty()) {
             return option;
@@ -129,7 +130,7 @@ public final class ClientConfiguration {
         return variable.isEmpty() ? configuredCredentials() : variable;
     }
 
-    /// Those of the properties alone.
+    /// Returns the credentials from the properties only.
     public @Nullable String configuredCredentials() {
         String credentials = properties.getProperty(AUTH, "");
         return credentials.isEmpty() ? null : credentials;

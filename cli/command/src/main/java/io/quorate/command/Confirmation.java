@@ -23,7 +23,7 @@ public final class Confirmation {
         InputStream in = System.in;
         StringBuilder line = new StringBuilder();
         try {
-            // Byte by byte: what follows the line answers the next question.
+            // Read byte by byte, because the rest of the input answers the next question.
             for (int next = in.read(); next >= 0 && next != '\n' && line.length() < MAX_BYTES; next = in.read()) {
                 line.append(new String(new byte[] {(byte) next}, StandardCharsets.ISO_8859_1));
             }

@@ -35,7 +35,8 @@ public final class Progress implements AutoCloseable {
         }
     }
 
-    /// On standard error, if that is a terminal. A JVM cannot find that out, so the start script tells it.
+    /// Shows progress on standard error if that is a terminal. A JVM cannot detect this, so the start script
+    /// passes it in.
     public static Progress onTerminal() {
         return new Progress(System.err, Boolean.getBoolean("quorate.progress") ? INTERVAL : null);
     }

@@ -9,7 +9,7 @@ import org.slf4j.LoggerFactory;
 public final class ServerLogging {
     private ServerLogging() {}
 
-    /// For commands that report themselves what they find.
+    /// Turns the log off, for commands that report their own findings.
     public static void turnOff() {
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
             context.getLogger(Logger.ROOT_LOGGER_NAME).setLevel(Level.OFF);

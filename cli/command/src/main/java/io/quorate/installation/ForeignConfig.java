@@ -38,7 +38,7 @@ public record ForeignConfig(CheckedConfig checked, boolean jaasAssumed) {
         try {
             return new ForeignConfig(CheckedConfig.read(file, flags), false);
         } catch (InvalidConfigException ignored) {
-            // If it has another fault, that is thrown again.
+            // If the configuration has another error, this call throws it.
             return new ForeignConfig(read(file, flags, jaas, new EverySection()), true);
         }
     }
@@ -61,7 +61,7 @@ public record ForeignConfig(CheckedConfig checked, boolean jaasAssumed) {
         }
     }
 
-    /// With Kerberos, which no other setting excludes.
+    /// A JAAS section with Kerberos, which is compatible with all other settings.
     private static final class EverySection extends Configuration {
         @Override
         public AppConfigurationEntry[] getAppConfigurationEntry(String name) {

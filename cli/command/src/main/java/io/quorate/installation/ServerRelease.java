@@ -16,7 +16,7 @@ public final class ServerRelease {
         return version.toLowerCase(java.util.Locale.ROOT).contains("quorate");
     }
 
-    /// Which release of Apache's this is; empty if it is none or unknown.
+    /// Returns the Apache ZooKeeper release; empty if the server is not ZooKeeper or its version is unknown.
     public static Optional<Version> ofApache(String version) {
         Matcher matcher = NUMBERS.matcher(version);
         return isQuorate(version) || !matcher.lookingAt()
@@ -24,7 +24,7 @@ public final class ServerRelease {
                 : Optional.of(Version.parse(matcher.group()));
     }
 
-    /// Whether this is an older release of Apache's; false if the version is unknown.
+    /// Whether this is an older ZooKeeper release; false if the version is unknown.
     public static boolean isApacheBefore(String version, int... release) {
         Matcher matcher = NUMBERS.matcher(version);
         if (isQuorate(version) || !matcher.lookingAt()) {

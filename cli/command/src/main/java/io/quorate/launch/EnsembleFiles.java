@@ -29,7 +29,7 @@ final class EnsembleFiles {
     /// Lets the console change znodes. Servers of `up` are reached from this machine only.
     private static final String CHANGES = "console.changes=true";
 
-    /// With one of these, the user has decided who may change what in the console.
+    /// If one of these keys is set, the user has configured the console's write access.
     private static final Pattern DECIDED = Pattern.compile("[\\s#!]*(console\\.changes|admin\\.serverAddress)\\b.*");
 
     private static final String USUAL_ADMIN_PORT = "8080";
@@ -112,7 +112,7 @@ final class EnsembleFiles {
                 return port;
             }
         } catch (NumberFormatException e) {
-            // Told below, with the place.
+            // Reported below, with the path.
         }
         throw new CommandException(config + " has the port '" + text + "' for " + key + "; 1 to 65535 was expected.");
     }

@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Tells who leads after an election and why, from what the servers log and reply.
+/// Reports which server has won an election and why, based on the servers' logs and replies.
 final class LeaderNews {
     private static final Pattern VOTE = Pattern.compile("now votes for (\\d+), as \\d+ says: (.*)");
 
-    /// Why servers voted for another one than before, by its id.
+    /// Why servers changed their vote, by the id of the new candidate.
     private final Map<Integer, String> reasons = new HashMap<>();
 
     private int leader;

@@ -107,7 +107,7 @@ final class LiveScreen implements Screen {
         out.flush();
     }
 
-    /// Leaves the cursor where it is, and so what the user has typed up to now.
+    /// Keeps the cursor position, and so preserves the user's partial input.
     private void replace(List<String> next) {
         var text = new StringBuilder("\0337\033[" + drawn.size() + "F");
         next.forEach(line -> text.append(line).append("\033[K\n"));

@@ -25,7 +25,7 @@ record LocalServer(int id, Path directory, int clientPort, int quorumPort, int e
         this(id, directory, clientPort, quorumPort, electionPort, usualAdminPort(clientPort));
     }
 
-    /// 2181 gives 8081. Where that would be too large, it is as far below.
+    /// Client port 2181 gives 8081. If the result would be too large, the same offset is subtracted instead.
     private static int usualAdminPort(int clientPort) {
         return clientPort <= MAX_PORT - ADMIN_PORTS ? clientPort + ADMIN_PORTS : clientPort - ADMIN_PORTS;
     }

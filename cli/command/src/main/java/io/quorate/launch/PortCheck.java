@@ -69,8 +69,8 @@ final class PortCheck {
                 .allMatch(port -> port == 0 || isFree(port));
     }
 
-    /// The same ensemble, with other admin ports where they are in use: nobody should have to stop another program for
-    /// the console.
+    /// Returns the ensemble with free admin ports in place of those in use, so the user need not stop another
+    /// program.
     static LocalEnsemble withFreeAdminPorts(LocalEnsemble ensemble) {
         return new LocalEnsemble(
                 ensemble.directory(),

@@ -91,7 +91,7 @@ public final class StatusCommand implements Callable<Integer> {
                 .orElse(0);
     }
 
-    /// Whether all serve, and soon have what one of them had at first.
+    /// Whether all servers serve, and soon reach the highest zxid of the first sample.
     private boolean areInStep(List<ServerAddress> addresses, Probe probe, List<RunningServer> first)
             throws InterruptedException {
         long wanted = highestZxid(first);

@@ -152,7 +152,7 @@ public final class UpCommand implements Callable<Integer> {
     }
 
     private static CommandException alreadyUp(EnsembleFiles files) throws CommandException {
-        // On the ports of its files, whatever --port says.
+        // The running ensemble uses the ports in its files, regardless of --port.
         LocalEnsemble running = files.choose(Optional.empty(), Optional.empty());
         OptionalInt free = PortCheck.propose(running);
         return new CommandException("The ensemble in " + running.directory()

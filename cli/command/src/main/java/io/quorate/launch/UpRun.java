@@ -22,7 +22,7 @@ final class UpRun {
     private static final int ANSWER_MILLIS = 1_000;
     private static final long STOP_MILLIS = 10_000;
 
-    /// Ctrl-C reaches all processes at once; a server that ends of it has not ended by itself.
+    /// Ctrl-C reaches all processes at once. Wait this long before reporting that a server has died.
     private static final long DOUBT_MILLIS = 500;
 
     private static final int LAST_LINES = 8;

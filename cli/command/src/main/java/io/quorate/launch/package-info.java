@@ -6,7 +6,7 @@
 /// Promises to check directories and ports before anything is started or written. When `up` ends, all its
 /// processes have ended.
 ///
-/// What a newcomer gets wrong: the table shows what any client could see. Nothing in this package may use the
+/// Note: the table shows what any client could see. Nothing in this package may use the
 /// inner state of a server, or it would show a health that clients do not see.
 @NullMarked
 package io.quorate.launch;

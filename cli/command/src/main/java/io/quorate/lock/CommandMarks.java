@@ -17,12 +17,12 @@ import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Pattern;
 
-/// What all processes of one command inherit, so that they are found after their parent has ended. A process group
-/// would not do: daemons leave it, and an interactive command would lose its terminal.
+/// Marks that all processes of a command inherit, so that they can be found after their parent has exited. A
+/// process group would not work: daemons leave it, and an interactive command would lose its terminal.
 ///
-/// @param id in an environment variable
-/// @param limit the soft limit of file locks, on Linux only, which ignores it. It also marks processes that clear or
-///     overwrite their environment, as `env -i`, nginx and PostgreSQL do.
+/// @param id a unique value in an environment variable
+/// @param limit the soft limit on file locks, which Linux inherits but does not enforce. It also marks
+///     processes that clear or overwrite their environment, as `env -i`, nginx and PostgreSQL do.
 record CommandMarks(String id, long limit) {
     private static final String VARIABLE = "QUORATE_LOCK_ID";
     private static final long MIN_LIMIT = 1_000_000_000L;
@@ -90,7 +90,7 @@ record CommandMarks(String id, long limit) {
         return found;
     }
 
-    /// Without those that have ended, as their ids can be given to other processes.
+    /// Omits processes that have exited, as their pids can be reused.
     static List<String> pids(List<ProcessHandle> processes) {
         return processes.stream()
                 .filter(ProcessHandle::isAlive)

@@ -71,7 +71,7 @@ final class CommandProcess {
         return !known.isEmpty();
     }
 
-    /// 128 and the number of the signal if one has ended the command.
+    /// Returns 128 plus the signal number if a signal has ended the command.
     int exitCode() {
         return process.exitValue();
     }

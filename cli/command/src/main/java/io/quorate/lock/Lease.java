@@ -3,8 +3,8 @@ package io.quorate.lock;
 import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
 
-/// Since when the ensemble has not confirmed that a lock is held. The session expires, and others get the lock, a
-/// session timeout after the ensemble has heard from this client, so the time counts from the sending of a request.
+/// Tracks the time since the ensemble last confirmed that the lock is held. The session expires one session
+/// timeout after the ensemble last received a request, so the time is measured from when the request was sent.
 final class Lease {
     private final ZnodeLock lock;
 
@@ -33,7 +33,7 @@ final class Lease {
         return cause instanceof RequestException e && e.is(Failure.SESSION_EXPIRED);
     }
 
-    /// Whether the session has ended, or somebody has deleted the znodes.
+    /// Whether the session has ended or the lock's znodes were deleted.
     boolean isLost() {
         return lost;
     }

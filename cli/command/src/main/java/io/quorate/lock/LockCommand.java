@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/// Runs a command on one machine at a time. The exit codes of its own are those of `timeout` and `env`.
+/// Runs a command on one machine at a time. Its own exit codes are those of `timeout` and `env`.
 @Command(
         name = "lock",
         mixinStandardHelpOptions = true,
@@ -256,7 +256,7 @@ public final class LockCommand implements Callable<Integer> {
         return true;
     }
 
-    /// For people who look at the znodes of the lock, and for the message of those who wait.
+    /// Describes the owner, for the data of the lock's znodes and for the message that waiting contenders print.
     private static String owner() {
         String host;
         try {

@@ -43,7 +43,7 @@ final class Watchdog implements AutoCloseable {
         try {
             fired |= process.getInputStream().available() > 0;
         } catch (IOException ignored) {
-            // It has ended without a word.
+            // The watchdog has exited without output.
         }
         return fired;
     }

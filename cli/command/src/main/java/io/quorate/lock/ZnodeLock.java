@@ -36,10 +36,11 @@ final class ZnodeLock implements AutoCloseable {
     /// Released at each event of the session.
     private final Semaphore events;
 
-    /// A create whose reply was lost is found by this prefix. Without hyphens, at which clients in Go split names.
+    /// The prefix by which a znode is found if the create reply was lost. It has no hyphens, as Go clients
+    /// split names at them.
     private final String id = "_c_" + UUID.randomUUID().toString().replace("-", "");
 
-    /// Those of this contender, once it has the lock.
+    /// This contender's znodes, once it holds the lock.
     private List<String> znodes = List.of();
 
     private long zxid;
@@ -77,7 +78,7 @@ final class ZnodeLock implements AutoCloseable {
                     enqueue();
                     continue;
                 }
-                // Both have been created together, so none is between them.
+                // Both znodes were created in one request, so no other contender is between them.
                 List<Contender> ahead =
                         contenders.stream().takeWhile(one -> !isMine(one)).toList();
                 if (ahead.isEmpty()) {
@@ -122,8 +123,8 @@ final class ZnodeLock implements AutoCloseable {
         return acquiredNanos;
     }
 
-    /// Whether this contender still has the lock. Asks the leader, as a server without one may not know that the
-    /// session has expired.
+    /// Whether this contender still holds the lock. Goes through the leader, as a server without a leader may
+    /// not know that the session has expired.
     CompletableFuture<Boolean> confirm() {
         CompletableFuture<Boolean> confirmed = client.sync(path).thenApply(ignored -> true);
         for (String znode : znodes) {

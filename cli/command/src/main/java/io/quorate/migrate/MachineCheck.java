@@ -26,8 +26,8 @@ final class MachineCheck {
     private static final int CONNECT_MILLIS = 2_000;
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    /// Prints the time, then `misses` for each port that cannot be reached. Contains no single quotes, as it is
-    /// put into some.
+    /// A script that prints the time, then `misses` for each unreachable port. It is passed in single quotes,
+    /// so it must not contain any.
     private static final String LOOK = "date +%s; command -v bash >/dev/null && command -v timeout >/dev/null"
             + " && for port in PORTS; do"
             + " timeout 3 bash -c \"exec 3<>/dev/tcp/$port\" 2>/dev/null || echo \"misses $port\"; done; true";

@@ -38,7 +38,7 @@ final class MigrationState {
         String before = lines.getProperty("direction", direction.name());
         if (!direction.name().equals(before)) {
             reversed = true;
-            // Only the server that is down still counts.
+            // Keep only the entry of the server that is down.
             lines.stringPropertyNames().stream()
                     .filter(name -> lines.getProperty(name).equals(Progress.DONE.name()))
                     .forEach(lines::remove);

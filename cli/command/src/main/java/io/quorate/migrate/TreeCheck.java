@@ -27,8 +27,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Looks for znodes that end Apache's servers when they load or receive them. Most of a tree need not be read: where
-/// there are few znodes below one, none of them can be too deep.
+/// Looks for znodes that crash ZooKeeper when it loads or receives them. Most of a tree need not be read: a
+/// subtree with few znodes cannot be too deep.
 final class TreeCheck {
     private static final String WHERE = "the znodes";
     private static final String SYSTEM = "/zookeeper";
@@ -94,7 +94,7 @@ final class TreeCheck {
         }
     }
 
-    /// With TLS only if the server was asked with it, too.
+    /// Uses TLS only if the four-letter words did.
     private static ClientSettings settings(String server, ClientConfiguration configuration) throws CommandException {
         ClientSettings plain = ClientSettings.of(ConnectString.parse(server));
         ClientSettings secured = configuration.sessions().apply(plain);
@@ -134,7 +134,7 @@ final class TreeCheck {
                                 + " is part of a quota and malformed. Apache's servers before 3.9.7 end when they load it.",
                         "Delete the quota with 'delquota' and set it again, or go back to 3.9.7 or newer.");
             }
-            // Limits of nothing have short paths, whatever else is called like the system's znodes.
+            // Quota limits without a subtree have short paths, so skip deeper znodes outside the quota tree.
             if (path.startsWith(QUOTAS) || (path.startsWith(SYSTEM) && path.length() <= QUOTAS.length())) {
                 below(path).forEach(left::push);
             }

@@ -6,7 +6,7 @@
 /// healthy again, that the leader comes last, and that the first problem ends the migration with instructions to
 /// continue or to go back.
 ///
-/// What a newcomer gets wrong: the progress of a migration is what the servers reply. The state file only tells
+/// Note: the progress of a migration is what the servers reply. The state file only tells
 /// whether a server that is down was stopped by this command.
 @NullMarked
 package io.quorate.migrate;

@@ -18,18 +18,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jline.reader.Candidate;
 
-/// The znodes that a typed beginning of a path may mean. Asks a server, but never for long or for much.
+/// Finds the znodes that can complete a partial path. The requests to the server are limited in time and size.
 final class PathCandidates {
     /// How long each request may take.
     private static final long PATIENCE_MILLIS = 1000;
 
-    /// More candidates are not shown. Below the number from which the terminal asks whether to list them.
+    /// The most candidates to show. It is below the number at which the terminal asks before listing them.
     private static final int MOST_SHOWN = 99;
 
     /// A list of more children is requested in parts.
     private static final int MANY = 2000;
 
-    /// Servers without parts are not asked for a longer list.
+    /// The longest list to request from a server that does not support paging.
     private static final int MOST_CHILDREN = 50_000;
 
     private final ShellSession shell;
@@ -73,7 +73,8 @@ final class PathCandidates {
                 .toList();
         List<Candidate> candidates = new ArrayList<>();
         if (names.size() > MOST_SHOWN) {
-            // Without a candidate for the others, the terminal would complete what only the shown ones have in common.
+            // Add a candidate for the names that are not shown, or the terminal would complete the common
+            // prefix of the shown ones.
             String common = common(names.getFirst(), names.getLast());
             candidates.add(new Candidate(
                     typedParent + common, PrintableText.of(common) + "...", null, "more", null, null, false));

@@ -101,7 +101,7 @@ final class ShellOptions {
         while (next < arguments.size()) {
             String word = arguments.get(next++);
             if (word.equals("--")) {
-                // Behind the command it is one of its words.
+                // After the command, this option is an argument of the command.
                 command.addAll(arguments.subList(command.isEmpty() ? next : next - 1, arguments.size()));
                 return;
             }

@@ -47,7 +47,7 @@ record WordCompleter(ShellSession shell) implements Completer {
         return new Candidate(name, name, null, meaning, null, null, true);
     }
 
-    /// Whether the syntax of the command has a path behind the words `before`.
+    /// Whether the command's syntax expects a path after the words `before`.
     static boolean isPath(Command command, List<String> before) {
         List<String> names = new ArrayList<>();
         String value = "";

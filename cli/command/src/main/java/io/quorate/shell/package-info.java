@@ -2,7 +2,7 @@
 ///
 /// Promises the output, the streams and the exit codes of ZooKeeper's own command line, as scripts parse them.
 ///
-/// What a newcomer gets wrong: what looks like a mistake (a blank before a colon, a success on stderr) is what those
+/// Note: what looks like a mistake (a blank before a colon, a success on stderr) is what those
 /// scripts expect.
 @NullMarked
 package io.quorate.shell;

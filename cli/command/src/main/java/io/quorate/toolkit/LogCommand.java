@@ -209,7 +209,7 @@ public final class LogCommand implements Callable<Integer> {
                 }
                 case "a", "abort" -> throw new Abandoned();
                 default -> {
-                    // Again.
+                    // Ask again.
                 }
             }
         }

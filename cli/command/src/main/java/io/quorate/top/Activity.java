@@ -18,8 +18,8 @@ record Activity(@Nullable Reading from, Reading to) {
         }
     }
 
-    /// After a restart, counters may already be higher than before it. The uptime tells: a server that has been up
-    /// for less than the time between the readings has started between them.
+    /// After a restart, the counters may already exceed their old values. So use the uptime: if it is less than
+    /// the time between the readings, the server has restarted.
     private static boolean hasRestarted(Reading from, Reading to) {
         OptionalDouble uptimeMillis = to.server().metric("uptime");
         return uptimeMillis.isPresent()
@@ -48,7 +48,7 @@ record Activity(@Nullable Reading from, Reading to) {
         return metric.isPresent() ? metric : Replies.number(server, "srvr", RECEIVED);
     }
 
-    /// Empty if somebody has reset the counter.
+    /// Empty if the counter was reset.
     private OptionalDouble more(Function<RunningServer, OptionalDouble> counter) {
         if (from == null) {
             return OptionalDouble.empty();

@@ -8,10 +8,10 @@ import java.util.OptionalDouble;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// A client's connection, from the reply to `cons`, or to `stat`, which tells less.
+/// A client connection, from the reply to `cons`, or to `stat`, which has fewer fields.
 ///
 /// @param fields such as `sid` and `avglat`, by ZooKeeper's names
-/// @param perSecond requests since the previous reply; empty in the first one
+/// @param perSecond requests per second since the previous reply; empty for the first reply
 record ClientConnection(String address, Map<String, String> fields, OptionalDouble perSecond) {
     /// No terminal shows more.
     private static final int MOST = 10_000;
@@ -31,7 +31,7 @@ record ClientConnection(String address, Map<String, String> fields, OptionalDoub
                 .toList();
     }
 
-    /// The connection that has asked is in the reply too. It has no session and gets no other reply.
+    /// The reply also lists the connection that sent the word. It has no session and has received no other reply.
     private boolean isOurs() {
         return session().isEmpty() && number("sent").orElse(0) == 0;
     }
@@ -44,7 +44,7 @@ record ClientConnection(String address, Map<String, String> fields, OptionalDoub
                 : new ClientConnection(address, fields, OptionalDouble.of(more * TimeUnit.SECONDS.toNanos(1) / nanos));
     }
 
-    /// Such as `0x1000000a3f50000`; empty if the server does not tell.
+    /// Such as `0x1000000a3f50000`; empty if the server does not report it.
     String session() {
         return fields.getOrDefault("sid", "");
     }

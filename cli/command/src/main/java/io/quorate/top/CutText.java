@@ -2,7 +2,7 @@ package io.quorate.top;
 
 import org.jline.utils.AttributedString;
 
-/// Text that takes no more columns of a terminal than there are; Chinese characters take two.
+/// Truncates text to a number of terminal columns. A Chinese character takes two columns.
 final class CutText {
     private static final String OMISSION = "..";
 
@@ -12,12 +12,12 @@ final class CutText {
         return new AttributedString(text).columnLength();
     }
 
-    /// The beginning.
+    /// Keeps the beginning of the text.
     static String end(String text, int width) {
         return width(text) <= width ? text : part(text, 0, width - OMISSION.length()) + omission(width);
     }
 
-    /// The beginning and the end: a port and the name of a znode tell more than what is before them.
+    /// Keeps the beginning and the end, as a port or a znode's name is the most useful part.
     static String middle(String text, int width) {
         int all = width(text);
         int kept = width - OMISSION.length();

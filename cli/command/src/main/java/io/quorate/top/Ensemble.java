@@ -16,9 +16,9 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// The observed servers together: what is wrong with them, and what has happened.
+/// The state of all observed servers: current problems and recent events.
 final class Ensemble {
-    /// So long is a new leader news.
+    /// How long a change of leader is shown as a notice.
     private static final long NEWS_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private static final int MOST_EVENTS = 500;
@@ -105,7 +105,7 @@ final class Ensemble {
         return server.waitingRequests(nanos).orElse(0) >= server.waitingLimit();
     }
 
-    /// What somebody has to know now, the worst first; never empty.
+    /// Returns the current notices, the most severe first; never empty.
     List<Notice> notices(long nanos) {
         List<Notice> notices = new ArrayList<>();
         long serving = count(EnumSet.of(Health.SERVING), nanos);
@@ -142,7 +142,7 @@ final class Ensemble {
             case NO_REPLY -> notices.add(new Notice(Tone.ALERT, "NO REPLY " + server.name()));
             case NOT_SERVING -> notices.add(new Notice(Tone.WARNING, "LOOKING FOR A LEADER " + server.name()));
             case ASKED -> {
-                // Soon it is known.
+                // The state will be known soon.
             }
             case SERVING -> {
                 if (isFull(server, nanos)) {

@@ -16,12 +16,11 @@ import org.jline.utils.InfoCmp.Capability;
 import org.jline.utils.ShutdownHooks;
 import org.jspecify.annotations.Nullable;
 
-/// The whole terminal, until it is closed: then it looks as before. That also holds when the process is stopped by
-/// Ctrl-Z or ended by a signal.
+/// Takes over the whole terminal, and restores it on close, on Ctrl-Z, and when a signal ends the process.
 final class FullScreen implements AutoCloseable {
     private static final Size USUAL = Size.of(80, 24);
 
-    /// Esc alone is a key, and the first character of others.
+    /// Esc is both a key and the start of escape sequences. This is how long to wait for the rest of a sequence.
     private static final long ESCAPE_MILLIS = 100;
 
     private final Terminal terminal;

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// `quorate top` at a terminal. Keys and replies arrive in other threads; the one that runs this applies them and
 /// draws.
 final class LiveTop implements ServerPoll.Listener, FullScreen.Listener {
-    /// The clock goes on, and so does the time for which a server has not replied.
+    /// Redraw even without events, to update the clock and the time since a server's last reply.
     private static final long REDRAW_MILLIS = 500;
 
     private static final int MOST_EVENTS = 1_000;
@@ -122,7 +122,7 @@ final class LiveTop implements ServerPoll.Listener, FullScreen.Listener {
         add((screen, terminal) -> terminal.enter());
     }
 
-    /// A key that finds no room is lost, as at any busy terminal.
+    /// If the queue is full, the key is dropped, as on any busy terminal.
     private void add(Event event) {
         boolean unused = events.offer(event);
     }

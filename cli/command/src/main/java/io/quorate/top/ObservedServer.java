@@ -37,11 +37,11 @@ final class ObservedServer {
     private @Nullable Reading last;
     private @Nullable Long askedNanos;
 
-    /// When the first request was sent that has got no reply; null while the server replies.
+    /// When the oldest unanswered request was sent; null while the server replies.
     private @Nullable Long silentNanos;
 
     enum Health {
-        /// Not asked before, and not yet late.
+        /// The first request is in flight and has not timed out.
         ASKED,
         /// Runs, but its TLS settings and those of the command do not fit.
         REFUSED,
@@ -69,7 +69,7 @@ final class ObservedServer {
     }
 
     void replied(RunningServer server, long nanos) {
-        // Rates over a gap would be means that nobody expects.
+        // Do not compute rates across a gap: the averages would be misleading.
         before = last != null && last.server().isServing() ? last : null;
         last = new Reading(server, nanos);
         if (server.answersAtAll()) {
@@ -223,13 +223,13 @@ final class ObservedServer {
         return clients;
     }
 
-    /// The ephemeral znodes of a session; null if the server does not tell.
+    /// The ephemeral znodes of a session; null if the server does not report them.
     @Nullable
     List<String> ephemerals(String session) {
         return ephemerals == null ? null : ephemerals.getOrDefault(session, List.of());
     }
 
-    /// The paths that a session watches; null if the server does not tell.
+    /// The paths that a session watches; null if the server does not report them.
     @Nullable
     List<String> watches(String session) {
         return watches == null ? null : watches.getOrDefault(session, List.of());

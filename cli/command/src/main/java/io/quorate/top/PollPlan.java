@@ -4,11 +4,11 @@ import io.quorate.client.ServerAddress;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// What to ask the servers.
+/// The four-letter words to send.
 ///
-/// @param words besides `srvr` and `mntr`, which are asked always
-/// @param only the server that is asked these words; null for all
-/// @param paused whether they are asked only what was never asked before
+/// @param words sent in addition to `srvr` and `mntr`
+/// @param only the server that is sent these words; null for all servers
+/// @param paused if true, only words that have never been sent are sent
 record PollPlan(
         int delaySeconds, Set<String> words, @Nullable ServerAddress only, boolean paused) {
     PollPlan {

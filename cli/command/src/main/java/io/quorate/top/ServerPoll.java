@@ -17,12 +17,12 @@ import org.jspecify.annotations.Nullable;
 final class ServerPoll implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 3_000;
 
-    /// These change seldom, or take a server with many sessions or watches some time.
+    /// The replies to these words rarely change, or are expensive for a server with many sessions or watches.
     private static final Set<String> SELDOM = Set.of("envi", "dump", "wchc");
 
     private static final long SELDOM_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /// Apache's servers take it for the length of a frame, and log a warning.
+    /// ZooKeeper interprets this word as a frame length, and logs a warning.
     private static final String ONLY_QUORATE = "hotp";
 
     private final Probe probe;
@@ -145,7 +145,7 @@ final class ServerPoll implements AutoCloseable {
                 listener.replied(address, word, reply.text(), System.nanoTime());
             }
             if (word.equals("cons") && reply.text() == null && !reply.failed()) {
-                // It tells less, but is allowed more often.
+                // `stat` has fewer fields than `cons`, but is allowed more often.
                 askDetail("stat");
             }
         }

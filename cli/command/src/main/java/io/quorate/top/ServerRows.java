@@ -92,7 +92,7 @@ final class ServerRows {
                 : new Cell("epoch", (double) (highest - zxid), Tone.PLAIN);
     }
 
-    /// Without the connection that asks.
+    /// Excludes the connection of `quorate top` itself.
     static Cell clients(RunningServer server) {
         OptionalDouble open = Replies.either(server, "num_alive_connections", "Connections: ");
         return open.isPresent() ? Cell.count(Math.max(0, open.getAsDouble() - 1)) : Cell.UNKNOWN;

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The tables of connected clients, and of what a session has.
+/// The tables of connected clients, and of a session's ephemeral znodes and watches.
 final class SessionRows {
     private static final List<Column> COLUMNS = List.of(
             Column.flexible("client"),
@@ -62,7 +62,7 @@ final class SessionRows {
         return paths == null ? Cell.UNKNOWN : Cell.count(paths.size());
     }
 
-    /// Names the words that servers do not allow, and so do not tell.
+    /// Names the words that the servers do not allow, to explain missing data.
     private static String refusals(List<ObservedServer> servers) {
         String words = Stream.of("cons", "dump", "wchc")
                 .filter(word -> servers.stream().anyMatch(server -> server.refuses(word)))

@@ -7,8 +7,8 @@ import java.util.stream.IntStream;
 ///
 /// @param note what is missing and why; may be empty
 record Table(List<Column> columns, List<Row> rows, String note) {
-    /// @param rank the higher, the earlier the column is left out on a narrow terminal; 0 never is
-    /// @param flexible whether its text may be cut
+    /// @param rank columns with a higher rank are dropped first on a narrow terminal; rank 0 is never dropped
+    /// @param flexible whether the text may be truncated
     record Column(String title, boolean number, int rank, boolean flexible) {
         static Column text(String title, int rank) {
             return new Column(title, false, rank, false);

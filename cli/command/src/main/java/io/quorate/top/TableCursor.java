@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// How the user looks at a table: sorted by which column, filtered by which text, at which row.
+/// The user's view of a table: sort column, filter text and selected row.
 final class TableCursor {
     private String sortedBy;
     private boolean reversed;
@@ -66,7 +66,7 @@ final class TableCursor {
             return reversed ? rows.reversed() : rows;
         }
         Comparator<Cell> order = isDescending(table) ? Cell.ORDER.reversed() : Cell.ORDER;
-        // What is unknown comes last in both directions.
+        // Unknown values sort last in both directions.
         return rows.stream()
                 .sorted(Comparator.comparing((Row row) -> !row.cell(column).isKnown())
                         .thenComparing(row -> row.cell(column), order))

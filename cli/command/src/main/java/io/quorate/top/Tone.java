@@ -2,7 +2,7 @@ package io.quorate.top;
 
 import org.jline.utils.AttributedStyle;
 
-/// How much a text wants to be seen. Without colours, the words and bold or underlined text have to do.
+/// The emphasis of a text. Without colors, it is shown as bold or underlined text.
 enum Tone {
     PLAIN,
     FAINT,

@@ -14,7 +14,7 @@ import org.jline.utils.AttributedString;
 import org.jline.utils.AttributedStringBuilder;
 import org.jspecify.annotations.Nullable;
 
-/// What the user sees and has chosen: keys in, lines out. Knows no terminal and no clock.
+/// The state of the screen: turns key presses into lines of text. It uses neither the terminal nor the clock.
 final class TopScreen {
     private static final int LONGEST_DELAY_SECONDS = 3_600;
 
@@ -137,7 +137,7 @@ final class TopScreen {
                     .orElse(null);
             view = View.SERVER;
         } else if ((view == View.SESSIONS || view == View.SERVER) && !selected.endsWith(" ")) {
-            // Servers that do not allow cons do not tell the session.
+            // Without `cons`, a server does not report session ids.
             session = selected.substring(selected.indexOf(' ') + 1);
             view = View.SESSION;
         }

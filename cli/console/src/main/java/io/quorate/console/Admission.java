@@ -12,15 +12,15 @@ import io.quorate.sasl.Mechanism;
 import io.quorate.transport.tls.TlsSettings;
 import java.util.List;
 
-/// How a visitor gets a session on a server that does not serve everybody. The console must not be a way around what
-/// the server requires of its clients, and a browser can give it nothing but a password and the token.
+/// How a visitor gets a session on a server that requires authentication. The console must not bypass that
+/// requirement, and a browser can supply only a password and the token.
 final class Admission {
     enum Way {
         /// As any client, with `addauth digest` if the visitor has signed in.
         DIGEST,
         /// With the visitor's user and password as a SASL login.
         SASL,
-        /// As the super user, who is served on the server's own connections whatever it requires of others.
+        /// As the super user, who is always accepted on the server's own connections.
         SUPER_USER
     }
 

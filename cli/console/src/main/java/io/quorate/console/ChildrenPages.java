@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// Lists children, in parts and filtered, and tells which lists have changed.
+/// Lists children with paging and filtering, and reports which lists have changed.
 record ChildrenPages(Client client) {
     private static final int USUAL_ROWS = 200;
     private static final int MOST_ROWS = 2000;

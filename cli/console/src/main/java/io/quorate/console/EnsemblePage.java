@@ -58,7 +58,7 @@ final class EnsemblePage {
                 .with("epoch", status.epoch())
                 .with("zxid", status.zxid().toString())
                 .with("uptime_millis", stats.uptimeMillis())
-                // Groups have weights: no number of servers says what a quorum is.
+                // With groups and weights, a quorum is not a fixed number of servers.
                 .with(
                         "majority",
                         status.config().groups() == null ? status.config().majority() : null)
@@ -97,7 +97,7 @@ final class EnsemblePage {
                 .with("connections", status.counts().connections());
     }
 
-    /// @param reply null if nobody knows where to ask
+    /// @param reply null if the server's client address is unknown
     private static Fields other(ServerStats.Peer peer, PeerReplies.@Nullable Reply reply, Status status) {
         Fields fields = named(peer);
         if (reply == null) {
@@ -118,7 +118,7 @@ final class EnsemblePage {
                 .with("version", server.version().orElse(null))
                 .with("zxid", server.zxid().map(Object::toString).orElse(null))
                 .with("differs_at", differsAt(status, server.digests()))
-                // The connection of this question is one of them.
+                // The count includes the connection that sent `srvr`.
                 .with(
                         "connections",
                         server.connections().isPresent() ? server.connections().getAsLong() - 1 : null);
@@ -147,7 +147,7 @@ final class EnsemblePage {
             case "leader" -> "leading";
             case "follower" -> "following";
             case "observer" -> "observing";
-            // It looks for a leader meanwhile.
+            // A read-only server is still looking for a leader.
             case "read-only" -> "looking";
             default -> mode;
         };

@@ -26,7 +26,7 @@ final class HistoryPage {
 
     private final Path logs;
 
-    /// Each request reads all log files, so they take turns.
+    /// Each request reads all log files, so only one runs at a time.
     private final ReentrantLock turn = new ReentrantLock();
 
     HistoryPage(Path logs) {

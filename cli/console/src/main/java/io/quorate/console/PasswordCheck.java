@@ -13,8 +13,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
 
-/// Whether the ACLs know a user with this password. The scheme `digest` itself accepts every password: a wrong one only
-/// opens nothing.
+/// Checks whether any ACL contains this user with this password. The `digest` scheme itself accepts any
+/// password; a wrong one just grants no access.
 final class PasswordCheck {
     private final ServerStats stats;
     private final AuthSettings settings;

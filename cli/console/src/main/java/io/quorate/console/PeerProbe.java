@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/// Asks the ports for TLS clients of other servers, with the stores that this server has for its own such port.
+/// Queries the TLS client ports of other servers, using the key and trust stores of this server's TLS client port.
 final class PeerProbe {
     /// The stores are read again after this time, as certificates are renewed.
     private static final long FRESH_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -25,7 +25,7 @@ final class PeerProbe {
         this.tls = tls;
     }
 
-    /// Without usable stores a plain one, which finds out that the other server runs.
+    /// Without usable stores, returns a plaintext probe, which can still detect that the other server is running.
     synchronized Probe current() {
         if (tls != null && (probe == null || System.nanoTime() - readNanos > FRESH_NANOS)) {
             readNanos = System.nanoTime();

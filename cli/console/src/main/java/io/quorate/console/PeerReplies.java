@@ -38,7 +38,7 @@ final class PeerReplies {
     record Reply(@Nullable RunningServer server, long silentMillis) {}
 
     private static final class Peer {
-        /// Only the thread that asks uses these two; there is one at a time.
+        /// Only the polling thread uses these two fields, and there is only one such thread at a time.
         private volatile @Nullable String digests;
 
         private volatile long digestsNanos;

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// The sessions of the ensemble with their ephemeral znodes, and with connection and watches if the client is
 /// connected to this server.
 final class SessionsPage {
-    /// A page with more would be slow, and nobody reads it.
+    /// A longer page would be slow and too long to read.
     private static final int MOST_ROWS = 100;
 
     private static final int MOST_PATHS = 20;

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 final class SubtreeBudget {
     static final int MAX_ZNODES = 200_000;
 
-    /// An import or a copy adds as much again to the tree.
+    /// An import or a copy needs the same amount again in the server's tree.
     static final long MAX_BYTES = Math.min(64L << 20, Runtime.getRuntime().maxMemory() / 8);
 
     /// The objects for a znode or an entry of an ACL, without their text and data.

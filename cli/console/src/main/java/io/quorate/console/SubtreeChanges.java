@@ -11,9 +11,9 @@ import io.quorate.subtree.ZnodePaths;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Copies, moves and deletes a znode with all below it. What fits into one request is done at once or not at all.
+/// Copies, moves and deletes subtrees. A change that fits into one request is atomic.
 record SubtreeChanges(Client client, int maxRequestBytes) {
-    /// Refuses the root and system znodes: the server would do so after most of the others have gone.
+    /// Rejects the root and system znodes up front: the server would reject them only after most znodes are deleted.
     Fields delete(String top) throws InterruptedException, HttpErrorException {
         if (top.equals("/") || ZnodePaths.isSystem(top)) {
             throw new HttpErrorException(400, "SYSTEM", top + " cannot be deleted.", new Fields().with("path", top));

@@ -12,9 +12,9 @@ import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The znodes of an exported file. It is read to its end before anything is changed.
+/// The znodes of an exported file, which is read completely before anything is changed.
 ///
-/// @param from what the znodes are below
+/// @param from the root path of the znodes
 record UploadedFile(String from, List<ExportedZnode> znodes) {
     /// The longest escape for one byte, in JSON.
     private static final int ESCAPE_BYTES = 6;

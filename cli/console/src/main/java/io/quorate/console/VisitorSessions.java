@@ -137,7 +137,7 @@ final class VisitorSessions implements AutoCloseable {
         return ClientSettings.of(ConnectString.parse(address.get()))
                 .withSessionTimeout(SESSION)
                 .withRequestTimeout(PATIENCE)
-                // To see the data is what a visitor wants who finds the ensemble without a quorum.
+                // Allow read-only servers, so that a visitor can still see the data when the ensemble has no quorum.
                 .withReadOnlyAllowed(true);
     }
 

@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
 record ZnodePages(Client client) {
     private static final int MOST_WATCHERS = 1000;
 
-    /// Without what the visitor may not read.
+    /// Omits the fields that the visitor may not read.
     Fields znode(String path) throws InterruptedException {
         Optional<Response.Data> data = ifAllowed(() -> Client.await(client.getData(path, false)));
-        // The permission to change the ACL is enough for it.
+        // The ADMIN permission is enough to read the ACL.
         Optional<Response.AclAndStat> acl = ifAllowed(() -> Client.await(client.getAcl(path)));
         Stat stat = data.map(Response.Data::stat)
                 .or(() -> acl.map(Response.AclAndStat::stat))

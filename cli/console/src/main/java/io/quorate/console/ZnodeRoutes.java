@@ -32,7 +32,7 @@ final class ZnodeRoutes implements AutoCloseable {
     private static final Set<String> SUBTREES =
             Set.of("DELETE subtree", "POST copy", "POST move", "POST import", "POST inspect");
 
-    /// What a request has beside the data and a path of usual length.
+    /// The size of a request without its data, assuming a path of typical length.
     private static final int REQUEST_BYTES = 1024;
 
     private final ServerStats stats;

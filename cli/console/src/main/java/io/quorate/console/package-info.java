@@ -3,7 +3,7 @@
 /// Znodes are read and changed in client sessions of the visitors ({@link VisitorSessions}), so authentication
 /// and ACLs apply as for any client.
 ///
-/// What a newcomer gets wrong: other web pages can send requests here from a visitor's browser. Therefore
+/// Note: other web pages can send requests here from a visitor's browser. Therefore
 /// requests with a foreign host name are rejected, and changes need a header that other pages cannot set.
 @NullMarked
 package io.quorate.console;

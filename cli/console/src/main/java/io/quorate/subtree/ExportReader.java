@@ -65,7 +65,7 @@ public final class ExportReader {
         }
     }
 
-    /// What the znodes are below. It may follow them in the file, so ask after the last one.
+    /// Returns the root path of the znodes. It may come last in the file, so call this after reading all znodes.
     public String path() {
         if (path == null) {
             throw new IllegalStateException("the file was not read to its end");

@@ -17,8 +17,8 @@ public final class ExportWriter implements AutoCloseable {
 
     private final JsonGenerator out;
 
-    /// @param out for JSON or YAML; its target stays open
-    /// @param path what the znodes are below
+    /// @param out a JSON or YAML generator; its target stays open
+    /// @param path the root path of the znodes
     public ExportWriter(JsonGenerator out, String path) throws IOException {
         this.out = out.disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET);
         out.writeStartObject();

@@ -14,11 +14,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// Finds a znode and all below it, sorted: parents before their children. Each is read at another time, and znodes that
-/// are deleted meanwhile are left out.
+/// Walks a subtree in sorted order, parents before their children. The walk is not atomic: znodes that are
+/// deleted meanwhile are skipped.
 ///
-/// It keeps the names of the siblings on the way to the current znode only, and has few requests in flight, so a
-/// subtree may have any size.
+/// It keeps only the sibling names along the current path, and has few requests in flight, so a subtree may
+/// have any size.
 public final class SubtreeWalk {
     public static final int ALL = Integer.MAX_VALUE;
 

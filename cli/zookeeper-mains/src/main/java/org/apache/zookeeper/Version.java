@@ -2,12 +2,12 @@ package org.apache.zookeeper;
 
 import java.util.List;
 
-/// Which version this is: `Version [--full | --short | --revision]`. The short one is that of ZooKeeper alone, for
-/// scripts that compare it.
+/// Prints the version: `Version [--full | --short | --revision]`. `--short` prints only the compatible ZooKeeper
+/// version, for scripts that compare it.
 public final class Version {
     private Version() {}
 
-    /// This and the next one are called by ZooKeeper's client, if a plug-in brings that along.
+    /// ZooKeeper's client calls this method and the next, if a plug-in puts that client on the class path.
     public static String getVersion() {
         return io.quorate.runtime.Version.SPOKEN;
     }

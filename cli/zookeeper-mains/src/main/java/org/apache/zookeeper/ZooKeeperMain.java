@@ -3,7 +3,7 @@ package org.apache.zookeeper;
 import io.quorate.shell.ShellMain;
 import java.io.IOException;
 
-/// The command line to the znodes, as `zkCli.sh` starts it.
+/// The interactive shell, as started by `zkCli.sh`.
 public final class ZooKeeperMain {
     private ZooKeeperMain() {}
 

@@ -1,10 +1,10 @@
-/// Main classes with ZooKeeper's names, and in its packages, for whoever starts them by name: test harnesses, charts,
-/// cron jobs, runbooks. Each takes ZooKeeper's arguments and hands them to ours.
+/// Main classes with ZooKeeper's names and packages, for programs that start them by name: test harnesses,
+/// charts, cron jobs, runbooks. Each accepts ZooKeeper's arguments and passes them to the Quorate equivalent.
 ///
-/// Relies on the server and the shell. Promises ZooKeeper's exit codes where scripts look at them.
+/// Relies on the server and the shell. Returns ZooKeeper's exit codes where scripts check them.
 ///
-/// What a newcomer gets wrong: this is no library. Applications that embed a server of ours have ZooKeeper's client
-/// beside it, and these classes would hide some of that; so only the distribution has this jar.
+/// This is not a library. An application that embeds a Quorate server also has ZooKeeper's client on its class
+/// path, and these classes would shadow some of its classes. So only the distribution contains this jar.
 @NullMarked
 package org.apache.zookeeper;
 

@@ -10,9 +10,9 @@ import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Checks that the heap of a server is large enough for its data, and for what may come.
+/// Checks that the heap of a server is large enough for its data and for growth.
 public final class HeapCheck {
-    /// Measured; `docs/limits.md` says with what.
+    /// A measured value; see `docs/limits.md`.
     private static final long BYTES_PER_ZNODE = 100;
 
     private static final long BYTES_PER_SESSION = 2600;
@@ -29,8 +29,8 @@ public final class HeapCheck {
     ///
     /// @param bytes the characters of all paths and the bytes of all data, `zk_approximate_data_size`
     public record Contents(long znodes, long bytes, long sessions, long watches) {
-        /// The heap for this: twice, as a server that gets a snapshot from its leader keeps what it
-        /// had until then, and a quarter more each for growth.
+        /// The heap that this data needs: twice its size, because a server keeps its old tree while it receives
+        /// a snapshot from the leader, plus a quarter of each for growth.
         long heapBytes() {
             long live = bytes + BYTES_PER_ZNODE * znodes + BYTES_PER_SESSION * sessions + BYTES_PER_WATCH * watches;
             return WORKING_BYTES + live / 2 * 5;
@@ -46,9 +46,9 @@ public final class HeapCheck {
         return (bytes + (1 << 20) - 1) >> 20;
     }
 
-    /// By its data, for a server that does not run.
+    /// Checks a stopped server, using its data files.
     public static void examine(ConfiguredServer configured, Contents contents, Findings findings) {
-        // Without a configuration nobody knows how the server is started.
+        // Without a configuration, the server's JVM options are unknown.
         if (configured.file() != null) {
             compare(
                     configured.flags().where(),
@@ -58,8 +58,8 @@ public final class HeapCheck {
         }
     }
 
-    /// By its replies, for one that runs. Returns what it has, if it says so; ZooKeeper's servers need
-    /// more for the same.
+    /// Checks a running server, using its replies. Returns the size of its data if it reports one. ZooKeeper
+    /// needs more heap for the same data.
     public static Optional<Contents> examine(RunningServer server, Findings findings) {
         OptionalDouble znodes = server.metric("znode_count");
         OptionalDouble bytes = server.metric("approximate_data_size");

@@ -56,7 +56,8 @@ public final class SnapshotCheck {
                             + " aside and start this one: it gets everything from them. If none does, a backup of a"
                             + " snapshot is needed.");
         } else if (snapshot.finished() && newer) {
-            // The log must contain all txns up to it, or txns that came with it from a leader are lost.
+            // The log must contain all txns up to this snapshot. Otherwise txns that a leader sent only in the
+            // snapshot are lost.
             findings.warning(
                     snapshot.file(),
                     what + " A start goes back to the snapshot at " + folder.base()

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/// What has been published against releases of Apache ZooKeeper. The file beside this class has the list.
+/// The published vulnerabilities of Apache ZooKeeper releases, from the resource file beside this class.
 ///
-/// @param date when the list was last compared with what is published
+/// @param date when the list was last compared with the published advisories
 public record ZooKeeperVulnerabilities(String date, List<Vulnerability> all) {
     private static final String FILE = "zookeeper-vulnerabilities.txt";
     private static final String DATE = "date ";
@@ -27,7 +27,7 @@ public record ZooKeeperVulnerabilities(String date, List<Vulnerability> all) {
         }
     }
 
-    /// Both ends belong to it.
+    /// Both ends are inclusive.
     public record Range(Version first, Version last) {
         private static Range parse(String text) {
             String[] ends = text.split("-", 2);
@@ -60,7 +60,7 @@ public record ZooKeeperVulnerabilities(String date, List<Vulnerability> all) {
                         .toList());
     }
 
-    /// Two or more blanks are between columns, one between entries of a column.
+    /// Columns are separated by two or more spaces, and the entries of a column by one.
     private static Vulnerability vulnerability(String line) {
         String[] columns = line.strip().split(" {2,}", 4);
         return new Vulnerability(
@@ -70,7 +70,7 @@ public record ZooKeeperVulnerabilities(String date, List<Vulnerability> all) {
                 Arrays.stream(columns[3].split(" ", -1)).map(Version::parse).toList());
     }
 
-    /// Those of a server of this release.
+    /// Returns the server vulnerabilities of this release.
     List<Vulnerability> of(Version release) {
         return all.stream().filter(one -> one.affects(release)).toList();
     }

@@ -3,7 +3,7 @@
 ///
 /// Relies on the readers of `storage` and of `configuration`, so that a check and a server agree on a file.
 ///
-/// What a newcomer gets wrong: a damaged file may be the only copy. A check that is not sure offers no repair,
+/// Note: a damaged file may be the only copy. A check that is not sure offers no repair,
 /// and describes the manual steps instead.
 @NullMarked
 package io.quorate.doctor.checks;

@@ -1,4 +1,4 @@
-/// What checks have found, how it is printed, and what can be repaired.
+/// The findings of the checks, their report, and their repairs.
 @NullMarked
 package io.quorate.doctor.findings;
 

@@ -53,7 +53,7 @@ final class DifferenceCommands {
         String here = arguments.path(0);
         Omissions omissions = new Omissions();
         boolean same = true;
-        // A word that begins otherwise may be the name of a host.
+        // Any other word may start with a host name.
         boolean local = arguments.word(1).startsWith("/") || arguments.word(1).startsWith(".");
         if (local && arguments.count() > 2) {
             throw arguments.wrong("Name two paths, or a path and the servers of another ensemble.");
@@ -194,7 +194,8 @@ final class DifferenceCommands {
             }
         }
 
-        /// Only if the source was read as a whole so far: it may have the znode, too.
+        /// Delete only if the source has been read without omissions so far. Otherwise the source may have this
+        /// znode, too.
         private void delete(String path) throws InterruptedException {
             if (omissions.count() > 0) {
                 omissions.add(path, "it was not deleted, as not all of " + from + " could be read");

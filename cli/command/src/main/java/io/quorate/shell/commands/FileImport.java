@@ -105,7 +105,7 @@ final class FileImport {
         });
     }
 
-    /// @return what the znodes of the file are below
+    /// @return the root path of the file's znodes
     private String read(Path file, Visitor visitor) throws IOException, InterruptedException {
         try (InputStream in = Files.newInputStream(file)) {
             ExportReader reader = new ExportReader(in, arguments.word(0), OPTIONS);

@@ -28,7 +28,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// `who`: the client that owns an ephemeral. Servers tell it in their reply to `cons`, if they allow that.
+/// `who`: shows the client that owns an ephemeral znode. Requires that the servers allow `cons`.
 final class OwnerCommand {
     private static final String CONFIG = "/zookeeper/config";
     private static final int TIMEOUT_MILLIS = 3000;
@@ -85,7 +85,7 @@ final class OwnerCommand {
         return "0x" + Long.toHexString(stat.ephemeralOwner());
     }
 
-    /// Those of the ensemble's configuration and of this shell.
+    /// Returns the servers of the ensemble's configuration and of the connect string.
     private static Set<ServerAddress> servers(ShellSession shell) throws InterruptedException {
         Set<ServerAddress> servers = new LinkedHashSet<>();
         Client client = shell.client().unrooted();
@@ -93,7 +93,7 @@ final class OwnerCommand {
             Response.Data found = shell.await(client.getData(CONFIG, false));
             String config = found.data() == null ? "" : DataText.text(found.data());
             for (String address : shell.probe().requiresTls() ? secureAddresses(config) : plainAddresses(config)) {
-                // A server that listens on all addresses does not tell its own.
+                // A wildcard address does not identify the server.
                 if (!address.isBlank() && !address.startsWith("0.0.0.0:")) {
                     servers.add(ServerAddress.parse(address.strip()));
                 }

@@ -54,8 +54,8 @@ record Place(Client client, @Nullable String servers, String path) implements Au
         return ZnodePaths.isWithin(there, here) && (client == other.client || shares(here, other));
     }
 
-    /// Whether the other ensemble has the same znode, created in the same txn. The root is created in none, so one of
-    /// its children stands for it.
+    /// Whether the other ensemble has the same znode, created by the same txn. No txn creates the root, so one
+    /// of its children is compared instead.
     private boolean shares(String top, Place other) throws InterruptedException {
         String known = top;
         if (top.equals("/")) {

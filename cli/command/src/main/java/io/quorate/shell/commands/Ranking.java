@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 
-/// The first of any number of elements in some order. Only these are kept in memory.
+/// Keeps the top N of any number of elements. Only these are held in memory.
 final class Ranking<T> {
     private static final int MOST = 10_000;
 

@@ -67,7 +67,7 @@ final class TreeCommands {
         Omissions omissions = new Omissions();
         SubtreeWalk walk = ListCommands.walkForListing(shell, arguments.path(0), levels, omissions);
         Output output = new Output(shell);
-        // What is left of the branches: one entry of four characters for each level.
+        // The tree lines to the left of a name: four characters for each level.
         StringBuilder indent = new StringBuilder();
         for (SubtreeWalk.Found found = walk.next(); found != null; found = walk.next()) {
             String path = found.path();

@@ -1,6 +1,6 @@
 /// How the shell prints data, ACLs, stats and errors: as ZooKeeper's command line does, or as JSON.
 ///
-/// What a newcomer gets wrong: what looks like a slip in a text (a blank before a colon) is what scripts read.
+/// Note: scripts depend on apparent typos in these texts, such as a space before a colon.
 @NullMarked
 package io.quorate.shell.format;
 

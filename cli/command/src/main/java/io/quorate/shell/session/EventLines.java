@@ -16,12 +16,12 @@ final class EventLines {
         this.server = server;
     }
 
-    /// The user was told that no server answers, so the next connection is news.
+    /// Records that the user was told that no server replies, so that the next connection is reported.
     void toldOfNoConnection() {
         disconnected = true;
     }
 
-    /// Null if the event is no news.
+    /// Returns null if the event need not be reported.
     @Nullable
     String describe(WatchEvent event) {
         return event.type() == WatchEvent.Type.NONE ? ofConnection(event.state()) : ofWatch(event);

@@ -127,7 +127,7 @@ public final class ShellSession implements AutoCloseable {
         questions = prompt;
     }
 
-    /// Asks a question. True for `y` and `yes`, and if there is nobody to ask, as in scripts.
+    /// Asks for confirmation. Returns true for `y` and `yes`, and if there is no terminal, as in scripts.
     public boolean confirms(String question) {
         if (questions == null) {
             return true;
@@ -229,7 +229,7 @@ public final class ShellSession implements AutoCloseable {
         boolean same = to.equals(servers);
         List<Credentials> kept = List.copyOf(credentials);
         if (!same) {
-            // Other servers must not learn them.
+            // Do not send these credentials to other servers.
             credentials.clear();
         }
         Client next = open(to);
@@ -350,10 +350,10 @@ public final class ShellSession implements AutoCloseable {
         }
     }
 
-    /// Prints an event as `quorate shell` does. News of the connection are printed in any case.
+    /// Prints an event as `quorate shell` does. Connection events are always printed.
     private void tell(WatchEvent event, EventLines lines) {
         if (event.state() == WatchEvent.State.AUTH_FAILED) {
-            // They would end the next session as well.
+            // The rejected credentials would also end the next session.
             credentials.clear();
         }
         String line = lines.describe(event);

@@ -1,6 +1,6 @@
 package io.quorate.shell.session;
 
-/// Whose commands and output the shell has.
+/// Selects the commands and the output format of the shell.
 public enum ShellStyle {
     /// Those of `zkCli.sh`, line for line.
     ZOOKEEPER,

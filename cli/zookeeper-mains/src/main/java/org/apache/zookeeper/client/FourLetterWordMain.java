@@ -23,7 +23,7 @@ public final class FourLetterWordMain {
         boolean secure = arguments.length == 4 && Boolean.parseBoolean(arguments[3]);
         String word = arguments[2];
         Probe probe = secure ? secureProbe() : Probe.PLAIN;
-        // For `zkServer.sh status`, which says why a server refuses it.
+        // For `zkServer.sh status`, which explains why a server refuses the connection.
         boolean status = secure && word.equals("srvr");
         System.out.println(status ? probe.srvr(server, TIMEOUT_MILLIS) : probe.ask(server, word, TIMEOUT_MILLIS));
     }

@@ -2,7 +2,7 @@ package org.apache.zookeeper.server;
 
 import io.quorate.runtime.QuorateMain;
 
-/// Deletes what newer snapshots make superfluous: what cron jobs call.
+/// Deletes old snapshots and txn logs. Typically run by cron.
 public final class PurgeTxnLog {
     private static final String USAGE = """
             Usage: PurgeTxnLog dataLogDir [snapDir] -n count
@@ -18,7 +18,7 @@ public final class PurgeTxnLog {
             System.out.println(USAGE);
             System.exit(1);
         }
-        // The first is the log's, and the snapshots' too if there is no second.
+        // The first directory holds the log, and also the snapshots if there is no second directory.
         QuorateMain.main(
                 new String[] {"cleanup", "--log", arguments[0], "--data", arguments[last - 2], "-n", arguments[last]});
     }

@@ -3,7 +3,7 @@ package org.apache.zookeeper.server;
 import io.quorate.runtime.QuorateMain;
 import java.util.stream.Stream;
 
-/// Tells where two snapshots differ in size.
+/// Prints the subtrees whose sizes differ between two snapshots.
 public final class SnapshotComparer {
     private SnapshotComparer() {}
 

@@ -3,7 +3,7 @@ package org.apache.zookeeper.server;
 import io.quorate.runtime.QuorateMain;
 import java.util.stream.Stream;
 
-/// Prints what is in a snapshot.
+/// Prints the content of a snapshot.
 public final class SnapshotFormatter {
     private SnapshotFormatter() {}
 

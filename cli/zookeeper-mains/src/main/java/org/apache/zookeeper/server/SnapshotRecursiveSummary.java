@@ -2,7 +2,7 @@ package org.apache.zookeeper.server;
 
 import io.quorate.runtime.QuorateMain;
 
-/// Tells how much there is below the znodes of a snapshot.
+/// Prints the size of each subtree in a snapshot.
 public final class SnapshotRecursiveSummary {
     private SnapshotRecursiveSummary() {}
 

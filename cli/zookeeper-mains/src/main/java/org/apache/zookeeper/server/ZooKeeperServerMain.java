@@ -2,7 +2,7 @@ package org.apache.zookeeper.server;
 
 import io.quorate.runtime.ServerMain;
 
-/// A server alone: `ZooKeeperServerMain <zoo.cfg>`, or `<port> <dataDir> [tickTime] [maxClientCnxns]`.
+/// A standalone server: `ZooKeeperServerMain <zoo.cfg>`, or `<port> <dataDir> [tickTime] [maxClientCnxns]`.
 public final class ZooKeeperServerMain {
     private ZooKeeperServerMain() {}
 

@@ -2,7 +2,7 @@ package org.apache.zookeeper.version;
 
 import io.quorate.runtime.Version;
 
-/// Which version this is, in the words of `zkServer.sh version`.
+/// Prints the version in the format of `zkServer.sh version`.
 public final class VersionInfoMain {
     private VersionInfoMain() {}
 

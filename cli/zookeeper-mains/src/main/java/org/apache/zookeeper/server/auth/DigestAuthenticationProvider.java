@@ -6,7 +6,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 
-/// Prints what stands for a user and his password in ACLs and in `superDigest`: `user:password->user:hash`.
+/// Prints the digest of a user and password, for ACLs and `superDigest`: `user:password->user:hash`.
 public final class DigestAuthenticationProvider {
     private DigestAuthenticationProvider() {}
 
@@ -16,7 +16,7 @@ public final class DigestAuthenticationProvider {
         }
     }
 
-    /// Public as there: plug-ins call it.
+    /// Public as in ZooKeeper, because plug-ins call it.
     public static String generateDigest(String idPassword) throws NoSuchAlgorithmException {
         String algorithm = System.getProperty("zookeeper.DigestAuthenticationProvider.digestAlg", "SHA1");
         byte[] digest = MessageDigest.getInstance(algorithm).digest(idPassword.getBytes(UTF_8));

@@ -3,7 +3,7 @@ package org.apache.zookeeper.server.persistence;
 import io.quorate.runtime.QuorateMain;
 import java.util.stream.Stream;
 
-/// Prints the txns of a log file, or saves them from a damaged one.
+/// Prints the txns of a log file, or recovers them from a damaged file.
 public final class TxnLogToolkit {
     private TxnLogToolkit() {}
 

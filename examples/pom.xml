@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Builds and runs the example in Java: mvn -q -f examples compile exec:java -->
+<!-- Builds and runs the Java example: mvn -q -f examples compile exec:java -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.quorate</groupId>
@@ -15,7 +15,7 @@
       <artifactId>curator-recipes</artifactId>
       <version>5.9.0</version>
       <exclusions>
-        <!-- It would log every packet. -->
+        <!-- Without a configuration, Logback would log every packet. -->
         <exclusion>
           <groupId>ch.qos.logback</groupId>
           <artifactId>*</artifactId>
@@ -31,13 +31,13 @@
   <build>
     <sourceDirectory>${project.basedir}</sourceDirectory>
     <plugins>
-      <!-- The default of older Mavens does not know `release`. -->
+      <!-- The default plugin of older Maven versions does not support `release`. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.15.0</version>
         <configuration>
-          <!-- The folders are projects of their own. -->
+          <!-- The subdirectories are separate projects. -->
           <includes>
             <include>*.java</include>
           </includes>

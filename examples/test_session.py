@@ -1,4 +1,4 @@
-"""A test in Python with `quorate test-server`: python3 examples/test_session.py (needs kazoo)."""
+"""A Python test that uses `quorate test-server`: python3 examples/test_session.py (needs kazoo)."""
 
 import json
 import pathlib

@@ -12,7 +12,7 @@
 
   <artifactId>quorate-sasl</artifactId>
   <name>Quorate :: sasl</name>
-  <description>Both sides of an authentication by SASL, and the logins behind it.</description>
+  <description>SASL authentication for clients and servers, and its JAAS logins.</description>
 
   <properties>
     <java.release>21</java.release>

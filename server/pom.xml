@@ -81,7 +81,7 @@
       <groupId>io.prometheus</groupId>
       <artifactId>prometheus-metrics-exposition-textformats</artifactId>
     </dependency>
-    <!-- Traces, with the smallest of its senders: Java's own HTTP client. -->
+    <!-- Exports traces. Uses OpenTelemetry's smallest sender, the JDK's HTTP client. -->
     <dependency>
       <groupId>io.opentelemetry</groupId>
       <artifactId>opentelemetry-exporter-otlp</artifactId>

@@ -13,7 +13,7 @@
 
   <artifactId>quorate-command</artifactId>
   <name>Quorate :: command</name>
-  <description>What people type: servers, tools and the shell.</description>
+  <description>The command line: servers, tools and the shell.</description>
 
   <properties>
     <java.release>21</java.release>
@@ -29,7 +29,7 @@
       <groupId>io.quorate</groupId>
       <artifactId>quorate-client</artifactId>
     </dependency>
-    <!-- A server that is started by a command has it, and the shell reads exported files with it. -->
+    <!-- Adds the console to servers that a command starts. The shell also uses its subtree operations. -->
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>quorate-console</artifactId>
@@ -54,7 +54,7 @@
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
     </dependency>
-    <!-- Traces, with the smallest of its senders: Java's own HTTP client. -->
+    <!-- Exports traces. Uses OpenTelemetry's smallest sender, the JDK's HTTP client. -->
     <dependency>
       <groupId>io.opentelemetry</groupId>
       <artifactId>opentelemetry-exporter-otlp</artifactId>
@@ -103,7 +103,7 @@
   </build>
 
   <profiles>
-    <!-- The commit that `quorate version` names. The build needs neither a repository nor Git. -->
+    <!-- The commit that `quorate version` prints. The build needs neither a repository nor Git. -->
     <profile>
       <id>commit</id>
       <activation>

@@ -13,7 +13,7 @@
 
   <artifactId>quorate-console</artifactId>
   <name>Quorate :: console</name>
-  <description>The web page that an operator opens.</description>
+  <description>The web console for operators.</description>
 
   <properties>
     <java.release>21</java.release>
@@ -33,7 +33,7 @@
       <groupId>com.fasterxml.jackson.dataformat</groupId>
       <artifactId>jackson-dataformat-yaml</artifactId>
     </dependency>
-    <!-- What the pages are drawn with; browsers get it from the server. -->
+    <!-- The UI library of the pages. The server delivers it to browsers. -->
     <dependency>
       <groupId>org.webjars.npm</groupId>
       <artifactId>lit-html</artifactId>

@@ -14,8 +14,8 @@
   <!-- The file is called zookeeper-*.jar, as test harnesses and scripts look for it. -->
   <artifactId>zookeeper-mains</artifactId>
   <name>Quorate :: zookeeper-mains</name>
-  <description>ZooKeeper's main classes, by name: for whoever starts a server or a tool without the scripts. Never to be
-    put beside ZooKeeper's own jar.</description>
+  <description>Main classes with ZooKeeper's names, to start a server or a tool without the scripts. Must not be on
+    the same class path as ZooKeeper's own jar.</description>
 
   <properties>
     <java.release>21</java.release>
@@ -37,7 +37,7 @@
         <configuration>
           <archive>
             <manifest>
-              <!-- Runbooks name zookeeper-*.jar and ZooKeeper's own libraries: ours are then found all the same. -->
+              <!-- Adds Quorate's jars even if a runbook lists only zookeeper-*.jar and ZooKeeper's libraries. -->
               <addClasspath>true</addClasspath>
             </manifest>
           </archive>

@@ -29,7 +29,7 @@
     </dependency>
   </dependencies>
   <build>
-    <!-- The defaults of older Mavens know neither `release` nor JUnit 5. -->
+    <!-- The default plugins of older Maven versions support neither `release` nor JUnit 5. -->
     <plugins>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>

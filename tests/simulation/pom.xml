@@ -37,7 +37,7 @@
       <artifactId>archunit</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- What it reads is fuzzed, too. -->
+    <!-- The client's parsers are fuzzed, too. -->
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>quorate-client</artifactId>
@@ -56,7 +56,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
-          <!-- target/libraries/: what `simulation/run` puts on its class path, beside the module's own classes -->
+          <!-- target/libraries/: the libraries on the class path of `tests/simulation/run` -->
           <execution>
             <id>libraries</id>
             <phase>package</phase>
@@ -74,7 +74,7 @@
   </build>
 
   <profiles>
-    <!-- For `simulation/fuzz` alone: tests do without Jazzer, which is large and native. -->
+    <!-- Only for `tests/simulation/fuzz`. The tests do not need Jazzer, which is large and native. -->
     <profile>
       <id>fuzz</id>
       <dependencies>
@@ -91,7 +91,7 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-dependency-plugin</artifactId>
             <executions>
-              <!-- target/fuzzing/libraries/: what it puts on its class path, beside the module's own classes -->
+              <!-- target/fuzzing/libraries/: the libraries on the fuzzer's class path -->
               <execution>
                 <id>fuzzing</id>
                 <phase>package</phase>

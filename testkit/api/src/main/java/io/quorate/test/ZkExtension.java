@@ -96,7 +96,11 @@ final class ZkExtension implements ParameterResolver, AfterEachCallback, AfterAl
         private static final long serialVersionUID = 1L;
 
         Seed(long seed) {
-            super("this test ran with random faults; to repeat them, use @ZkTest(seed = " + seed + "L)", null, false, false);
+            super(
+                    "this test ran with random faults; to repeat them, use @ZkTest(seed = " + seed + "L)",
+                    null,
+                    false,
+                    false);
         }
     }
 }

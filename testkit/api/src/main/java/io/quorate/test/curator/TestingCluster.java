@@ -92,9 +92,9 @@ public class TestingCluster implements Closeable {
     /// Returns default specs for an ensemble.
     ///
     /// @param resetIds whether the server ids start at 1
-    public static Map<InstanceSpec, Collection<InstanceSpec>> makeSpecs(int servers, boolean fromOne) {
+    public static Map<InstanceSpec, Collection<InstanceSpec>> makeSpecs(int servers, boolean resetIds) {
         List<InstanceSpec> all = IntStream.rangeClosed(1, servers)
-                .mapToObj(id -> new InstanceSpec(null, -1, -1, -1, true, fromOne ? id : -1))
+                .mapToObj(id -> new InstanceSpec(null, -1, -1, -1, true, resetIds ? id : -1))
                 .collect(Collectors.toUnmodifiableList());
         var specs = new LinkedHashMap<InstanceSpec, Collection<InstanceSpec>>();
         all.forEach(spec -> specs.put(spec, all));

@@ -93,8 +93,7 @@ final class Ensemble implements AutoCloseable {
 
     String secureConnectString() {
         if (servers.getFirst().clients().secureNumber() < 0) {
-            throw new IllegalStateException(
-                    "TLS is not configured; set secureClientPort=0 and ssl.keyStore.location");
+            throw new IllegalStateException("TLS is not configured; set secureClientPort=0 and ssl.keyStore.location");
         }
         return addresses(ClientPort::secureNumber);
     }

@@ -61,12 +61,12 @@ record EnsembleOptions(
                 case "--port" -> ports.add(port(Words.number(value.get())));
                 case "--data" -> directories.add(Path.of(value.get()).toAbsolutePath());
                 case "--stopped" -> stopped = true;
-                default ->
-                    throw new IllegalArgumentException("unknown option " + option[0] + "; see --help");
+                default -> throw new IllegalArgumentException("unknown option " + option[0] + "; see --help");
             }
         }
         if (servers < 1 || servers > MOST_SERVERS) {
-            throw new IllegalArgumentException("invalid number of servers: " + servers + "; expected 1 to " + MOST_SERVERS);
+            throw new IllegalArgumentException(
+                    "invalid number of servers: " + servers + "; expected 1 to " + MOST_SERVERS);
         }
         int size = (int) servers;
         checkOnePerServer("ports", ports, size);
@@ -101,7 +101,8 @@ record EnsembleOptions(
 
     private static int port(long number) {
         if (number < 0 || number > LAST_PORT) {
-            throw new IllegalArgumentException("invalid port " + number + "; expected 1 to 65535, or 0 for a free port");
+            throw new IllegalArgumentException(
+                    "invalid port " + number + "; expected 1 to 65535, or 0 for a free port");
         }
         return (int) number;
     }

@@ -56,7 +56,8 @@ final class MemoryDisk implements ServerDisk {
                 currentEpoch = current;
                 yield new Event.EpochsSaved(accepted, current);
             }
-            case Effect.SaveConfigurations ignored -> throw Invariant.broken("%s is handled by the server, not by its disk", order);
+            case Effect.SaveConfigurations ignored ->
+                throw Invariant.broken("%s is handled by the server, not by its disk", order);
             case Effect.SaveReaders(var bytes) -> {
                 readers = bytes;
                 yield null;

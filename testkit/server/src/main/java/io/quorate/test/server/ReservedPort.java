@@ -24,9 +24,9 @@ final class ReservedPort {
     private @Nullable ServerSocketChannel listening;
 
     /// @param requested 0 selects a free port. Any other port is not bound until the server starts.
-    ReservedPort(int wanted, Selector selector) throws IOException {
+    ReservedPort(int requested, Selector selector) throws IOException {
         this.selector = selector;
-        number = wanted == 0 ? reserve(0) : wanted;
+        number = requested == 0 ? reserve(0) : requested;
     }
 
     static String address(int port) {

@@ -284,10 +284,14 @@ final class ServerProcess {
             case Effect.Negotiate token -> Objects.requireNonNull(sasl).negotiate(token);
             case Effect.EndNegotiation(var connection) ->
                 Objects.requireNonNull(sasl).end(connection);
-            case Effect.SurveyLog ignored -> throw Invariant.broken("a test server does not synchronize from the log: %s", effect);
-            case Effect.SendLog ignored -> throw Invariant.broken("a test server does not synchronize from the log: %s", effect);
-            case Effect.DialObserverMaster ignored -> throw Invariant.broken("a test ensemble has no observers: %s", effect);
-            case Effect.AcceptObservers ignored -> throw Invariant.broken("a test ensemble has no observers: %s", effect);
+            case Effect.SurveyLog ignored ->
+                throw Invariant.broken("a test server does not synchronize from the log: %s", effect);
+            case Effect.SendLog ignored ->
+                throw Invariant.broken("a test server does not synchronize from the log: %s", effect);
+            case Effect.DialObserverMaster ignored ->
+                throw Invariant.broken("a test ensemble has no observers: %s", effect);
+            case Effect.AcceptObservers ignored ->
+                throw Invariant.broken("a test ensemble has no observers: %s", effect);
         }
     }
 }

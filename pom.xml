@@ -507,6 +507,9 @@
               <sourceFileIncludes>${api.sources}</sourceFileIncludes>
               <!-- Markdown comments (///) need Java 23 or later. -->
               <release>${java.build}</release>
+              <legacyMode>true</legacyMode>
+              <!-- Signatures refer to types that are not documented. -->
+              <additionalOptions>-sourcepath "${project.build.sourceDirectory}"</additionalOptions>
               <doclint>reference</doclint>
               <quiet>true</quiet>
             </configuration>

@@ -18,7 +18,20 @@
     <java.release>21</java.release>
     <module.name>io.quorate.core</module.name>
     <api.none>false</api.none>
-    <api.sources>io/quorate/auth/*.java,io/quorate/model/*.java,io/quorate/protocol/client/Re*.java</api.sources>
+    <api.sources>
+      **/auth/AuthSettings.java, **/auth/Authentication.java, **/auth/Scheme.java, **/auth/Schemes.java,
+      **/model/Acl.java, **/model/ErrorCode.java, **/model/Identity.java, **/model/OpCode.java,
+      **/model/ServerId.java, **/model/SessionId.java, **/model/Stat.java, **/model/Zxid.java,
+      **/operation/ReadSettings.java, **/operation/ResponseMemory.java, **/operation/WriteSettings.java,
+      **/protocol/client/Request.java, **/protocol/client/Response.java, **/protocol/peer/ServerState.java,
+      **/protocol/snapshot/SnapshotEncoder.java, **/protocol/txn/DigestAt.java, **/protocol/txn/TxnDigest.java,
+      **/replica/Audit.java, **/replica/CleanerSettings.java, **/replica/EpochLimits.java, **/replica/LinkId.java,
+      **/replica/MembershipSettings.java, **/replica/NewSessions.java, **/replica/ObserverSettings.java,
+      **/replica/PeerLimits.java, **/replica/ServiceSettings.java, **/replica/SnapshotLimits.java,
+      **/replica/Status.java, **/replica/SyncLimits.java, **/tree/PastDigests.java, **/tree/TtlForms.java,
+      **/zab/quorum/Configurations.java, **/zab/quorum/EnsembleConfig.java, **/zab/quorum/Member.java,
+      **/zab/quorum/PeerAddress.java, **/zab/quorum/WeightedGroups.java
+    </api.sources>
   </properties>
 
   <dependencies>

@@ -18,7 +18,10 @@
     <java.release>21</java.release>
     <module.name>io.quorate.sasl</module.name>
     <api.none>false</api.none>
-    <api.sources>io/quorate/sasl/*.java</api.sources>
+    <api.sources>
+      **/sasl/Login.java, **/sasl/LoginFailure.java, **/sasl/LoginListener.java, **/sasl/Mechanism.java,
+      **/sasl/Naming.java, **/sasl/PrincipalNames.java
+    </api.sources>
   </properties>
 
   <dependencies>

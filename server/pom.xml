@@ -18,7 +18,12 @@
     <java.release>21</java.release>
     <module.name>io.quorate.server</module.name>
     <api.none>false</api.none>
-    <api.sources>io/quorate/runtime/Server.java,io/quorate/runtime/configuration/*Config*.java</api.sources>
+    <api.sources>
+      **/runtime/ExitCode.java, **/runtime/Server.java, **/runtime/StartFailedException.java,
+      **/runtime/configuration/ConfigReader.java, **/runtime/configuration/InvalidConfigException.java,
+      **/runtime/configuration/ServerConfig.java, **/storage/StorageFailure.java,
+      **/storage/snapshot/SnapshotForm.java, **/transport/tls/KeyFile.java, **/transport/tls/TlsSettings.java
+    </api.sources>
   </properties>
 
   <dependencies>

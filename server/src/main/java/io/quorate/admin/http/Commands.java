@@ -75,6 +75,12 @@ public final class Commands {
         return all.stream().map(Command::name).toList();
     }
 
+    /// Returns the other names of a command.
+    public List<String> aliases(String name) {
+        Command command = byName.get(name);
+        return command == null ? List.of() : command.names().stream().filter(other -> !other.equals(name)).toList();
+    }
+
     /// Whether the command changes something. Such commands accept POST as well as GET.
     public boolean isChange(String name) {
         Command command = byName.get(name);

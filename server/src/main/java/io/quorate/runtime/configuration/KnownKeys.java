@@ -6,7 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// All keys of ZooKeeper 3.10, grouped by how this server treats them.
+/// All keys of ZooKeeper 3.10, grouped by how this server treats them. `docs/keys.md` describes each.
 final class KnownKeys {
     static final String PREFIX = "zookeeper.";
 
@@ -71,10 +71,10 @@ final class KnownKeys {
             znode.container.maxNeverUsedIntervalMs""");
 
     /// Key prefixes. The rest of such a key is arbitrary.
-    private static final Set<String> HONOURED_FAMILIES = Set.of(AuthSection.PROVIDER, "superUser.");
+    static final Set<String> HONOURED_FAMILIES = Set.of(AuthSection.PROVIDER, "superUser.");
 
     /// Keys that tune ZooKeeper internals which do not exist here, or that enable what this server always does.
-    private static final Set<String> WITHOUT_EFFECT = words("""
+    static final Set<String> WITHOUT_EFFECT = words("""
             syncEnabled multiAddress.reachabilityCheckEnabled
             multiAddress.reachabilityCheckTimeoutMs quorum.cnxn.threads.size maxBatchSize flushDelay
             maxWriteQueuePollTime request_throttler.shutdownTimeout nio.numSelectorThreads
@@ -97,7 +97,7 @@ final class KnownKeys {
             leader.nodelay follower.nodelay""");
 
     /// Keys that are not implemented yet. Setting one causes a warning.
-    private static final Set<String> NOT_YET = words("""
+    static final Set<String> NOT_YET = words("""
             netty.server.outstandingHandshake.limit
             netty.server.earlyDropSecureConnectionHandshakes
             IPAuthenticationProvider.usexforwardedfor

@@ -18,7 +18,7 @@ final class ShedPage {
     private static final Logger LOG = LoggerFactory.getLogger("io.quorate.Clients");
 
     static final String NAME = "shed_connections";
-    private static final Set<String> NAMES = Set.of(NAME, "shed");
+    static final Set<String> NAMES = Set.of(NAME, "shed");
     private static final String FIELD = "percentage";
     private static final int ALL = 100;
     private static final int MAX_BODY_BYTES = 4096;

@@ -31,7 +31,7 @@ public final class SnapshotPages {
 
     static final String SNAPSHOT = "snapshot";
     static final String RESTORE = "restore";
-    private static final Map<String, String> NAMES =
+    static final Map<String, String> NAMES =
             Map.of(SNAPSHOT, SNAPSHOT, "snap", SNAPSHOT, RESTORE, RESTORE, "rest", RESTORE);
 
     /// The size of a znode in a snapshot, without its path and data.

@@ -1,0 +1,72 @@
+package io.quorate.admin.metrics;
+
+import io.quorate.admin.Connections;
+import io.quorate.admin.FixedSubject;
+import io.quorate.admin.ServerStats;
+import io.quorate.metrics.Distribution;
+import io.quorate.metrics.Metric;
+import io.quorate.metrics.Total;
+import io.quorate.protocol.peer.ServerState;
+import io.quorate.reference.ReferencePage;
+import io.quorate.runtime.monitoring.ConnectionTranslation;
+import io.quorate.transport.clients.statistics.ConnectionTable;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/// `docs/metrics.md` has every metric of every role, with its type.
+final class MetricReferenceTest {
+    private static final Connections IDLE = ConnectionTranslation.translate(new ConnectionTable(
+            List.of(),
+            new ConnectionTable.Totals(
+                    0, 0, 0, 0, Map.of(), Map.of(), ConnectionTable.Sizes.NONE, new ConnectionTable.Volume(0, 0, 0)),
+            Map.of(),
+            new ConnectionTable.Limits(0, 0, 0, 0, 0, 0, Distribution.EMPTY, 0, 0)));
+
+    @Test
+    void pageHasEveryMetric() throws IOException {
+        Map<String, List<String>> types = new HashMap<>();
+        for (ServerState state : ServerState.values()) {
+            ServerStats stats = new FixedSubject(FixedSubject.status(state, "broadcast", true, false));
+            Monitor.values(stats, IDLE).forEach((name, value) -> types.put(name, List.of(type(value))));
+        }
+        addPrometheusOnly(types);
+        List<String> alwaysZero = new ArrayList<>();
+        UnsupportedMetrics.tell((name, _) -> alwaysZero.add(name));
+        alwaysZero.forEach(types::remove);
+
+        ReferencePage page = new ReferencePage("metrics.md");
+        page.updateTables("metric", types);
+        page.updateLastParagraph(alwaysZero);
+        page.verify();
+    }
+
+    private static String type(Object value) {
+        return switch (value) {
+            case String _ -> "text";
+            case Number _ -> "gauge";
+            case Total _ -> "counter";
+            case Summary summary -> summary.kind() == Metric.Kind.TIMES_WITH_QUANTILES ? "quantiles" : "summary";
+            case SummarySet set -> type(set.members().values().iterator().next()) + " by key";
+            case NumberSet set -> set.totals() ? "counter by key" : "gauge by key";
+            default -> throw new AssertionError("unknown type of metric: " + value);
+        };
+    }
+
+    private static void addPrometheusOnly(Map<String, List<String>> types) throws IOException {
+        ServerStats stats = new FixedSubject(FixedSubject.LEADER);
+        ByteArrayOutputStream text = new ByteArrayOutputStream();
+        new Prometheus(stats, new QuantileWindow(stats), false).write(null, text);
+        text.toString(StandardCharsets.UTF_8)
+                .lines()
+                .filter(line -> line.startsWith("# TYPE "))
+                .map(line -> line.split(" ", -1))
+                .filter(words -> !types.containsKey(words[2].replaceFirst("_total$", "")))
+                .forEach(words -> types.putIfAbsent(words[2], List.of(words[3])));
+    }
+}

@@ -1,0 +1,64 @@
+package io.quorate.runtime.http;
+
+import io.quorate.admin.Connections;
+import io.quorate.admin.FixedSubject;
+import io.quorate.admin.http.Commands;
+import io.quorate.admin.words.FourLetterAnswers;
+import io.quorate.reference.ReferencePage;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/// `docs/commands.md` has every four-letter word and every HTTP command.
+final class CommandReferenceTest {
+    private static final FixedSubject NO_LEADER = new FixedSubject(FixedSubject.LOOKING);
+
+    @Test
+    void pageHasEveryWordAndCommand() throws IOException {
+        ReferencePage page = new ReferencePage("commands.md");
+        page.updateTables("word", words());
+        page.updateTables("command", commands());
+        page.verify();
+    }
+
+    /// For each word: whether it works without a leader.
+    private static Map<String, List<String>> words() {
+        FourLetterAnswers answers = new FourLetterAnswers(Set.of("*"), NO_LEADER);
+        String notServing = answers.answer("srvr", Connections.NONE);
+        Map<String, List<String>> words = new HashMap<>();
+        for (String word : FourLetterAnswers.KNOWN) {
+            String answer = answers.answer(word.equals("stmk") ? "stmk 306" : word, Connections.NONE);
+            words.put(word, List.of(Objects.equals(answer, notServing) ? "no" : "yes"));
+        }
+        return words;
+    }
+
+    /// For each command: its aliases, its methods, and whether it accepts any host name.
+    private static Map<String, List<String>> commands() {
+        Commands commands = new Commands(NO_LEADER);
+        Map<String, List<String>> rows = new HashMap<>();
+        for (String name : commands.names()) {
+            String methods = commands.isChange(name) ? "GET, POST" : "GET";
+            rows.put(name, row(commands.aliases(name), methods, !commands.isSensitive(name)));
+        }
+        for (String name : Set.copyOf(SnapshotPages.NAMES.values())) {
+            List<String> aliases = SnapshotPages.NAMES.keySet().stream()
+                    .filter(alias -> !alias.equals(name) && name.equals(SnapshotPages.NAMES.get(alias)))
+                    .toList();
+            rows.put(name, row(aliases, SnapshotPages.method(name), false));
+        }
+        List<String> aliases = ShedPage.NAMES.stream()
+                .filter(alias -> !alias.equals(ShedPage.NAME))
+                .toList();
+        rows.put(ShedPage.NAME, row(aliases, "POST", false));
+        return rows;
+    }
+
+    private static List<String> row(List<String> aliases, String methods, boolean anyHost) {
+        return List.of(ReferencePage.quoted(aliases.stream().sorted().toList()), methods, anyHost ? "yes" : "no");
+    }
+}

@@ -205,7 +205,8 @@ final class PreflightCheck {
             } else if (ServerRelease.isApacheBefore(version, 3, 9, 4)) {
                 findings.warning(
                         server.name(),
-                        "It is Apache ZooKeeper " + version + "; mixed ensembles are tested with 3.9.7 and 3.10.0.",
+                        "It is Apache ZooKeeper " + version
+                                + "; mixed ensembles are tested with 3.8.6, 3.9.7 and 3.10.0.",
                         "Upgrade all servers to the newest 3.9 first: since 3.9.4 they notice holes in logs.");
             }
         }

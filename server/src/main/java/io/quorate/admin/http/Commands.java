@@ -78,7 +78,9 @@ public final class Commands {
     /// Returns the other names of a command.
     public List<String> aliases(String name) {
         Command command = byName.get(name);
-        return command == null ? List.of() : command.names().stream().filter(other -> !other.equals(name)).toList();
+        return command == null
+                ? List.of()
+                : command.names().stream().filter(other -> !other.equals(name)).toList();
     }
 
     /// Whether the command changes something. Such commands accept POST as well as GET.

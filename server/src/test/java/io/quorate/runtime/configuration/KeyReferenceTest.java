@@ -54,8 +54,10 @@ final class KeyReferenceTest {
     private static final Pattern NEEDS_JAAS = Pattern.compile(
             "sasl\\..*|kerberos\\..*|kinit|fips-mode|security\\..*|allowSasl.*|quorum\\.auth\\.\\w+\\..*");
 
-    private static final RecursiveComparator COMPARATOR = new RecursiveComparator(
-            RecursiveComparisonConfiguration.builder().withIgnoredFields("warnings").build());
+    private static final RecursiveComparator COMPARATOR =
+            new RecursiveComparator(RecursiveComparisonConfiguration.builder()
+                    .withIgnoredFields("warnings")
+                    .build());
 
     @Test
     void pageHasEveryKey() throws IOException {

@@ -202,7 +202,7 @@ final class SnapshotCommandsTest {
         for (byte[] body : damaged) {
             HttpResponse<byte[]> answer = restore(server, body);
             assertThat(answer.statusCode()).isEqualTo(500);
-            assertThat(text(answer)).contains("is not a whole snapshot, and nothing was changed: ");
+            assertThat(text(answer)).contains("is not a complete snapshot, so nothing was changed: ");
         }
         assertThat(TreeImage.through(server).differences(image)).isEmpty();
         assertThat(server.page("/commands/monitor")).contains("\"restore_error_count\" : " + damaged.size());

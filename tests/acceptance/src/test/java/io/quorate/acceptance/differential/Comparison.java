@@ -19,7 +19,6 @@ final class Comparison {
     private final Map<IntendedDifference, Integer> intended = new EnumMap<>(IntendedDifference.class);
     private final Set<String> endsOfSessions = new HashSet<>();
     private @Nullable String difference;
-    private String signature = "";
 
     static Comparison of(Pair.Answers answers) {
         var comparison = new Comparison();
@@ -31,11 +30,6 @@ final class Comparison {
     @Nullable
     String difference() {
         return difference;
-    }
-
-    /// A summary of the difference: the operation and the errors.
-    String signature() {
-        return signature;
     }
 
     Map<IntendedDifference, Integer> intended() {
@@ -69,7 +63,6 @@ final class Comparison {
             IntendedDifference known = IntendedDifference.between(one, other);
             if (known == null) {
                 difference = one + "\n  " + other;
-                signature = signature(one) + " / " + signature(other);
                 return false;
             }
             intended.merge(known, 1, Integer::sum);
@@ -115,13 +108,6 @@ final class Comparison {
         int begin = heard.text().indexOf("zxid=") + "zxid=".length();
         int end = heard.text().indexOf(' ', begin);
         return heard.text().substring(begin, end < 0 ? heard.text().length() : end);
-    }
-
-    private static String signature(Heard heard) {
-        Frame asked = heard.asked();
-        return asked == null
-                ? heard.text().substring(0, Math.min(8, heard.text().length()))
-                : asked.op() + (asked.isDistorted() ? " distorted " : " ") + heard.error();
     }
 
     private static Heard at(List<Heard> heard, int index) {

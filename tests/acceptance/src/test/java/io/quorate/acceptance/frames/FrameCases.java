@@ -5,6 +5,8 @@ import static io.quorate.acceptance.frames.Bytes.header;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Frames that a client should not send.
 final class FrameCases {
@@ -30,50 +32,13 @@ final class FrameCases {
     private static final int CLOSE_SESSION = -11;
 
     /// All opcodes of ZooKeeper 3.9, and some undefined ones.
-    private static final int[] OPERATIONS = {
-        Integer.MIN_VALUE,
-        -12,
-        -11,
-        -10,
-        -2,
-        -1,
-        0,
-        1,
-        2,
-        3,
-        4,
-        5,
-        6,
-        7,
-        8,
-        9,
-        10,
-        11,
-        12,
-        13,
-        14,
-        15,
-        16,
-        17,
-        18,
-        19,
-        20,
-        21,
-        22,
-        23,
-        99,
-        100,
-        101,
-        102,
-        103,
-        104,
-        105,
-        106,
-        107,
-        108,
-        500,
-        Integer.MAX_VALUE
-    };
+    private static final int[] OPERATIONS = Stream.of(
+                    IntStream.of(Integer.MIN_VALUE, -12, -11, -10),
+                    IntStream.rangeClosed(-2, 23),
+                    IntStream.rangeClosed(99, 108),
+                    IntStream.of(500, Integer.MAX_VALUE))
+            .flatMapToInt(range -> range)
+            .toArray();
 
     private final List<FrameCase> cases = new ArrayList<>();
 

@@ -66,31 +66,12 @@ final class AnswersTest {
     /// Sent last, so that the other words still show statistics.
     private static final List<String> RESETS = List.of("crst", "srst");
 
-    private static final List<String> PAGES = List.of(
-            "/configuration",
-            "/connections",
-            "/connection_stat_reset",
-            "/dirs",
-            "/dump",
-            "/get_trace_mask",
-            "/hash",
-            "/initial_configuration",
-            "/is_read_only",
-            "/last_snapshot",
-            "/leader",
-            "/observer_connection_stat_reset",
-            "/observers",
-            "/ruok",
-            "/server_stats",
-            "/set_trace_mask?traceMask=306",
-            "/stat_reset",
-            "/stats",
-            "/voting_view",
-            "/watch_summary",
-            "/watches",
-            "/watches_by_path",
-            "/zabstate",
-            "/nothing_of_this_name");
+    private static final List<String> PAGES = List.of("""
+            /configuration /connections /connection_stat_reset /dirs /dump /get_trace_mask /hash
+            /initial_configuration /is_read_only /last_snapshot /leader /observer_connection_stat_reset /observers
+            /ruok /server_stats /set_trace_mask?traceMask=306 /stat_reset /stats /voting_view /watch_summary
+            /watches /watches_by_path /zabstate /nothing_of_this_name
+            """.strip().split("\\s+"));
 
     /// The metrics that Grafana's usual ZooKeeper dashboard reads from a leader.
     private static final String DASHBOARD = """

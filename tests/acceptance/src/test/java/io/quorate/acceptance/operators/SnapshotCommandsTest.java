@@ -43,7 +43,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The HTTP commands that need authorization: `snapshot` and `restore`, between servers of ours and Apache's, and
+/// The HTTP commands that need authorization: `snapshot` and `restore`, between Quorate and ZooKeeper, and
 /// `shed_connections`.
 final class SnapshotCommandsTest {
     private static final Map<String, String> SETTINGS =

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param own null for a client without a certificate
 record Caller(@Nullable X509Bundle own, Authority believed) {
-    private static final int PATIENCE_MILLIS = 10_000;
+    private static final int PATIENCE_MILLIS = 30_000;
 
     /// The server's reply and certificate.
     record Answer(String text, Certificate certificate) {}
@@ -38,6 +38,14 @@ record Caller(@Nullable X509Bundle own, Authority believed) {
                 throw new EOFException("port " + port + " closed the connection without an answer");
             }
             return new Answer(answer, socket.getSession().getPeerCertificates()[0]);
+        }
+    }
+
+    /// The server's certificate in a new handshake, at a port of any protocol.
+    Certificate certificateAt(int port) throws IOException, GeneralSecurityException {
+        try (SSLSocket socket = dial(port)) {
+            socket.startHandshake();
+            return socket.getSession().getPeerCertificates()[0];
         }
     }
 

@@ -88,7 +88,7 @@ final class RenewalTest {
 
     private static void assertEachShows(List<Integer> ports, Authority authority, X509Bundle owner) throws Exception {
         for (int port : ports) {
-            assertThat(Stores.shownAt(port, authority))
+            assertThat(new Caller(authority.issue("CN=client"), authority).certificateAt(port))
                     .as("port %d of %s", port, ports)
                     .isEqualTo(owner.getCertificate());
         }

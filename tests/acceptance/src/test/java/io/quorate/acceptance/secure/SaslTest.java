@@ -207,9 +207,10 @@ final class SaslTest {
         ensemble.member(3).start();
         ensemble.awaitServing();
         ensemble.member(1).start();
+        // The text is the JDK's.
         Eventually.holds(
-                "the others complain",
-                () -> ensemble.member(3).said().stream().anyMatch(line -> line.matches(".*(Refused|Rejected) .*")));
+                "the leader rejects the password",
+                () -> ensemble.leader().said().stream().anyMatch(line -> line.contains("Mismatched response")));
         assertThat(ensemble.member(1).mode()).isEmpty();
     }
 

@@ -285,7 +285,7 @@ final class SnapshotCommandsTest {
                 "restore?force=true",
                 SOMEBODY,
                 HttpRequest.newBuilder().POST(body));
-        assertThat(text(byFollower)).contains("only a leader");
+        assertThat(text(byFollower)).contains("only an active leader");
         HttpResponse<byte[]> byLeader = send(
                 ensemble.leader(),
                 "restore?force=true",

@@ -43,7 +43,7 @@ final class DataCentresTest {
         List<Member> there = ensemble.members().subList(3, 5);
         there.forEach(observer -> assertThat(observer.mode()).isEqualTo(Optional.of(Mode.OBSERVER)));
         try (Workload workload =
-                        new Workload(ensemble, here, 2, new Workload.Habits(TIMEOUT_MILLIS, Duration.ofMillis(5)));
+                        new Workload(ensemble, here, 2, new Workload.Habits(TIMEOUT_MILLIS, Duration.ofMillis(15)));
                 StockClient client = StockClient.contentToRead(Ensemble.connectString(there), TIMEOUT_MILLIS)) {
             client.awaitConnected();
             String _ = client.zk().create("/there", "yes".getBytes(UTF_8), Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);

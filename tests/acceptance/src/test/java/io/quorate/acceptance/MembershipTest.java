@@ -56,7 +56,7 @@ final class MembershipTest {
         Ensemble ensemble = stage.ensemble(new Ensemble.Plan(flavors, 1, Set.of()), RECONFIGURABLE);
         ensemble.member(1).start();
         ensemble.awaitServing();
-        try (Workload workload = new Workload(ensemble, 2, new Workload.Habits(60_000, Duration.ofMillis(5)))) {
+        try (Workload workload = new Workload(ensemble, 2, new Workload.Habits(60_000, Duration.ofMillis(15)))) {
             for (int id = 2; id <= 5; id++) {
                 Member joiner = ensemble.member(id);
                 joiner.start();

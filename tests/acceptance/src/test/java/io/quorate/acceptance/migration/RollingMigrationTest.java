@@ -67,7 +67,7 @@ final class RollingMigrationTest {
 
     private void migrate(Order order, int times) throws Exception {
         // A small snapCount, so that snapshots are taken during the migration.
-        Ensemble ensemble = stage.ensemble(List.of(APACHE, APACHE, APACHE), Map.of("snapCount", "2000"))
+        Ensemble ensemble = stage.ensemble(List.of(APACHE, APACHE, APACHE), Map.of("snapCount", "700"))
                 .start();
         var board = new Board(ensemble);
         var traffic = stage.closing(new Traffic(ensemble, stage.directory()));

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// Repeats a task on its own thread until it is stopped or fails.
 final class Shift implements AutoCloseable {
     /// Limits the load, as the clients share the machine with three servers.
-    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(15);
 
     private final Stalls stalls;
     private final AtomicInteger done = new AtomicInteger();

@@ -12,7 +12,7 @@ final class Writing implements Occupation {
     private final Workload workload;
 
     Writing(Ensemble ensemble) throws Exception {
-        workload = new Workload(ensemble, CLIENTS, new Workload.Habits(Traffic.SESSION_MILLIS, Duration.ofMillis(5)));
+        workload = new Workload(ensemble, CLIENTS, new Workload.Habits(Traffic.SESSION_MILLIS, Duration.ofMillis(15)));
     }
 
     @Override

@@ -24,7 +24,7 @@ final class Page {
 
             `yes`: it works through every server. `diff`, `trunc`, `snap`: how the server was synchronised; it then had the same data
             as the others. `–`: does not apply, or is not tested here. A test, `CompatibilityTest`, writes this page from what it sees.
-            Every build repeats the most important cells with 3.10.0, `mvn -Plong verify` all of them, also with five servers.
+            Every build repeats the most important cells with 3.10.0, `./check long` all of them, also with five servers.
 
             """;
 

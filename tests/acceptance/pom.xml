@@ -13,7 +13,7 @@
 
   <artifactId>quorate-acceptance</artifactId>
   <name>Quorate :: acceptance</name>
-  <description>Real processes, stock clients, Apache's own server side by side.</description>
+  <description>Real servers with unmodified clients, alone and side by side with ZooKeeper.</description>
 
   <properties>
     <!-- All clients below were written for this one. -->

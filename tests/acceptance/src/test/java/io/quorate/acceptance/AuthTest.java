@@ -225,7 +225,7 @@ final class AuthTest {
             server.startWith("CLASSPATH", classPath);
             assertThat(server.awaitServing()).isEqualTo(Mode.STANDALONE);
             assertThat(String.join("\n", server.said()))
-                    .contains("is written for the interface AuthenticationProvider of Apache's server")
+                    .contains("implements Apache ZooKeeper's AuthenticationProvider")
                     .contains("io.quorate.auth.Scheme");
             server.stop();
         }

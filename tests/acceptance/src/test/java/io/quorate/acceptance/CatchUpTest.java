@@ -96,10 +96,10 @@ final class CatchUpTest {
         TreeImage image = Agreement.amongRunning(ensemble);
         assertThat(image.znodes()).containsKeys("/missed/999-");
         List<String> ways = ensemble.leader().said().stream()
-                .filter(line -> line.contains("Server 3 is synchronised"))
+                .filter(line -> line.contains("Server 3 is synchronized"))
                 .toList();
         assertThat(ways).noneMatch(line -> line.contains("(snap"));
-        assertThat(ways.getLast()).contains("diff of what follows", "in the log files");
+        assertThat(ways.getLast()).contains("diff of the txns after", "in the log files");
         ensemble.stop();
         Agreement.ofFiles(ensemble, image);
     }

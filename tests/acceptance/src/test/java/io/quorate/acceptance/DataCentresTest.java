@@ -103,6 +103,7 @@ final class DataCentresTest {
     }
 
     private static boolean saysThatItWaits(Member member) throws IOException {
-        return member.said().stream().anyMatch(line -> line.contains("has no history and was not declared new"));
+        return member.said().stream()
+                .anyMatch(line -> line.contains("has no data and was not initialized as a new server"));
     }
 }

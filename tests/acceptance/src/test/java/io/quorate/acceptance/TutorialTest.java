@@ -229,7 +229,7 @@ final class TutorialTest {
         Path myid = home(1).resolve("data/myid");
         Files.delete(myid);
         Outcome ninth = startAs("9");
-        assertThat(ninth.out()).contains("This server is 9").contains("the configuration names only 1, 2, 3");
+        assertThat(ninth.out()).contains("This server is 9").contains("the configuration lists only 1, 2, 3");
         assertThat(myid).hasContent("9");
         Outcome first = startAs("1");
         assertThat(first.exitCode()).isEqualTo(1);

@@ -1,5 +1,6 @@
 package io.quorate.acceptance.harness;
 
+import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -30,8 +31,9 @@ public final class RawSession implements AutoCloseable {
 
     public RawSession(Member member, int timeoutMillis) throws IOException {
         socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), member.clientPort()));
+        socket.setTcpNoDelay(true);
         in = new DataInputStream(socket.getInputStream());
-        out = new DataOutputStream(socket.getOutputStream());
+        out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
         send(new ConnectRequest(0, 0, timeoutMillis, 0, new byte[16], false));
         handshake.deserialize(receive(), "");
     }

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -43,6 +44,7 @@ final class MigrateCommandTest {
     }
 
     @Test
+    @Tag("long")
     void allServersAreReplacedAndComeBackWhileAClientGoesOn() throws Exception {
         Ensemble ensemble = threeOfApache().start();
         var orders = stage.closing(new Orders(ensemble, stage.directory()));
@@ -116,7 +118,7 @@ final class MigrateCommandTest {
         assertThat(refused.exitCode()).isEqualTo(1);
         assertThat(refused.out().replaceAll("\\s+", " "))
                 .contains(
-                        "A server of Quorate would not start: sslQuorum=true asks for TLS: expected ssl.quorum.keyStore.location")
+                        "A server of Quorate would not start: sslQuorum=true requires TLS: expected ssl.quorum.keyStore.location")
                 .endsWith("Not ready: correct the errors first. Nothing was changed. ");
         assertThat(ensemble.running()).hasSize(3);
     }

@@ -147,6 +147,8 @@ final class Clients {
             for (int i = 1; i <= ensemble.members().size(); i++) {
                 Member next = ensemble.members().get(i % ensemble.members().size());
                 zk.updateServerList(next.address());
+                // An idle client would notice its closed socket only at its next ping.
+                zk.exists(path, false, (_, _, _, _) -> {}, null);
                 Eventually.holds("it has moved", () -> next.ask("cons").contains(session));
                 Stat _ = zk.setData(path, new byte[0], moves++);
                 assertThat(zk.exists(path, false).getEphemeralOwner()).isEqualTo(zk.getSessionId());

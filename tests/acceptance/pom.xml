@@ -16,8 +16,9 @@
   <description>Real servers with unmodified clients, alone and side by side with ZooKeeper.</description>
 
   <properties>
-    <!-- All clients below were written for this one. -->
+    <!-- For the HTTP admin server of Apache ZooKeeper. -->
     <jetty.version>12.1.12</jetty.version>
+    <!-- The SLF4J version that the old clients below were built for. -->
     <slf4j.old.version>1.7.36</slf4j.old.version>
     <java.clients>${project.build.directory}/java-clients</java.clients>
   </properties>
@@ -28,7 +29,7 @@
       <artifactId>quorate-harness</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- For the order of the reactor: what is tested is the archive that this module packs. -->
+    <!-- Only for the build order: the tests run the archive that this dependency packs. -->
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>quorate-dist</artifactId>
@@ -42,7 +43,7 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- For the order, too: its API is compared with that of the releases. -->
+    <!-- Also for the build order: the test kit's API is compared with the released API. -->
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>quorate-test</artifactId>
@@ -56,7 +57,7 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- Its clients, its reference and its judges, for histories of real servers. -->
+    <!-- The simulation's clients, reference model and checkers also verify histories of real servers. -->
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>quorate-simulation</artifactId>
@@ -78,7 +79,7 @@
       <artifactId>metrics-core</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Apache's server reads the file of `oraclePath` with it. -->
+    <!-- ZooKeeper needs this to read the file of `oraclePath`. -->
     <dependency>
       <groupId>commons-io</groupId>
       <artifactId>commons-io</artifactId>
@@ -89,7 +90,7 @@
       <artifactId>snappy-java</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- What its HTTP admin server is made of. -->
+    <!-- For ZooKeeper's HTTP admin server. -->
     <dependency>
       <groupId>org.eclipse.jetty.ee10</groupId>
       <artifactId>jetty-ee10-servlet</artifactId>
@@ -112,7 +113,7 @@
       <artifactId>curator-x-discovery</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Knows every field of the manifests for Kubernetes. -->
+    <!-- Validates the fields of the Kubernetes manifests. -->
     <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-model-apps</artifactId>
@@ -130,7 +131,7 @@
       <artifactId>jackson-dataformat-yaml</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Makes certificates, good ones and bad ones, and lists of those that were withdrawn. -->
+    <!-- Creates valid and invalid certificates, and revocation lists. -->
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-pkitesting</artifactId>
@@ -145,7 +146,7 @@
 
   <build>
     <plugins>
-      <!-- Not dependencies: clients of several versions must not meet on one class path. -->
+      <!-- Not dependencies: clients of several versions must not share a class path. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -236,14 +237,14 @@
                   <version>3.9.7</version>
                   <outputDirectory>${java.clients}/3.9.7</outputDirectory>
                 </artifactItem>
-                <!-- It asks for this one even if it is not used. -->
+                <!-- This client version loads Netty even if it does not use it. -->
                 <artifactItem>
                   <groupId>io.netty</groupId>
                   <artifactId>netty-handler</artifactId>
                   <version>${netty.version}</version>
                   <outputDirectory>${java.clients}/3.9.7</outputDirectory>
                 </artifactItem>
-                <!-- What servers of these versions need beside their own jars; they log. -->
+                <!-- The libraries that servers of these versions need, including logging. -->
                 <artifactItem>
                   <groupId>io.dropwizard.metrics</groupId>
                   <artifactId>metrics-core</artifactId>
@@ -291,7 +292,7 @@
         <configuration>
           <!-- Servers that elect, expire and restart leave two processors idle half of the time. -->
           <forkCount>3</forkCount>
-          <!-- Storms and migrations first: one that begins last keeps a processor idle. -->
+          <!-- Run the long storm and migration tests first. If one started last, a processor would be idle. -->
           <runOrder>reversealphabetical</runOrder>
           <systemPropertyVariables>
             <acceptance.archive>${project.basedir}/../../dist/target/quorate-${project.version}.tar.gz</acceptance.archive>

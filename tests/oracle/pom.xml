@@ -20,7 +20,7 @@
       <groupId>org.apache.zookeeper</groupId>
       <artifactId>zookeeper</artifactId>
     </dependency>
-    <!-- What it needs at run time and does not bring along. -->
+    <!-- Run-time libraries that ZooKeeper needs but does not pull in. -->
     <dependency>
       <groupId>commons-cli</groupId>
       <artifactId>commons-cli</artifactId>

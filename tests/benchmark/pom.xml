@@ -13,7 +13,7 @@
 
   <artifactId>quorate-benchmark</artifactId>
   <name>Quorate :: benchmark</name>
-  <description>The same work on Quorate and on Apache ZooKeeper in one run.</description>
+  <description>Runs the same workloads on Quorate and on Apache ZooKeeper.</description>
 
   <dependencies>
     <dependency>
@@ -25,6 +25,10 @@
       <artifactId>quorate-core</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.hdrhistogram</groupId>
+      <artifactId>HdrHistogram</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
@@ -34,13 +38,13 @@
       <version>${jackson.version}</version>
     </dependency>
 
-    <!-- The other candidate, for the copy below only: it runs in processes of its own. -->
+    <!-- Only for the copy below: ZooKeeper runs in separate processes. -->
     <dependency>
       <groupId>org.apache.zookeeper</groupId>
       <artifactId>zookeeper</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Its servers speak TLS with Netty only, which is there without Linux's sockets otherwise. -->
+    <!-- ZooKeeper uses Netty for TLS, and Netty needs these for epoll. -->
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-transport-classes-epoll</artifactId>
@@ -81,7 +85,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
-          <!-- target/generator/: what `benchmark/run` puts on its class path, beside the module's own jar -->
+          <!-- target/generator/: the libraries on the class path of `run` -->
           <execution>
             <id>generator</id>
             <phase>package</phase>

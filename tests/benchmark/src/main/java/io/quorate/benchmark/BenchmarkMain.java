@@ -24,16 +24,18 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// The command. Exit codes: 0, all replies were right; 1, some were not, or the run failed; 2, bad options.
+/// `quorate bench`. Exit codes: 0, all replies were correct; 1, a reply was wrong or the run failed; 2, invalid
+/// options.
 @Command(
         name = "quorate bench",
         mixinStandardHelpOptions = true,
         usageHelpAutoWidth = true,
         sortOptions = false,
-        description = "Gives Quorate and others the same work in turns, on this machine, and compares them.",
+        description =
+                "Runs the same workloads on Quorate and on other servers, on this machine, and compares the results.",
         footer = {
             "",
-            "Two builds of Quorate within a minute:",
+            "To compare two builds of Quorate in about a minute:",
             "  ./quorate bench --against ../other-checkout --only get-50x20,set-50x20"
         })
 public final class BenchmarkMain implements Callable<Integer> {
@@ -43,18 +45,18 @@ public final class BenchmarkMain implements Callable<Integer> {
             names = "--only",
             paramLabel = "NAME",
             split = ",",
-            description = "Some of the workloads: their names, or how these begin (see --list).")
+            description = "Runs only the workloads with these names or name prefixes (see --list).")
     private List<String> only = List.of();
 
-    @Option(names = "--list", description = "Names the workloads and ends.")
+    @Option(names = "--list", description = "Lists the workloads and exits.")
     private boolean list;
 
-    /// Read by the script, which builds the checkout and says where it is with `--build`.
+    /// The `run` script reads this option too: it builds each checkout and passes it with `--build`.
     @Option(
             names = "--against",
-            paramLabel = "WHOM",
+            paramLabel = "SERVER",
             split = ",",
-            description = "What Quorate is compared with: apache, floor (a server that does nothing but answer), or a"
+            description = "The servers to compare with: apache, floor (a minimal server that only replies), or a"
                     + " directory with another checkout or an unpacked distribution of Quorate"
                     + " (default: apache,floor).")
     private List<String> against = List.of("apache", "floor");
@@ -62,74 +64,71 @@ public final class BenchmarkMain implements Callable<Integer> {
     @Option(
             names = "--with",
             paramLabel = "KEY=VALUE",
-            description = "Settings with which Quorate and Apache take part once more, to see what they cost: one, or"
-                    + " several with commas between them, such as audit.enable=true. Can be given several times. The"
-                    + " key of a port alone stands for one that is free; with secureClientPort clients speak TLS.")
+            description = "Also measures Quorate and ZooKeeper with these comma-separated settings, to show their"
+                    + " cost. Example: audit.enable=true. Can be repeated. The key of a port without a value gets a"
+                    + " free port; with secureClientPort, the clients use TLS.")
     private List<String> variants = new ArrayList<>();
 
     @Option(
             names = "--costs",
-            description = "What operation costs: the audit log, TLS and metrics, each --with its settings, and the"
-                    + " workloads that feel them.")
+            description = "Measures the cost of the audit log, TLS and metrics, on the workloads that they affect.")
     private boolean costs;
 
-    @Option(names = "--seconds", paramLabel = "N", description = "Length of a measurement, 1 to 60 (default: 2).")
+    @Option(names = "--seconds", paramLabel = "N", description = "Seconds per measurement, 1 to 60 (default: 2).")
     private int seconds = 2;
 
-    @Option(names = "--rounds", paramLabel = "N", description = "How often each is measured, 1 to 50 (default: 5).")
+    @Option(names = "--rounds", paramLabel = "N", description = "Measurements per workload, 1 to 50 (default: 5).")
     private int rounds = 5;
 
     @Option(
             names = "--warmup",
             paramLabel = "N",
-            description = "Seconds of each workload before the first round, not counted, 1 to 60 (default: 8).")
+            description = "Seconds of warm-up before each workload, 1 to 60 (default: 8).")
     private int warmUpSeconds = 8;
 
-    @Option(names = "--threads", paramLabel = "N", description = "Threads that play the clients, 1 to 64 (default: 1).")
+    @Option(names = "--threads", paramLabel = "N", description = "Load generator threads, 1 to 64 (default: 1).")
     private int threads = 1;
 
     @Option(
             names = "--data",
             paramLabel = "DIR",
-            description = "Where the servers' data goes; a directory is created there and removed at the end"
+            description = "Directory for the servers' data, which is removed at the end"
                     + " (default: tests/benchmark/target/data).")
     private Path data = Path.of("tests/benchmark/target/data");
 
-    /// Below the range from which systems take the ports of outgoing connections: one of those must not take a port
-    /// between our look and the server's.
+    /// The default is below the ephemeral ports, so that an outgoing connection cannot take a reserved port.
     @Option(
             names = "--ports",
             paramLabel = "FIRST-LAST",
             split = "-",
-            description = "Where servers listen: a range of 100 ports at least, of which free ones are taken"
-                    + " (default: 20000-29999).")
+            description = "Port range for the servers, with at least 100 ports" + " (default: 20000-29999).")
     private List<Integer> ports = List.of(20_000, 29_999);
 
     @Option(
             names = "--results",
             paramLabel = "DIR",
-            description = "Where the JSON file goes (default: tests/benchmark/target/results).")
+            description = "Directory for the JSON result file (default: tests/benchmark/target/results).")
     private Path results = Path.of("tests/benchmark/target/results");
 
     @Option(
             names = "--page",
             paramLabel = "DIR",
-            description = "Where performance.md and performance-all.md go, with a picture (default: page, beside the"
+            description = "Directory for performance.md, performance-all.md and a chart (default: page, beside the"
                     + " JSON file).")
     private @Nullable Path page;
 
     @Option(
             names = "--earlier",
             paramLabel = "FILE",
-            description = "The JSON file of an earlier run, whose ratios performance-all.md is to show as well.")
+            description = "Also shows the ratios from this earlier JSON file in performance-all.md.")
     private @Nullable Path earlier;
 
     @Option(
             names = "--from",
             paramLabel = "FILE",
             split = ",",
-            description = "Measures nothing: writes the page from the JSON files of earlier runs. Of a workload that"
-                    + " several have, the last one's figures count.")
+            description = "Writes the pages from these JSON files, without measuring. If a workload is in several"
+                    + " files, the last file wins.")
     private List<Path> from = List.of();
 
     @Option(names = "--build", arity = "3", hidden = true, description = "A build: its name, its checkout, its jars.")
@@ -140,7 +139,7 @@ public final class BenchmarkMain implements Callable<Integer> {
 
     public static void main(String[] arguments) {
         var command = new CommandLine(new BenchmarkMain())
-                // The script says where things are; who runs it may say otherwise behind.
+                // The user's options override those of the script, which come first.
                 .setOverwrittenOptionsAllowed(true);
         System.exit(command.execute(arguments));
     }
@@ -183,11 +182,11 @@ public final class BenchmarkMain implements Callable<Integer> {
                     .filter(workload -> workload.name().startsWith(name))
                     .toList();
             if (named.isEmpty() && begun.isEmpty()) {
-                throw new InvalidOption("No workload is called '" + name + "'; --list names them.");
+                throw new InvalidOption("No workload is called '" + name + "'; see --list.");
             }
             chosen.addAll(named.isEmpty() ? begun : named);
         }
-        // In the order of the list, where those that share servers stand together.
+        // Keeps the order of the full list, in which workloads that share servers are adjacent.
         return all.stream().filter(chosen::contains).toList();
     }
 
@@ -221,7 +220,7 @@ public final class BenchmarkMain implements Callable<Integer> {
         if (!right) {
             throw new InvalidOption("--ports is "
                     + ports.stream().map(String::valueOf).collect(Collectors.joining("-"))
-                    + "; expected a range of " + LEAST_PORTS + " ports at least, such as 20000-29999.");
+                    + "; expected a range of at least " + LEAST_PORTS + " ports, such as 20000-29999.");
         }
     }
 
@@ -253,7 +252,7 @@ public final class BenchmarkMain implements Callable<Integer> {
         Path directory = data.toAbsolutePath()
                 .resolve("benchmark-" + ProcessHandle.current().pid());
         try (var children = new Children(directory, ports.getFirst(), ports.getLast())) {
-            // Ctrl-C ends this JVM without running what follows; nobody else would end the servers.
+            // Ctrl-C exits without closing the resources of this block.
             Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(children::close));
             Circumstances circumstances = Circumstances.now(directory, Candidate.userOptions(), pace.options());
             Instant started = Instant.now();
@@ -265,12 +264,12 @@ public final class BenchmarkMain implements Callable<Integer> {
                     .toList();
             var run = new Run(sites, pace, System.err);
             List<Sample> samples = run.compare(workloads);
-            // They may have left no room on the disk for what they were measured for.
+            // Removes the servers' data first: it may have filled the disk that the results go to.
             sites.forEach(Site::end);
             boolean right =
                     !samples.isEmpty() && report(started, circumstances.withVersions(versions(sites)), samples, other);
             if (!run.failed().isEmpty()) {
-                System.out.println("FAILED and left out: " + String.join(", ", run.failed()));
+                System.out.println("FAILED and omitted from the results: " + String.join(", ", run.failed()));
             }
             return right && run.failed().isEmpty();
         }
@@ -278,13 +277,13 @@ public final class BenchmarkMain implements Callable<Integer> {
 
     private static Map<String, String> versions(List<Site> sites) {
         var versions = new LinkedHashMap<String, String>();
-        // With other settings, a server is still the same.
+        // A variant has the same version as its server with default settings.
         sites.forEach(site -> versions.put(
                 site.candidate().name(), site.candidate().settings().isEmpty() ? site.version() : ""));
         return versions;
     }
 
-    /// As they come, without settings.
+    /// The servers with default settings.
     private List<Candidate> plain(Children children) throws IOException {
         var plain = new ArrayList<Candidate>();
         for (int i = 0; i < builds.size(); i += 3) {
@@ -296,7 +295,7 @@ public final class BenchmarkMain implements Callable<Integer> {
         if (against.contains("apache")) {
             plain.add(new Candidate.Apache(Candidate.Apache.NAME, apacheLibraries.toAbsolutePath(), List.of()));
         }
-        // It has no settings that could cost anything.
+        // The floor has no settings to compare.
         if (against.contains(Candidate.Floor.NAME) && variants.isEmpty()) {
             plain.add(new Candidate.Floor(System.getProperty("java.class.path")));
         }
@@ -319,13 +318,13 @@ public final class BenchmarkMain implements Callable<Integer> {
         System.out.print(tables);
         System.out.println();
         System.out.println(
-                "Medians of the rounds; of ratios also the smallest and the largest. CPU is that of all servers"
-                        + " together. Every sample: " + file + "; as a page: " + written);
+                "Figures are medians of the rounds; ratios also show minimum and maximum. CPU time is the sum"
+                        + " of all servers. All samples: " + file + "; report: " + written);
         long wrong = samples.stream()
                 .filter(sample -> !sample.outcome().errors().isEmpty())
                 .count();
         if (wrong > 0) {
-            System.out.println("FAILED: " + wrong + " measurements had errors; they mean nothing.");
+            System.out.println("FAILED: " + wrong + " measurements had errors, so their figures are invalid.");
         }
         return wrong == 0;
     }

@@ -13,12 +13,12 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/// What the numbers of a run depend on besides the servers.
+/// The machine and the options of a run.
 ///
-/// @param loadBefore how many processors were at work in the second before; negative where unknown
-/// @param fileSystem of the servers' data: what a flush costs depends on it
-/// @param pace how long and how often the run measured, as its options; empty where unknown
-/// @param versions of the candidates, as they call them themselves
+/// @param loadBefore the number of busy processors in the second before the run; negative if unknown
+/// @param fileSystem the file system of the servers' data, which determines the cost of a flush
+/// @param pace the options for the number and length of measurements; empty if unknown
+/// @param versions the version that each server reports, by its name
 record Circumstances(
         String system,
         int processors,
@@ -28,12 +28,12 @@ record Circumstances(
         List<String> jvmOptions,
         String pace,
         Map<String, String> versions) {
-    /// Above this share of the processors, others were at work.
+    /// Above this share of busy processors, the machine counts as noisy.
     private static final double QUIET = 0.25;
 
     static Circumstances now(Path data, List<String> jvmOptions, String pace) throws IOException {
         var system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
-        // The first look begins what the second one measures.
+        // The first call starts the interval that the second call measures.
         double _ = system.getCpuLoad();
         LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
         return new Circumstances(
@@ -84,7 +84,7 @@ record Circumstances(
         return text.toString();
     }
 
-    /// What {@link #json()} has written.
+    /// Reads the output of {@link #json()}.
     static Circumstances of(JsonNode json) {
         var options = new ArrayList<String>();
         json.path("jvmOptions").forEach(option -> options.add(option.asText()));

@@ -11,16 +11,16 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What settings cost, as a page for people: `costs.md`, with a table for each workload. Each server is compared with
-/// itself with default settings, within a round.
+/// Writes `costs.md`, which shows the cost of settings in one table per workload. Each variant is compared with the
+/// same server with default settings in the same round.
 final class CostPage {
-    /// The first that a workload has: how much was done, and what it took.
+    /// Only the first quantities of a workload are shown: throughput and CPU time.
     private static final int QUANTITIES = 2;
 
     private final List<Sample> samples;
     private final List<String> variants;
 
-    /// The candidates without settings.
+    /// The names of the servers with default settings.
     private final List<String> plain;
 
     CostPage(List<Sample> samples, List<String> candidates, List<String> variants) {
@@ -99,7 +99,7 @@ final class CostPage {
                 .collect(Collectors.joining(" | ", "| ", " |\n"));
     }
 
-    /// That of the last candidate, with the first one's ratio to it; nothing if one of them was not measured.
+    /// The cell of the last server, with the ratio of the first server to it. Empty if either was not measured.
     private static Optional<Summary.Cell> cell(List<Sample> samples, List<String> candidates, Quantity quantity) {
         return Summary.of(candidates, samples).rows().stream()
                 .filter(row -> row.quantity() == quantity && row.cells().size() == candidates.size())

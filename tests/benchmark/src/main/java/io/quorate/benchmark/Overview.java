@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// The figures by which people decide, as tables of `performance.md`. What a run has not measured is left out.
+/// The main figures, as the tables of `performance.md`. Rows that were not measured are omitted.
 final class Overview {
     /// @param workload as `--only` names it
     record Line(String text, String workload, List<Quantity> quantities) {}
@@ -16,7 +16,7 @@ final class Overview {
     private static final List<Quantity> LATENCY = List.of(Quantity.P50, Quantity.P999);
     private static final List<Quantity> MEMORY = List.of(Quantity.RESIDENT, Quantity.PROPORTIONAL);
 
-    /// Those of the picture, too.
+    /// The chart shows these rows, too.
     static final List<Line> SMALL_VALUES = List.of(
             new Line("read", "get-50x20", BUSY),
             new Line("write", "set-50x20", BUSY),
@@ -105,7 +105,7 @@ final class Overview {
     private final Function<List<String>, String> origin;
     private final List<String> candidates;
 
-    /// @param origin what stands below a table, by the names of its workloads
+    /// @param origin returns the footnote of a table, given the names of its workloads
     Overview(Summary summary, Function<List<String>, String> origin) {
         this.summary = summary;
         this.origin = origin;
@@ -114,12 +114,12 @@ final class Overview {
                 .toList();
     }
 
-    /// Without the floor, which nobody can choose.
+    /// The servers other than the floor.
     List<String> candidates() {
         return candidates;
     }
 
-    /// The answer in one sentence, for two servers; nothing if they did not both read and write.
+    /// A one-sentence summary. Empty unless exactly two servers were measured for both reads and writes.
     String answer() {
         if (candidates.size() != 2) {
             return "";
@@ -147,7 +147,7 @@ final class Overview {
     String tables() {
         return table("Memory", """
                         Resident memory (RSS) of each server, with the heap that its start script sets, after the same work since its
-                        start. PSS counts what several processes share, such as the code of the JVM, for each with its share.
+                        start. PSS divides shared pages, such as the code of the JVM, among the processes that use them.
 
                         """, List.of(", RSS MB", ", PSS MB"), RESIDENT)
                 + table(
@@ -187,7 +187,7 @@ final class Overview {
                         """, List.of(""), FAR_APART);
     }
 
-    /// @param units of the quantities of each line
+    /// @param units the unit of each quantity of a line
     private String table(String title, String about, List<String> units, List<Line> lines) {
         List<Line> measured = lines.stream()
                 .filter(line -> line.quantities().stream()
@@ -231,7 +231,7 @@ final class Overview {
         return table + origin.apply(measured.stream().map(Line::workload).toList());
     }
 
-    /// Whose ratios are shown: of the first quantity alone, as more columns would not fit on a screen.
+    /// The servers that get a ratio column. Only the main quantities have one, so that a table fits on a screen.
     private List<String> compared(Quantity quantity) {
         return quantity == Quantity.OPERATIONS || quantity == Quantity.RESIDENT || quantity == Quantity.TIME
                 ? candidates.subList(1, candidates.size())

@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// What runs found as pages for people: `performance.md` has the figures by which they decide, and a picture;
-/// `performance-all.md` has a table for each quantity.
+/// Writes results as Markdown: `performance.md` has the main figures and a chart, and `performance-all.md` has one
+/// table per quantity.
 final class Page {
     private static final String ALL = "performance-all.md";
     private static final String PICTURE = "performance-throughput.svg";
@@ -28,7 +28,7 @@ final class Page {
 
     /// @param runs at least one
     /// @param earlier a run whose ratios the full tables show as well
-    /// @return the page to begin with; its picture is in `pictures` beside it
+    /// @return the path of `performance.md`; its chart is in the `pictures` directory beside it
     static Path write(Path directory, List<RunResult> runs, @Nullable RunResult earlier) throws IOException {
         var page = new Page(runs, earlier);
         Path pictures = Files.createDirectories(directory.resolve("pictures"));
@@ -46,17 +46,16 @@ final class Page {
                 # Performance
 
                 %s%s did the same work in turns, on one machine that also ran the clients. Figures are medians of the
-                rounds; ratios have the smallest and the largest round in brackets. [All figures](%s).
+                rounds; ratios have the smallest and the largest round in brackets. In a checkout, `tests/benchmark/results.md` has all figures.
                 %s%s
                 ## Conditions, and how to repeat it
 
                 %s
-                In a checkout, `./quorate bench --page docs` measures everything and writes this page, in several hours;
+                In a checkout, `./quorate bench` measures everything in several hours, and writes this page and `performance-all.md`;
                 `./quorate bench --only get,set` takes minutes. [What is measured, and how](benchmark.md).
                 """.formatted(
                         overview.answer(),
                         names(),
-                        ALL,
                         pictured ? "\n![Operations per second](pictures/" + PICTURE + ")\n" : "",
                         overview.tables(),
                         conditions());
@@ -66,12 +65,12 @@ final class Page {
         return runs.size() == 1
                 ? "```\n" + runs.getFirst().circumstances().text() + "```\n"
                 : """
-                The page joins %d runs, each with [its conditions](%s). Compare figures only within a run:
+                The page joins %d runs, each with its conditions in that file. Compare figures only within a run:
                 runs may be from [different machines](benchmark.md#limits).
-                """.formatted(runs.size(), ALL);
+                """.formatted(runs.size());
     }
 
-    /// The runs that these workloads' figures are from; nothing if there is only one.
+    /// Names the runs that measured these workloads. Empty if there is only one run.
     private String origin(List<String> workloads) {
         if (runs.size() == 1) {
             return "";
@@ -107,17 +106,17 @@ final class Page {
         var text = new StringBuilder("""
                 # All figures of the benchmark
 
-                Medians of the rounds; ratios with the smallest and the largest round in brackets. The figures to begin with are in
-                [performance.md](performance.md), what is measured and how in [benchmark.md](benchmark.md).
+                Medians of the rounds; ratios with the smallest and the largest round in brackets. The main figures are in
+                [performance.md](../../docs/performance.md), the method in [benchmark.md](../../docs/benchmark.md).
 
                 `set`, `get` and `create` work with 100 bytes of data unless the name has a size; `children` lists 1,000 names; `multi`
                 is ten `setData`; `ephemeral` creates and deletes; `lock` is the lock recipe with five clients for each lock. The floor is
-                a server that does nothing but reply. Goals are ratios that the project aims at, or figures.
+                a minimal server that only replies. A goal is a ratio or an absolute figure that the project aims at.
                 """);
         for (int i = 0; i < runs.size(); i++) {
             RunResult run = runs.get(i);
             text.append("\n```\nrun ").append(i + 1).append(" of ").append(run.started());
-            // The first is the one that the others add to.
+            // Later runs add or replace workloads, so only they list theirs.
             text.append(i == 0 ? "" : ": " + String.join(", ", workloads(run))).append('\n');
             text.append(run.circumstances().text()).append("```\n");
         }
@@ -139,7 +138,7 @@ final class Page {
                 .toList();
     }
 
-    /// Reads flush nothing, and a row of zeros tells nothing.
+    /// Rows of zeros, such as the flushes of reads, are omitted.
     private static boolean isAnything(Summary.Row row) {
         return row.cells().values().stream()
                 .anyMatch(cell -> !Summary.number(cell.value().median()).equals(Summary.number(0)));

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 
-/// Operations per second as bars, one for each candidate: how long a bar is says how much it is.
+/// Draws operations per second as a bar chart, with one bar per server and workload.
 final class Picture {
     private static final List<String> COLOURS = List.of("#1f5fa8", "#d97b29", "#2f855a", "#6b46c1");
     private static final int BAR = 16;
@@ -27,7 +27,7 @@ final class Picture {
 
     private record Bars(String text, Summary.Row row) {}
 
-    /// @return nothing if none of what it shows was measured
+    /// @return an empty string if none of its workloads was measured
     static String svg(Overview overview) {
         var bars = new ArrayList<Bars>();
         for (Overview.Line line : Overview.SMALL_VALUES) {

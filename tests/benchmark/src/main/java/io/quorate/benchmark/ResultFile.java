@@ -23,7 +23,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// One file of JSON for each run, with every sample and the summary.
+/// Writes and reads the JSON file of a run, which has every sample and the summary.
 final class ResultFile {
     private static final JsonMapper JSON =
             JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
@@ -47,15 +47,15 @@ final class ResultFile {
         return Files.write(file, JSON.writeValueAsBytes(json));
     }
 
-    /// The run that was written to `file`, without what this version does not measure any more.
+    /// Reads a run, and skips the workloads and quantities that this version does not know.
     ///
-    /// @throws IOException if it is not one
+    /// @throws IOException if the file is not a result file
     static RunResult read(Path file) throws IOException {
         JsonNode json;
         try {
             json = JSON.readTree(Files.readAllBytes(file));
         } catch (JsonProcessingException e) {
-            throw new IOException(file + " is not the JSON file of a benchmark", e);
+            throw new IOException(file + " is not a result file of the benchmark", e);
         }
         var workloads = new HashMap<String, Workload>();
         Workloads.all().forEach(workload -> workloads.put(workload.name(), workload));
@@ -74,7 +74,7 @@ final class ResultFile {
             }
         }
         if (rows.isEmpty()) {
-            throw new IOException(file + " is not the JSON file of a benchmark");
+            throw new IOException(file + " is not a result file of the benchmark");
         }
         var summary = new Summary(List.copyOf(candidates), rows);
         return new RunResult(json.path("started").asText(), Circumstances.of(json.path("circumstances")), summary);
@@ -95,7 +95,7 @@ final class ResultFile {
         return new Spread(number(json.path("min")), number(json.path("median")), number(json.path("max")));
     }
 
-    /// JSON has none that is not finite.
+    /// JSON has no numbers for NaN and infinity.
     private static double number(JsonNode json) {
         return json.isNumber() ? json.asDouble() : Double.NaN;
     }

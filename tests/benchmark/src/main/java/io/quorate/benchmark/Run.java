@@ -13,8 +13,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/// Takes turns: a measurement of one candidate is followed by the same of the next, while the others idle. Who begins
-/// changes from round to round, so that none always finds the disk and the processor as the same other left them.
+/// Measures the servers in turns, while the others are idle. The order rotates each round, so that no server always
+/// finds the disk and the CPU as the same predecessor left them.
 final class Run {
     private final List<Site> sites;
     private final Pace pace;
@@ -22,11 +22,11 @@ final class Run {
     private final List<Sample> samples = new ArrayList<>();
     private final List<String> failed = new ArrayList<>();
 
-    /// @param rounds how often each candidate does each workload
-    /// @param measured how long requests are sent in one measurement
-    /// @param warmUp the same before the first round, where nothing counts
+    /// @param rounds how often each server runs each workload
+    /// @param measured how long one measurement sends requests
+    /// @param warmUp how long requests are sent before the first round, without being measured
     record Pace(int rounds, Duration measured, Duration warmUp) {
-        /// As one types it.
+        /// As command-line options.
         String options() {
             return "--rounds " + rounds + " --seconds " + measured.toSeconds() + " --warmup " + warmUp.toSeconds();
         }
@@ -38,7 +38,7 @@ final class Run {
         this.progress = progress;
     }
 
-    /// A workload that fails is left out, and the others go on: some take long, and a night should not be lost.
+    /// A failed workload is omitted and the run continues, because a full run takes hours.
     List<Sample> compare(List<Workload> workloads) {
         for (Workload workload : workloads) {
             progress.println(workload.name() + ": " + workload.about());

@@ -7,11 +7,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// What a run found, and where.
+/// The results of a run and its conditions.
 ///
-/// @param started when, as ISO 8601 writes it
+/// @param started the start time in ISO 8601
 record RunResult(String started, Circumstances circumstances, Summary summary) {
-    /// Several runs as one. Of a workload that more than one of them has, the last one's figures count.
+    /// Merges several runs. If a workload occurs in more than one, the last run wins.
     static Summary merged(List<RunResult> runs) {
         var rows = new ArrayList<Summary.Row>();
         for (RunResult run : runs) {
@@ -27,7 +27,7 @@ record RunResult(String started, Circumstances circumstances, Summary summary) {
         return new Summary(candidates, rows);
     }
 
-    /// The ratio that this run had; nothing if it did not measure that.
+    /// This run's ratio for the workload and quantity of `row`. Empty if it was not measured.
     String ratio(Summary.Row row, String candidate) {
         Optional<Summary.Row> own = summary.rows().stream()
                 .filter(one -> one.sharesWorkloadWith(row) && one.quantity() == row.quantity())

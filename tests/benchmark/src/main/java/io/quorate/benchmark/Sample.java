@@ -3,7 +3,7 @@ package io.quorate.benchmark;
 import io.quorate.benchmark.workload.Outcome;
 import io.quorate.benchmark.workload.Workload;
 
-/// One measurement of one candidate.
+/// One measurement of one server.
 ///
-/// @param round from 1
+/// @param round starts at 1
 record Sample(String candidate, Workload workload, int round, Outcome outcome) {}

@@ -3,7 +3,7 @@ package io.quorate.benchmark;
 import java.util.Arrays;
 import java.util.List;
 
-/// How far the rounds lie apart; not a number where there were none. With an even number of rounds, the median is the
+/// Minimum, median and maximum over the rounds; NaN without rounds. With an even number of rounds, the median is the
 /// mean of the middle two.
 record Spread(double min, double median, double max) {
     static Spread of(List<Double> values) {

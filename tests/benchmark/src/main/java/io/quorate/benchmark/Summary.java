@@ -14,20 +14,20 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// The samples of a run side by side: one row for each workload and quantity, with the spread of every candidate over
-/// the rounds and, for all but the first, that of the first one's ratio to it. Ratios are taken within a round, where
-/// all had about the same machine.
+/// The samples of a run, with one row per workload and quantity. A row has each server's spread over the rounds, and
+/// the spread of the first server's ratio to it. Ratios are computed within a round, where the conditions were
+/// similar.
 ///
-/// @param candidates the first is the one that the others are there for
+/// @param candidates the names of the servers; the first is compared with the others
 record Summary(List<String> candidates, List<Row> rows) {
-    /// @param cells one for each candidate that did this work
+    /// @param cells one for each server that ran the workload
     /// @param goal null if there is none
     record Row(
             Workload workload,
             Quantity quantity,
             Map<String, Cell> cells,
             @Nullable Goal goal) {
-        /// Nothing where the candidate did not do this work.
+        /// Empty if the server did not run the workload.
         String text(String candidate, Function<Cell, String> ofCell) {
             Cell cell = cells.get(candidate);
             return cell == null ? "" : ofCell.apply(cell);
@@ -37,7 +37,7 @@ record Summary(List<String> candidates, List<Row> rows) {
             return workload.name().equals(other.workload.name());
         }
 
-        /// The goal and whether it was met; nothing if there is none, or who it refers to was not there.
+        /// The goal and whether it was met. Empty if there is no goal, or its reference server was not measured.
         String goalText() {
             if (goal == null) {
                 return "";
@@ -56,7 +56,7 @@ record Summary(List<String> candidates, List<Row> rows) {
         }
     }
 
-    /// @param ratio of the first candidate to this one
+    /// @param ratio the first server's value divided by this server's
     record Cell(Spread value, Spread ratio) {}
 
     Summary {
@@ -64,8 +64,8 @@ record Summary(List<String> candidates, List<Row> rows) {
         rows = List.copyOf(rows);
     }
 
-    /// @param order of the candidates; who has no samples is left out
-    /// @param samples of the same rounds of all candidates, at least one
+    /// @param order the names of the servers; those without samples are omitted
+    /// @param samples at least one, with the same rounds for all servers
     static Summary of(List<String> order, List<Sample> samples) {
         List<String> candidates = order.stream()
                 .filter(name ->
@@ -101,7 +101,7 @@ record Summary(List<String> candidates, List<Row> rows) {
                 .toList();
     }
 
-    /// None for a round in which the other one needed nothing.
+    /// Skips rounds in which the divisor is zero.
     private static List<Double> ratios(List<Double> ones, List<Double> others) {
         return IntStream.range(0, Math.min(ones.size(), others.size()))
                 .mapToObj(i -> ones.get(i) / others.get(i))
@@ -109,7 +109,7 @@ record Summary(List<String> candidates, List<Row> rows) {
                 .toList();
     }
 
-    /// A table of fixed width: medians, and of ratios also the smallest and the largest.
+    /// A fixed-width table of medians. Ratios also show their minimum and maximum.
     String text() {
         var text = new StringBuilder(String.format("%-18s", ""));
         for (String candidate : candidates) {
@@ -142,7 +142,7 @@ record Summary(List<String> candidates, List<Row> rows) {
         return line.append("   ").append(row.goalText()).toString().stripTrailing();
     }
 
-    /// As people know the servers; `Apache` is short for options, and the name in files of results.
+    /// The display name. Options and result files call ZooKeeper `Apache`.
     static String shown(String candidate) {
         return candidate.equals(Candidate.Apache.NAME) ? "ZooKeeper" : candidate;
     }
@@ -157,7 +157,7 @@ record Summary(List<String> candidates, List<Row> rows) {
                 : "";
     }
 
-    /// Three significant digits or all before the point: more would be noise.
+    /// At least three significant digits; more would be noise.
     static String number(double value) {
         int decimals = value >= 100 ? 0 : value >= 10 ? 1 : value >= 1 ? 2 : 3;
         return String.format(Locale.ROOT, "%,." + decimals + "f", value);

@@ -5,20 +5,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Servers that take part once more with other settings, to see what these cost. A variant is what `--with` is given.
+/// A variant is a value of `--with`: settings with which a server is measured once more, to find their cost.
 final class Variants {
     private static final String PROMETHEUS =
             "metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider,"
                     + "metricsProvider.httpPort";
 
-    /// What operators switch on.
+    /// The features that operators usually enable.
     static final List<String> OF_OPERATION =
             List.of(PROMETHEUS, "audit.enable=true", "audit.enable=true,audit.reads=true", "secureClientPort");
 
-    /// The workloads that feel it, as `--only` names them.
+    /// The names of the workloads that these features affect.
     static final List<String> WORK = List.of("get-50x20", "get-1", "set-50x20", "sessions-20");
 
-    /// Apache's servers would take these without a word, and do nothing; its metrics come in a jar of their own.
+    /// ZooKeeper would silently ignore these keys. Its Prometheus provider is in a separate jar.
     private static final Set<String> ONLY_OURS = Set.of(
             "metricsProvider.className",
             "audit.reads",
@@ -31,7 +31,7 @@ final class Variants {
 
     private Variants() {}
 
-    /// In a table for people: a name, or the settings if they have none.
+    /// The label in tables: a short name, or else the settings themselves.
     static String shown(String variant) {
         return switch (variant) {
             case PROMETHEUS -> "port for Prometheus";
@@ -42,12 +42,12 @@ final class Variants {
         };
     }
 
-    /// What the candidate is called that differs from another by these settings.
+    /// The name of a server with these settings.
     static String name(String plain, String variant) {
         return plain + " with " + variant;
     }
 
-    /// Nothing if the server does not know such settings.
+    /// Empty if the server does not support the settings.
     static Optional<Candidate> of(Candidate plain, String variant) {
         List<String> settings = List.of(variant.split(",", -1));
         String name = name(plain.name(), variant);

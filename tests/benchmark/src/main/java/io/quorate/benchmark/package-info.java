@@ -1,14 +1,12 @@
-/// The same work on Quorate and on others in one run, and how they compare.
+/// Runs the same workloads on Quorate and on other servers, and compares the results.
 ///
-/// {@link BenchmarkMain} reads the options, {@link Run} lets the candidates take turns with each workload,
-/// {@link Summary} puts the {@link Sample}s side by side, and {@link Page} and {@link ResultFile} keep
-/// them. Rooms: `workload` knows what is done, `load` plays the clients, `ensemble` the operator of the
-/// servers, `floor` is a server that does as little as possible. A run is bounded in time, leaves no
-/// process and no file but its results behind, and ends with an error code if a single reply was not as
-/// it should be.
+/// {@link BenchmarkMain} parses the options, {@link Run} measures the servers in turns, {@link Summary} aggregates
+/// the {@link Sample}s, and {@link Page} and {@link ResultFile} write them. The package `workload` defines the
+/// workloads, `load` is the load generator, `ensemble` runs the servers, and `floor` is a minimal server. A run takes
+/// bounded time, leaves only its results behind, and exits with an error if any reply was wrong.
 ///
-/// What a newcomer gets wrong: generator and servers share the processors, so operations per second tell
-/// how much work the whole machine got done. Processor time per operation is the steadier number.
+/// The load generator shares the CPUs with the servers, so throughput describes the whole machine. CPU time per
+/// operation is the more stable figure.
 @NullMarked
 package io.quorate.benchmark;
 

@@ -60,13 +60,13 @@ final class PageTest {
         assertThat(directory.resolve("performance-all.md"))
                 .content()
                 .contains(workload("get-10").about() + " | 300 | 100 | 900 | 3.00 (3.00 to 3.00) |")
-                // Nobody has flushed anything.
+                // All flush counts are zero.
                 .doesNotContain(Quantity.FLUSHES.heading());
         var svg = DocumentBuilderFactory.newInstance()
                 .newDocumentBuilder()
                 .parse(directory.resolve("pictures/performance-throughput.svg").toFile());
         assertThat(svg.getElementsByTagName("rect").getLength())
-                .as("background, legend, and bars of two works")
+                .as("background, legend, and bars of two workloads")
                 .isEqualTo(1 + 2 + 2 * 2);
     }
 
@@ -91,7 +91,7 @@ final class PageTest {
         Summary summary = Summary.of(List.of("Quorate"), List.of(sample("Quorate", workload("get-10"), 1)));
         assertThat(Page.write(directory, List.of(run(summary)), null))
                 .content()
-                .contains("(performance-all.md)")
+                .contains("`performance-all.md`")
                 .doesNotContain("|", ".svg");
     }
 
@@ -108,7 +108,7 @@ final class PageTest {
                 .contains("| 300 | 100 | 3.00 (3.00 to 3.00) | 2.00 (2.00 to 2.00) |");
         for (String other : List.of("{}", "<xml/>")) {
             Files.writeString(file, other);
-            assertThatThrownBy(() -> ResultFile.read(file)).hasMessageContaining("not the JSON file of a benchmark");
+            assertThatThrownBy(() -> ResultFile.read(file)).hasMessageContaining("not a result file of the benchmark");
         }
     }
 
@@ -118,7 +118,7 @@ final class PageTest {
         return ResultFile.write(directory, Instant.EPOCH, circumstances, samples, Summary.of(candidates, samples));
     }
 
-    /// The floor alone measures the bare disk: its ratio to Quorate is no number.
+    /// Only the floor runs the `disk` workload, so its ratio to Quorate is NaN.
     @Test
     void whatWasStoredGivesTheSamePageAgain(@TempDir Path directory) throws Exception {
         var samples = List.of(

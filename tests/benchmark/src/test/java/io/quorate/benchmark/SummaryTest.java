@@ -13,7 +13,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 final class SummaryTest {
-    /// Its server's processor time has a goal.
+    /// A workload with a goal for the server's CPU time.
     private static final Workload GETS = Workloads.all().getFirst();
 
     private static Sample sample(String candidate, int round, double cpu) {

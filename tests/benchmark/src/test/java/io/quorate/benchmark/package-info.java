@@ -1,4 +1,4 @@
-/// How samples become a table, and a table a file.
+/// Tests of the summary, the pages and the result file.
 @NullMarked
 package io.quorate.benchmark;
 

@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/// A command that a person would type: it runs to its end, and what it said is looked at.
+/// A command line with its environment, directory and input. It runs to completion or in the background.
 public final class Command {
-    /// Only against hangs. A migration or a tour of the console has dozens of steps, each with a timeout of its own,
-    /// and can take over two minutes on a busy machine.
+    /// Only catches hangs. A migration or a tour of the console has dozens of steps, each with its own timeout, and
+    /// can take over two minutes on a busy machine.
     private static final Duration PATIENCE = Duration.ofMinutes(10);
 
     private final List<String> words;
@@ -27,7 +27,7 @@ public final class Command {
         this.words = words;
     }
 
-    /// The same under limits that a shell sets first.
+    /// A copy that runs after a shell command such as `ulimit -f 100`.
     public Command within(String limits) {
         var all = new ArrayList<>(List.of("bash", "-c", limits + " && exec \"$@\"", "bash"));
         all.addAll(words);
@@ -38,7 +38,8 @@ public final class Command {
         return limited;
     }
 
-    /// @param out what it wrote to standard output, `err` to standard error
+    /// @param out standard output
+    /// @param err standard error
     public record Outcome(int exitCode, String out, String err) {
         /// The output of a command that must succeed.
         public String succeeded() {
@@ -67,19 +68,19 @@ public final class Command {
         return this;
     }
 
-    /// Also where `-Dacceptance.java` names another one: only Java 25 keeps what it has learned.
+    /// Ignores `-Dacceptance.java`, for commands that need the AOT cache of Java 25.
     public Command onJavaOfTests() {
         return with("JAVA_HOME", System.getProperty("java.home"));
     }
 
-    /// What a person would type, line by line, before closing the input.
+    /// Sets the lines of standard input.
     public Command typing(String... lines) {
         input = String.join("\n", lines) + "\n";
         return this;
     }
 
-    /// Blocks until the command has ended. Input and output goes through files, as a pipe would stay
-    /// open for as long as any descendant of the command lives.
+    /// Blocks until the command exits. Input and output go through files, because a pipe stays open as long as any
+    /// descendant of the command runs.
     public Outcome run() {
         try {
             Path in = Files.writeString(Files.createTempFile(directory, "command-", ".in"), input);
@@ -93,7 +94,7 @@ public final class Command {
             if (!process.waitFor(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
                 process.descendants().forEach(ProcessHandle::destroyForcibly);
                 process.destroyForcibly();
-                throw new AssertionError(words + " still ran after " + PATIENCE.toSeconds() + " s; so far it said: "
+                throw new AssertionError(words + " timed out after " + PATIENCE.toSeconds() + " s; output so far: "
                         + Files.readString(out) + Files.readString(err));
             }
             var outcome = new Outcome(process.exitValue(), Files.readString(out), Files.readString(err));
@@ -109,7 +110,7 @@ public final class Command {
         }
     }
 
-    /// Starts the command and lets it run, its output in a file.
+    /// Starts the command in the background and appends its output to `log`.
     public Process startInto(Path log) throws IOException {
         return builder()
                 .redirectInput(new File("/dev/null"))
@@ -118,23 +119,23 @@ public final class Command {
                 .start();
     }
 
-    /// Starts the command and lets it be talked to, by pipes; what it complains about goes into a file.
-    public Process startTalking(Path complaints) throws IOException {
-        return builder().redirectError(complaints.toFile()).start();
+    /// Starts the command with pipes for standard input and output. Standard error goes to `errorLog`.
+    public Process startTalking(Path errorLog) throws IOException {
+        return builder().redirectError(errorLog.toFile()).start();
     }
 
     private ProcessBuilder builder() {
         Leash.hold();
         var builder = new ProcessBuilder(words).directory(directory.toFile());
         Map<String, String> actual = builder.environment();
-        // What the developer's shell has set for other servers must not leak in.
+        // Do not inherit the variables that the developer has set for other servers.
         actual.keySet()
                 .removeIf(name -> name.startsWith("ZOO")
                         || name.startsWith("ZK_")
                         || name.startsWith("JMX")
                         || name.endsWith("JVMFLAGS")
                         || name.equals("CLASSPATH"));
-        // Another one that the scripts are to find: -Dacceptance.java=HOME.
+        // -Dacceptance.java=HOME makes the scripts use another Java.
         actual.put("JAVA_HOME", System.getProperty("acceptance.java", System.getProperty("java.home")));
         actual.putAll(environment);
         return builder;

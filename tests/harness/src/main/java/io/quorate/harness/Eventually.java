@@ -6,9 +6,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/// The one place where tests wait: looks again and again until something holds or the time is up.
+/// The only way in which tests wait: polls until a condition holds or a timeout expires.
 public final class Eventually {
-    /// Far more than anything needs on an idle machine; builds do not run on idle machines.
+    /// Generous, because builds run on busy machines.
     public static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private static final long FIRST_PAUSE_MILLIS = 10;
@@ -16,14 +16,13 @@ public final class Eventually {
 
     private Eventually() {}
 
-    /// Something that may not be there yet. An exception counts as "not yet" and is told if the time
-    /// runs out.
+    /// Returns a value once it is available. An exception means "not yet"; the last one is reported on timeout.
     @FunctionalInterface
     public interface Look<T> {
         Optional<T> at() throws Exception;
     }
 
-    /// Something that may not hold yet, told by the same rule.
+    /// A condition that may not hold yet. An exception means "not yet".
     @FunctionalInterface
     public interface Condition {
         boolean holds() throws Exception;
@@ -50,17 +49,16 @@ public final class Eventually {
         });
     }
 
-    /// For what must not come to an end by itself: fails as soon as it does, and ends when the time is
-    /// up.
+    /// Checks that a condition holds for the whole duration, and fails as soon as it does not.
     public static void stays(String what, Duration time, Condition condition) {
         long deadline = System.nanoTime() + time.toNanos();
         while (System.nanoTime() - deadline < 0) {
             try {
                 if (!condition.holds()) {
-                    throw new AssertionError("no longer: " + what);
+                    throw new AssertionError("no longer true: " + what);
                 }
             } catch (Exception e) {
-                throw new AssertionError("no longer: " + what, e);
+                throw new AssertionError("no longer true: " + what, e);
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(LONGEST_PAUSE_MILLIS));
         }
@@ -71,6 +69,11 @@ public final class Eventually {
     }
 
     public static <T> T yields(String what, Duration patience, Look<T> look) {
+        return yields(what, patience, LONGEST_PAUSE_MILLIS, look);
+    }
+
+    /// @param maxPauseMillis the limit of the growing pause between attempts
+    public static <T> T yields(String what, Duration patience, long maxPauseMillis, Look<T> look) {
         long deadline = System.nanoTime() + patience.toNanos();
         long pauseMillis = FIRST_PAUSE_MILLIS;
         @Nullable Throwable last = null;
@@ -88,10 +91,10 @@ public final class Eventually {
                 last = e;
             }
             if (System.nanoTime() - deadline > 0) {
-                throw new AssertionError("waited " + patience.toSeconds() + " s in vain for: " + what, last);
+                throw new AssertionError("timed out after " + patience.toSeconds() + " s waiting for: " + what, last);
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pauseMillis));
-            pauseMillis = Math.min(pauseMillis * 2, LONGEST_PAUSE_MILLIS);
+            pauseMillis = Math.min(pauseMillis * 2, maxPauseMillis);
         }
     }
 }

@@ -5,8 +5,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 
-/// What operators' monitors do: four letters in, text out, and the server closes the connection.
+/// Sends a four-letter word to a local server and reads the reply until the server closes the connection.
 public final class FourLetterWord {
     private static final int TIMEOUT_MILLIS = 5_000;
 
@@ -19,5 +20,13 @@ public final class FourLetterWord {
             socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         }
+    }
+
+    /// The value of the first line `name: value`.
+    static Optional<String> field(String reply, String name) {
+        return reply.lines()
+                .filter(line -> line.startsWith(name + ": "))
+                .map(line -> line.substring(name.length() + 1).strip())
+                .findFirst();
     }
 }

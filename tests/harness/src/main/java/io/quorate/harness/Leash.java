@@ -6,16 +6,15 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Ends with this JVM what this JVM has started, directly or through scripts, even if it is killed.
+/// Kills the processes that this JVM has started, directly or through scripts, when the JVM exits or is killed.
 ///
-/// All processes carry a mark in their arguments that no other run has. A shell waits for the end of
-/// its input, which comes when this JVM is gone for whatever reason, and then kills what carries the
-/// mark.
+/// Each process has a unique marker among its arguments. A shell, the sweeper, waits until its input is closed, which
+/// happens however the JVM ends. Then it kills the processes with the marker.
 public final class Leash {
-    /// To be among the arguments of every process that a test starts; a JVM takes it for a property.
-    public static final String MARK = "-Dacceptance.run=" + UUID.randomUUID();
+    /// Add this to the arguments of every process. A JVM reads it as a system property.
+    public static final String MARK = "-Dharness.run=" + UUID.randomUUID();
 
-    /// Looks more than once, since a script may be about to start something.
+    /// Scans several times, since a script may be about to start a process.
     private static final String SWEEP = """
             cat >/dev/null
             for round in 1 2 3; do
@@ -28,15 +27,15 @@ public final class Leash {
 
     private static @Nullable Process sweeper;
 
-    /// From then on tests that are still running start nothing more.
+    /// Once set, tests that are still running cannot start processes.
     private static volatile boolean ending;
 
     private Leash() {}
 
-    /// To be called before the first process is started.
+    /// Call this before starting a process.
     public static synchronized void hold() {
         if (ending) {
-            throw new IllegalStateException("this JVM is ending");
+            throw new IllegalStateException("this JVM is shutting down");
         }
         if (sweeper != null) {
             return;
@@ -51,13 +50,13 @@ public final class Leash {
             sweeper = started;
             Runtime.getRuntime().addShutdownHook(new Thread(() -> sweep(started), "sweep"));
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot start bash, which ends what tests leave behind", e);
+            throw new UncheckedIOException("cannot start bash, which kills leftover processes", e);
         }
     }
 
     private static void sweep(Process sweeper) {
         ending = true;
-        // On a busy machine a script may take longer to become a server than the sweeper looks for it.
+        // On a busy machine a script may start its server only after the sweeper's last scan.
         ProcessHandle.current()
                 .descendants()
                 .filter(process -> process.pid() != sweeper.pid())
@@ -65,10 +64,10 @@ public final class Leash {
         try {
             sweeper.getOutputStream().close();
             if (!sweeper.waitFor(10, TimeUnit.SECONDS)) {
-                System.err.println("The sweeper of test processes has not come to its end.");
+                System.err.println("Timed out while killing leftover processes.");
             }
         } catch (IOException e) {
-            System.err.println("The sweeper of test processes cannot be told to begin: " + e);
+            System.err.println("Cannot kill leftover processes: " + e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -6,20 +6,19 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.random.RandomGenerator;
 
-/// Ports that belong to this JVM until it ends, although nobody listens on them all the time.
+/// Reserves loopback ports for this JVM, also for the times when no server listens on them. One lock file per port
+/// keeps concurrent runs apart.
 ///
-/// They lie below the range from which systems take the ports of outgoing connections (32768 on Linux,
-/// 49152 elsewhere): a port of that range may be taken while its server is being restarted, and a
-/// client that dials it meanwhile may even get connected to itself. Builds that run at the same time
-/// keep apart by locks on one file per port.
+/// The default range is below the ephemeral ports (from 32768 on Linux, 49152 elsewhere). An outgoing connection could
+/// take an ephemeral port while its server restarts, and a client could even connect to itself.
 public final class Ports {
     private static final int FIRST = 12_000;
     private static final int LAST = 29_999;
@@ -27,8 +26,8 @@ public final class Ports {
 
     private static final Path LOCKS = Path.of(System.getProperty("java.io.tmpdir"), "quorate-test-ports");
 
-    /// Closing a channel gives up its lock, so they are kept.
-    private static final List<FileChannel> held = new ArrayList<>();
+    /// The locked files by port. Closing any channel of a file releases its lock.
+    private static final Map<Integer, FileChannel> held = new HashMap<>();
 
     private Ports() {}
 
@@ -36,29 +35,41 @@ public final class Ports {
         return reserve(List.of(0));
     }
 
-    /// A port that is free together with those at some distances from it, for programs that count on
-    /// from one port.
-    public static synchronized int reserve(List<Integer> distances) {
-        var random = RandomGenerator.getDefault();
+    /// Reserves the ports at these offsets from the returned one, for programs that derive ports from a base port.
+    public static int reserve(List<Integer> offsets) {
         try {
-            Files.createDirectories(LOCKS);
-            for (int i = 0; i < ATTEMPTS; i++) {
-                int port = random.nextInt(FIRST, LAST + 1);
-                if (allFree(port, distances)) {
-                    return port;
-                }
-            }
+            return reserve(FIRST, LAST, offsets);
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot reserve ports in " + LOCKS, e);
+            throw new UncheckedIOException("cannot reserve a port", e);
         }
-        throw new IllegalStateException(
-                "none of " + ATTEMPTS + " ports between " + FIRST + " and " + LAST + " is free");
     }
 
-    /// What is locked in vain stays locked: there are plenty.
-    private static boolean allFree(int port, List<Integer> distances) throws IOException {
-        for (int distance : distances) {
-            if (!lock(port + distance) || !nobodyListens(port + distance)) {
+    /// Reserves a port from `first` to `last`, inclusive.
+    public static int reserve(int first, int last) throws IOException {
+        return reserve(first, last, List.of(0));
+    }
+
+    private static synchronized int reserve(int first, int last, List<Integer> offsets) throws IOException {
+        var random = RandomGenerator.getDefault();
+        Files.createDirectories(LOCKS);
+        for (int i = 0; i < ATTEMPTS; i++) {
+            int port = random.nextInt(first, last + 1);
+            if (lockAll(port, offsets)) {
+                return port;
+            }
+        }
+        throw new IOException("found no free port from " + first + " to " + last);
+    }
+
+    /// Makes a port available again before the JVM exits.
+    public static synchronized void release(int port) {
+        ProxyLoop.closeQuietly(held.remove(port));
+    }
+
+    /// After a failure, the ports locked so far stay locked: there are plenty.
+    private static boolean lockAll(int port, List<Integer> offsets) throws IOException {
+        for (int offset : offsets) {
+            if (held.containsKey(port + offset) || !lock(port + offset) || !canBind(port + offset)) {
                 return false;
             }
         }
@@ -68,23 +79,19 @@ public final class Ports {
     private static boolean lock(int port) throws IOException {
         FileChannel channel = FileChannel.open(
                 LOCKS.resolve(Integer.toString(port)), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-        try {
-            if (channel.tryLock() != null) {
-                held.add(channel);
-                return true;
-            }
-        } catch (OverlappingFileLockException e) {
-            // It is ours already.
+        if (channel.tryLock() == null) {
+            channel.close();
+            return false;
         }
-        channel.close();
-        return false;
+        held.put(port, channel);
+        return true;
     }
 
-    private static boolean nobodyListens(int port) {
+    private static boolean canBind(int port) {
         try (var socket = new ServerSocket()) {
             socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
             return true;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }

@@ -1,29 +1,30 @@
 package io.quorate.acceptance.harness;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import io.quorate.harness.Cable;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.UnaryOperator;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 
-/// All that lies between the servers of an ensemble, and between them and their clients: for each
-/// ordered pair of servers two cables, to the quorum port and to the election port, and one for all
-/// clients of a server.
+/// The proxies of an ensemble. Each server reaches each other server through two proxies, for the quorum port and the
+/// election port. One more proxy stands in front of each client port.
 public final class Cables implements AutoCloseable {
-    /// What `from` dials to reach `to`.
-    private record Way(Member from, Member to) {}
+    /// The connections that `from` opens to `to`.
+    private record Route(Member from, Member to) {}
 
     private record Pair(Cable quorum, Cable election) {
-        List<Cable> both() {
-            return List.of(quorum, election);
+        Stream<Cable> both() {
+            return Stream.of(quorum, election);
         }
     }
 
-    private final Map<Way, Pair> ways = new LinkedHashMap<>();
+    private final Map<Route, Pair> routes = new ConcurrentHashMap<>();
     private final Map<Member, Cable> toClients = new LinkedHashMap<>();
 
     Cables(List<Member> members) {
@@ -31,100 +32,86 @@ public final class Cables implements AutoCloseable {
             toClients.put(to, Cable.to(to.clientPort()));
             for (Member from : members) {
                 if (from != to) {
-                    ways.put(new Way(from, to), new Pair(Cable.to(to.quorumPort()), election(from, to)));
+                    Cable election = Cable.to(to.electionPort(), () -> rewriteAddress(from, to));
+                    routes.put(new Route(from, to), new Pair(Cable.to(to.quorumPort()), election));
                 }
             }
         }
     }
 
-    /// A server that dials another one for an election says where it can be dialled itself, and that
-    /// would lead past the cables.
-    private Cable election(Member from, Member to) {
-        UnaryOperator<byte[]> greeting = hello -> {
-            Pair back = ways.get(new Way(to, from));
-            return back == null
-                    ? hello
-                    : replaced(hello, from.electionPort(), back.election().port());
-        };
-        return Cable.to(to.electionPort(), greeting);
+    /// The first message of an election connection has the sender's own address, and a connection back to it would
+    /// bypass the proxies. All test ports have five digits, so the message keeps its length.
+    private Cable.Interceptor rewriteAddress(Member from, Member to) {
+        String own = "127.0.0.1:" + from.electionPort();
+        String proxied = route(to, from).election().address();
+        var first = new AtomicBoolean(true);
+        return (direction, bytes) -> direction == Cable.Direction.TO_TARGET && first.getAndSet(false)
+                ? ISO_8859_1.encode(ISO_8859_1.decode(bytes).toString().replace(own, proxied))
+                : bytes;
     }
 
-    /// Ports of tests all have five digits, so nothing else in the hello changes.
-    private static byte[] replaced(byte[] hello, int port, int by) {
-        String text = new String(hello, StandardCharsets.ISO_8859_1);
-        return text.replace("127.0.0.1:" + port, "127.0.0.1:" + by).getBytes(StandardCharsets.ISO_8859_1);
-    }
-
-    /// What stands in the configuration of `reader` about `member`.
+    /// The `server.N` line of `member` in the configuration of `reader`.
     String line(Member reader, Member member) {
-        Pair pair = ways.get(new Way(reader, member));
+        Pair pair = routes.get(new Route(reader, member));
         return pair == null
                 ? member.line()
                 : member.line(pair.quorum().port(), pair.election().port());
     }
 
-    /// In front of the port where clients reach `member`.
+    /// The proxy in front of the client port of `member`.
     public Cable toClients(Member member) {
-        return java.util.Objects.requireNonNull(toClients.get(member));
+        return Objects.requireNonNull(toClients.get(member));
     }
 
-    /// Nothing that `from` sends reaches `to` any more, whoever of them has dialled.
+    /// Holds back everything that `from` sends to `to`, whichever of them opened the connection.
     public void cut(Member from, Member to) {
-        way(from, to).both().forEach(cable -> cable.cut(Cable.Direction.THERE));
-        way(to, from).both().forEach(cable -> cable.cut(Cable.Direction.BACK));
+        route(from, to).both().forEach(proxy -> proxy.cut(Cable.Direction.TO_TARGET));
+        route(to, from).both().forEach(proxy -> proxy.cut(Cable.Direction.TO_CLIENT));
     }
 
-    /// Nothing gets from one side to the other any more.
+    /// Partitions the network between two groups of servers.
     public void split(List<Member> one, List<Member> other) {
-        for (Member a : one) {
-            for (Member b : other) {
-                cut(a, b);
-                cut(b, a);
-            }
-        }
+        one.forEach(a -> other.forEach(b -> between(a, b).forEach(Cable::cut)));
     }
 
-    /// Breaks all connections between two servers, each in the middle of a message.
+    /// Resets all connections between two servers, each in the middle of a message.
     public void tear(Member a, Member b) {
-        way(a, b).both().forEach(Cable::tear);
-        way(b, a).both().forEach(Cable::tear);
+        between(a, b).forEach(Cable::tear);
     }
 
-    /// Makes the ways between two servers slow.
-    public void delay(Member a, Member b, Duration time) {
-        way(a, b).both().forEach(cable -> cable.delay(time));
-        way(b, a).both().forEach(cable -> cable.delay(time));
+    /// Adds latency between two servers.
+    public void delay(Member a, Member b, Duration oneWay) {
+        between(a, b).forEach(proxy -> proxy.delay(oneWay));
     }
 
-    /// Between two servers no more than so many bytes a second get through, on each connection.
+    /// Limits the bandwidth of each connection between two servers.
     public void throttle(Member a, Member b, long bytesPerSecond) {
-        way(a, b).both().forEach(cable -> cable.throttle(bytesPerSecond));
-        way(b, a).both().forEach(cable -> cable.throttle(bytesPerSecond));
+        between(a, b).forEach(proxy -> {
+            proxy.useSmallBuffers();
+            proxy.throttle(bytesPerSecond);
+        });
     }
 
-    private Pair way(Member from, Member to) {
-        return java.util.Objects.requireNonNull(ways.get(new Way(from, to)));
-    }
-
-    /// Everything gets everywhere again.
+    /// Ends all faults, delays and limits.
     public void heal() {
         all().forEach(Cable::heal);
     }
 
-    private List<Cable> all() {
-        var all = new ArrayList<>(toClients.values());
-        ways.values().forEach(pair -> all.addAll(pair.both()));
-        return all;
+    private Pair route(Member from, Member to) {
+        return Objects.requireNonNull(routes.get(new Route(from, to)));
+    }
+
+    private Stream<Cable> between(Member a, Member b) {
+        return Stream.concat(route(a, b).both(), route(b, a).both());
+    }
+
+    private Stream<Cable> all() {
+        return Stream.concat(
+                toClients.values().stream(), routes.values().stream().flatMap(Pair::both));
     }
 
     @Override
     public void close() {
-        for (Cable cable : all()) {
-            try {
-                cable.close();
-            } catch (IOException e) {
-                // Its threads end all the same.
-            }
-        }
+        all().forEach(Cable::close);
     }
 }

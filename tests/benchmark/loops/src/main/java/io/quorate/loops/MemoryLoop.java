@@ -14,8 +14,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/// Looking at one place in memory that tells which is the next: what each step of a lookup takes at least, in a tree of
-/// this size.
+/// Pointer chasing: the minimum cost of each step of a lookup in a tree of this size.
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -23,17 +22,17 @@ import org.openjdk.jmh.annotations.Warmup;
 @Warmup(iterations = 2, time = 1)
 @Measurement(iterations = 5, time = 1)
 public class MemoryLoop {
-    /// What a processor fetches at a time: 64 bytes.
+    /// A cache line of 64 bytes.
     private static final int LINE_INTS = 16;
 
-    /// Of 10,000 znodes, and of ten million.
+    /// The sizes of trees with 10,000 and with ten million znodes.
     @Param({"2", "2000"})
     private int megabytes;
 
     private int[] places = {};
     private int here;
 
-    /// One way through all lines in random order that ends where it began (Sattolo, 1986).
+    /// Links all cache lines into one random cycle (Sattolo, 1986).
     @Setup
     public void connect() {
         int lines = megabytes * (1 << 20) / Integer.BYTES / LINE_INTS;

@@ -39,8 +39,8 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/// All that the core does for a request, from the event to the answer: a server alone, whose disk takes no time.
-/// Clients ask in batches, as they do under load.
+/// The core's whole work for a request, from the event to the reply, on a standalone server with an instant disk.
+/// Requests arrive in batches, as they do under load.
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -100,7 +100,7 @@ public class RequestLoop {
         }
         settle();
         if (replica.tree().znodeCount() < ZNODES) {
-            throw new IllegalStateException("not all is there: " + replica.tree());
+            throw new IllegalStateException("the tree is incomplete: " + replica.tree());
         }
     }
 
@@ -121,7 +121,7 @@ public class RequestLoop {
         replica.step(event, effects);
     }
 
-    /// Has the effects carried out until nothing more comes of them.
+    /// Executes effects until there are no more.
     private void settle() {
         List<Effect> all = effects.drain();
         while (!all.isEmpty()) {
@@ -133,7 +133,7 @@ public class RequestLoop {
                         step(new Event.EpochsSaved(accepted, current));
                     case Effect.Say _ -> answered++;
                     default -> {
-                        // For others.
+                        // The other effects do not matter here.
                     }
                 }
             }

@@ -22,7 +22,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/// Looking up, and applying txns, all over a small tree and a large one.
+/// Lookups and txns on random znodes of a small and a large tree.
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -32,7 +32,7 @@ import org.openjdk.jmh.annotations.Warmup;
 public class TreeLoop {
     private static final int CHILDREN = 1000;
 
-    /// So many paths are made beforehand; a power of two.
+    /// The number of precomputed paths; a power of two.
     private static final int PATHS = 1 << 16;
 
     @Param({"10000", "1000000"})
@@ -52,7 +52,7 @@ public class TreeLoop {
             apply(create(path(i)));
         }
         for (int i = 0; i < PATHS; i++) {
-            // A prime: no two neighbours.
+            // A prime stride, so that consecutive paths are far apart.
             paths[i] = path((int) (i * 7_919L % znodes));
         }
     }

@@ -12,7 +12,7 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/// Who is to be told of a change.
+/// Finding the watchers of a change.
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -38,14 +38,14 @@ public class WatchLoop {
         return told;
     }
 
-    /// What most writes find.
+    /// A change without watchers, as for most writes.
     @Benchmark
     public long tellNobody() {
         watches.dataChanged("/not/watched", (watcher, type, path) -> told += watcher);
         return told;
     }
 
-    /// Two calls: a watch that fires once, and its event.
+    /// Two calls: setting a one-time watch, and firing it.
     @Benchmark
     public long watchOnce() {
         watches.add(1, "/once", Watches.Kind.DATA);

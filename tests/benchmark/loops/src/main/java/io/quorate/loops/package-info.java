@@ -1,7 +1,7 @@
-/// The inner loops of the core, each alone: what one call costs in time and in allocated bytes. They are for comparing
-/// two versions of the same loop; what a server does with them all is measured by the benchmark itself.
+/// JMH microbenchmarks: the time and allocation of one call of each inner loop. They compare two versions of a loop;
+/// the benchmark itself measures whole servers.
 ///
-/// Loops that are not public stand in packages of the same name as theirs.
+/// Benchmarks of package-private code are in the package of that code.
 @NullMarked
 package io.quorate.loops;
 

@@ -1,13 +1,12 @@
 package io.quorate.storage;
 
-import io.quorate.storage.log.TxnLog;
-
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnCodec;
 import io.quorate.protocol.txn.TxnHeader;
+import io.quorate.storage.log.TxnLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +24,7 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
-/// Txns into the log, a hundred at a time, without a sync: what is left is our own work and the copy to the system.
+/// Appends batches of 100 txns without fsync, which leaves the log's own work and the write system call.
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -35,7 +34,7 @@ import org.openjdk.jmh.annotations.Warmup;
 public class LogLoop {
     private static final int BATCH = 100;
 
-    /// A file is begun anew at this size, and the last one deleted.
+    /// At this size, the file is deleted and a new one is started.
     private static final long FILE_BYTES = 256L << 20;
 
     private Path directory = Path.of("");

@@ -1,11 +1,10 @@
 package io.quorate.transport;
 
-import io.quorate.transport.clients.statistics.LoopTraffic;
-
 import io.quorate.model.OpCode;
 import io.quorate.model.Stat;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
+import io.quorate.transport.clients.statistics.LoopTraffic;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -17,7 +16,7 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/// Counting one answer to getData: by operation and latency, and by namespace, size and path.
+/// Updates the metrics for one getData reply: by operation and latency, and by namespace, size and path.
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)

@@ -1,67 +1,85 @@
 package io.quorate.benchmark.ensemble;
 
+import io.quorate.harness.Command;
+import io.quorate.harness.Leash;
+import io.quorate.harness.ServerFiles;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// One of the servers that are compared: how a process of it is started. Each comes with the JVM options that its own
-/// start script gives it, and with those that the user has put into `SERVER_JVMFLAGS` and `JVMFLAGS`.
+/// One of the server implementations that are compared. Each runs with the JVM options of its own start script, plus
+/// the user's `SERVER_JVMFLAGS` and `JVMFLAGS`.
 public sealed interface Candidate {
     String name();
 
-    /// What its configuration says besides what all servers have: each `key=value`, or the key of a port alone, which
-    /// is then one that is free. With `secureClientPort` its clients speak TLS.
+    /// Additional lines of `zoo.cfg`: `key=value`, or only the key of a port, which then gets a free port. With
+    /// `secureClientPort`, the clients use TLS.
     default List<String> settings() {
         return List.of();
     }
 
-    /// The command of a server with this configuration.
-    ProcessBuilder server(ServerFiles files, int heapMegabytes) throws IOException;
+    /// The command that starts a server. It must run in the server's directory.
+    ///
+    /// @param jvmOptions additional options without blanks
+    Command server(ServerFiles files, int heapMegabytes, List<String> jvmOptions) throws IOException;
 
     /// A build of Quorate, started by its own script.
     ///
     /// @param home an unpacked distribution
     record Quorate(String name, Path home, List<String> settings) implements Candidate {
         @Override
-        public ProcessBuilder server(ServerFiles files, int heapMegabytes) {
-            var builder = new ProcessBuilder(
-                    home.resolve("bin/quorate").toString(),
-                    "server",
-                    files.config().toString());
-            builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-            builder.environment().put("ZK_SERVER_HEAP", Integer.toString(heapMegabytes));
-            // As `zkServer.sh` says where logs go: here, to the server's own directory, in which it is started.
-            builder.environment().merge("SERVER_JVMFLAGS", "-Dzookeeper.log.dir=.", (had, more) -> had + " " + more);
-            return builder;
+        public Command server(ServerFiles files, int heapMegabytes, List<String> jvmOptions) {
+            // Not ZOO_LOG_DIR, which older builds ignore.
+            String flags = String.join(" ", withCommonOptions(jvmOptions)) + " -Dzookeeper.log.dir=.";
+            return Command.of(
+                            home.resolve("bin/quorate").toString(),
+                            "server",
+                            files.config().toString())
+                    .with("ZK_SERVER_HEAP", Integer.toString(heapMegabytes))
+                    .with("SERVER_JVMFLAGS", flags);
         }
     }
 
-    /// Apache ZooKeeper, without its HTTP server, which needs a port and has no counterpart here.
+    /// Apache ZooKeeper, without its admin server.
     ///
     /// @param libraries the directory of its jars
     record Apache(String name, Path libraries, List<String> settings) implements Candidate {
         public static final String NAME = "Apache";
 
+        /// Level INFO on standard output, as in ZooKeeper's distribution. Without a file, Logback logs everything.
+        private static final String LOGBACK = """
+                <configuration>
+                  <appender name="CONSOLE" class="ch.qos.logback.core.ConsoleAppender">
+                    <encoder>
+                      <pattern>%d{ISO8601} %-5p [%t:%c{1}] - %m%n</pattern>
+                    </encoder>
+                  </appender>
+                  <root level="INFO">
+                    <appender-ref ref="CONSOLE"/>
+                  </root>
+                </configuration>
+                """;
+
         @Override
-        public ProcessBuilder server(ServerFiles files, int heapMegabytes) throws IOException {
-            files.writeLogback();
-            return java(
-                    libraries + File.separator + "*",
-                    "org.apache.zookeeper.server.quorum.QuorumPeerMain",
-                    files,
+        public Command server(ServerFiles files, int heapMegabytes, List<String> jvmOptions) throws IOException {
+            List<String> own = List.of(
                     "-Xmx" + heapMegabytes + "m",
                     "-Dzookeeper.admin.enableServer=false",
-                    "-Dlogback.configurationFile=" + files.logback());
+                    "-Dlogback.configurationFile="
+                            + Files.writeString(files.directory().resolve("logback.xml"), LOGBACK));
+            String main = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
+            return java(own, jvmOptions, libraries + File.separator + "*", main, files);
         }
     }
 
-    /// A server that does nothing but answer: see the package `floor`.
+    /// The minimal server of the package `floor`.
     ///
-    /// @param classPath of this module
+    /// @param classPath the class path of this module
     record Floor(String classPath) implements Candidate {
         public static final String NAME = "floor";
 
@@ -71,21 +89,29 @@ public sealed interface Candidate {
         }
 
         @Override
-        public ProcessBuilder server(ServerFiles files, int heapMegabytes) {
-            return java(classPath, "io.quorate.benchmark.floor.FloorMain", files, "-XX:+UseSerialGC");
+        public Command server(ServerFiles files, int heapMegabytes, List<String> jvmOptions) {
+            String main = "io.quorate.benchmark.floor.FloorMain";
+            return java(List.of("-XX:+UseSerialGC"), jvmOptions, classPath, main, files);
         }
     }
 
-    private static ProcessBuilder java(String classPath, String mainClass, ServerFiles files, String... options) {
+    private static Command java(
+            List<String> defaults, List<String> jvmOptions, String classPath, String mainClass, ServerFiles files) {
         var command = new ArrayList<String>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(List.of(options));
-        command.addAll(userOptions());
+        command.addAll(defaults);
+        command.addAll(withCommonOptions(jvmOptions));
         command.addAll(List.of("-cp", classPath, mainClass, files.config().toString()));
-        return new ProcessBuilder(command);
+        return Command.of(command);
     }
 
-    /// As the start scripts of both kinds read them: separated by blanks.
+    private static List<String> withCommonOptions(List<String> jvmOptions) {
+        return Stream.of(userOptions(), jvmOptions, List.of(Leash.MARK))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    /// The user's JVM options, split at blanks as the start scripts do.
     static List<String> userOptions() {
         return Stream.of("SERVER_JVMFLAGS", "JVMFLAGS")
                 .map(System.getenv()::get)

@@ -1,135 +1,87 @@
 package io.quorate.benchmark.ensemble;
 
+import io.quorate.harness.Command;
+import io.quorate.harness.Ports;
 import java.io.IOException;
-import java.nio.file.FileVisitResult;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
-/// All processes of a run, the ports they were given and the directory they write to. {@link #close}
-/// ends the ones and removes the other; it may be called from several threads and more than once, and
-/// afterwards nothing can be started. So a shutdown hook that calls it leaves nothing behind, whatever
-/// the main thread was about to do.
+/// The processes of a run, their port range and their directory. {@link #close} kills the processes and removes the
+/// directory. It is thread-safe and idempotent, and no process can be started afterwards, so a shutdown hook can call
+/// it at any time.
 public final class Children implements AutoCloseable {
-    private static final long END_SECONDS = 10;
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(10);
 
     private final Path directory;
+    private final int firstPort;
+    private final int lastPort;
     private final List<Process> processes = new ArrayList<>();
-    private final Ports ports;
     private int directories;
     private volatile boolean closed;
 
-    /// @param directory is created here and removed with all that is in it
-    /// @param firstPort of those that servers are given
     public Children(Path directory, int firstPort, int lastPort) throws IOException {
-        this.directory = directory;
-        ports = new Ports(firstPort, lastPort);
-        Files.createDirectories(directory);
+        this.directory = Files.createDirectories(directory);
+        this.firstPort = firstPort;
+        this.lastPort = lastPort;
     }
 
-    public Path directory() {
-        return directory;
-    }
-
-    /// A path that nobody was given before.
+    /// A unique path, which does not exist yet.
     public synchronized Path newDirectory(String name) {
         directories++;
         return directory.resolve(name + "-" + directories);
     }
 
-    Ports ports() {
-        return ports;
+    int reservePort() throws IOException {
+        return Ports.reserve(firstPort, lastPort);
     }
 
-    /// Whether the processes have been or are just being ended: what they then fail to do is no news.
+    /// Whether the run is shutting down, so that failures of servers are expected.
     boolean closed() {
         return closed;
     }
 
-    synchronized Process start(ProcessBuilder builder) throws IOException {
+    synchronized Process start(Command command, Path log) throws IOException {
         if (closed) {
-            throw new IOException("no more processes are started, as the run is ending");
+            throw new IOException("cannot start a server: the benchmark is shutting down");
         }
-        Process process = builder.start();
-        processes.add(process);
-        return process;
+        processes.add(command.startInto(log));
+        return processes.getLast();
     }
 
-    /// Kills one process and waits until it is gone, at most some seconds.
+    /// Kills a process and waits for its exit.
     synchronized void end(Process process) {
-        process.destroyForcibly();
-        awaitEnd(process, System.nanoTime() + TimeUnit.SECONDS.toNanos(END_SECONDS));
+        try {
+            if (!process.destroyForcibly().waitFor(EXIT_TIMEOUT)) {
+                System.err.println("Process " + process.pid() + " was killed but has not exited.");
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
         processes.remove(process);
     }
 
-    /// Blocks until all processes are gone, at most some seconds.
-    @Override
-    public void close() {
-        closed = true;
-        endAndRemove();
-    }
-
-    /// Removes what processes that have ended have written: a run may need more than a disk has.
-    void discard(Path written) {
-        try {
-            remove(written);
-        } catch (IOException e) {
-            System.err.println("Cannot remove " + written + ": " + e.getMessage());
-        }
-    }
-
-    private synchronized void endAndRemove() {
-        // Their data is thrown away, so they need not end in order.
-        processes.forEach(Process::destroyForcibly);
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(END_SECONDS);
-        processes.forEach(process -> awaitEnd(process, end));
-        processes.clear();
-        discard(directory);
-    }
-
-    private static void awaitEnd(Process process, long endNanos) {
-        try {
-            if (!process.waitFor(Math.max(0, endNanos - System.nanoTime()), TimeUnit.NANOSECONDS)) {
-                System.err.println("Process " + process.pid() + " was killed and has not ended.");
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private static void remove(Path directory) throws IOException {
-        if (!Files.exists(directory)) {
-            return;
-        }
-        Files.walkFileTree(directory, new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
+    /// Removes a directory that no process writes to any more. The data of a whole run might not fit on the disk.
+    synchronized void discard(Path unused) {
+        try (Stream<Path> files = Files.exists(unused) ? Files.walk(unused) : Stream.empty()) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.deleteIfExists(file);
-                return FileVisitResult.CONTINUE;
             }
+        } catch (IOException | UncheckedIOException e) {
+            System.err.println("Cannot remove " + unused + ": " + e.getMessage());
+        }
+    }
 
-            @Override
-            public FileVisitResult visitFileFailed(Path file, IOException failure) throws IOException {
-                if (failure instanceof NoSuchFileException) {
-                    return FileVisitResult.CONTINUE;
-                }
-                throw failure;
-            }
-
-            @Override
-            public FileVisitResult postVisitDirectory(Path visited, @Nullable IOException failure) throws IOException {
-                if (failure != null) {
-                    throw failure;
-                }
-                Files.deleteIfExists(visited);
-                return FileVisitResult.CONTINUE;
-            }
-        });
+    @Override
+    public synchronized void close() {
+        closed = true;
+        processes.forEach(Process::destroyForcibly);
+        List.copyOf(processes).forEach(this::end);
+        discard(directory);
     }
 }

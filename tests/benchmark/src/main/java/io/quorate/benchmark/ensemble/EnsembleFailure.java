@@ -1,6 +1,6 @@
 package io.quorate.benchmark.ensemble;
 
-/// An ensemble did not come up, or is no longer whole.
+/// An ensemble did not start, or one of its servers has exited.
 public final class EnsembleFailure extends Exception {
     private static final long serialVersionUID = 1L;
 

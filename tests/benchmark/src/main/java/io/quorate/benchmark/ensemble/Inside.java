@@ -13,14 +13,15 @@ import javax.management.remote.JMXConnector;
 import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
 
-/// What only a server's JVM knows about itself, asked through its management agent. Nothing is added to the server; its
-/// JVM starts the agent when we attach to it, and answering costs it some ten kilobytes each time.
+/// Reads the heap statistics of a server's JVM through JMX. The server needs no options: attaching starts its
+/// management agent. Each query makes the server allocate some tens of kilobytes.
 final class Inside implements AutoCloseable {
     private static final String THREADS = "java.lang:type=Threading";
     private static final String DIAGNOSTICS = "com.sun.management:type=DiagnosticCommand";
 
-    /// Servers are killed here: nobody needs to look after the connection and complain.
-    private static final Map<String, Object> UNWATCHED = Map.of("jmx.remote.x.client.connection.check.period", 0L);
+    /// Disables the connection check, which would log a warning for each killed server.
+    private static final Map<String, Object> NO_CONNECTION_CHECK =
+            Map.of("jmx.remote.x.client.connection.check.period", 0L);
 
     /// The last line of a class histogram: `Total  <objects>  <bytes>`.
     private static final Pattern TOTAL = Pattern.compile("^Total\\s+\\d+\\s+(\\d+)", Pattern.MULTILINE);
@@ -33,23 +34,23 @@ final class Inside implements AutoCloseable {
         beans = connector.getMBeanServerConnection();
     }
 
-    /// The address comes from the JVM that we have just attached to, which is one of our own children.
+    /// The address is trusted: it comes from a child process.
     @SuppressWarnings("BanJNDI")
     static Inside of(ProcessHandle process) throws IOException, EnsembleFailure {
         try {
             VirtualMachine machine = VirtualMachine.attach(Long.toString(process.pid()));
             try {
                 var address = new JMXServiceURL(machine.startLocalManagementAgent());
-                return new Inside(JMXConnectorFactory.connect(address, UNWATCHED));
+                return new Inside(JMXConnectorFactory.connect(address, NO_CONNECTION_CHECK));
             } finally {
                 machine.detach();
             }
         } catch (AttachNotSupportedException e) {
-            throw new EnsembleFailure("process " + process.pid() + " does not let us look inside: " + e.getMessage());
+            throw new EnsembleFailure("cannot attach to process " + process.pid() + ": " + e.getMessage());
         }
     }
 
-    /// What all threads have allocated since the start, ended ones included: exact, whatever the collector did.
+    /// The bytes allocated since the start, including by exited threads. Independent of garbage collection.
     long allocatedBytes() throws IOException, EnsembleFailure {
         try {
             return (Long) beans.getAttribute(new ObjectName(THREADS), "TotalThreadAllocatedBytes");
@@ -58,7 +59,7 @@ final class Inside implements AutoCloseable {
         }
     }
 
-    /// What is reachable, after a full collection.
+    /// The live heap, after a full collection.
     long liveBytes() throws IOException, EnsembleFailure {
         try {
             var histogram = (String) beans.invoke(
@@ -67,7 +68,7 @@ final class Inside implements AutoCloseable {
                     });
             Matcher total = TOTAL.matcher(histogram);
             if (!total.find()) {
-                throw new EnsembleFailure("a class histogram without a total");
+                throw new EnsembleFailure("the server's class histogram has no total");
             }
             return Long.parseLong(total.group(1));
         } catch (JMException e) {
@@ -76,7 +77,7 @@ final class Inside implements AutoCloseable {
     }
 
     private static EnsembleFailure failure(JMException e) {
-        return new EnsembleFailure("a server's JVM does not tell: " + e);
+        return new EnsembleFailure("cannot query a server's JVM: " + e);
     }
 
     @Override

@@ -1,43 +1,40 @@
 package io.quorate.benchmark.ensemble;
 
 import io.quorate.benchmark.load.Endpoint;
-import java.io.File;
+import io.quorate.harness.Command;
+import io.quorate.harness.ServerFiles;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import org.jspecify.annotations.Nullable;
 
-/// One server of an ensemble: its directory, and the process that runs on it, if one does.
+/// One server of an ensemble: its directory and, while it runs, its process.
 final class Server {
-    private final ServerFiles files;
-    private final InetSocketAddress address;
-    private final Endpoint clients;
+    private static final int LAST_LINES = 15;
+
+    final ServerFiles files;
+
+    /// The port without TLS, for `srvr`.
+    final int clientPort;
+
+    /// Where the benchmark's clients connect.
+    final Endpoint clients;
+
     private @Nullable Process process;
     private @Nullable Inside inside;
     private boolean killed;
 
-    /// @param address of the port for anybody, which is asked for the role
-    /// @param clients where those of the benchmark connect
-    Server(ServerFiles files, InetSocketAddress address, Endpoint clients) {
+    Server(ServerFiles files, int clientPort, Endpoint clients) {
         this.files = files;
-        this.address = address;
+        this.clientPort = clientPort;
         this.clients = clients;
     }
 
-    void start(Candidate candidate, int heapMegabytes, Children children) throws IOException {
+    void start(Command command, Children children) throws IOException {
         awaitEnd(children);
         killed = false;
-        ProcessBuilder builder = candidate.server(files, heapMegabytes);
-        if (Files.exists(files.hosts())) {
-            FarNetwork.know(files, builder);
-        }
-        process = children.start(builder.directory(files.directory().toFile())
-                .redirectInput(new File("/dev/null"))
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(files.log().toFile())));
+        process = children.start(command.in(files.directory()), files.log());
     }
 
-    /// As `kill -9` does; does not wait.
+    /// Sends SIGKILL and does not wait.
     void kill() {
         if (process != null) {
             process.destroyForcibly();
@@ -46,7 +43,7 @@ final class Server {
         inside = null;
     }
 
-    /// Waits until a killed process is gone.
+    /// Waits until a killed process has exited.
     void awaitEnd(Children children) {
         if (process != null) {
             children.end(process);
@@ -58,18 +55,6 @@ final class Server {
         return process != null && !killed;
     }
 
-    ServerFiles files() {
-        return files;
-    }
-
-    InetSocketAddress address() {
-        return address;
-    }
-
-    Endpoint clients() {
-        return clients;
-    }
-
     ProcessHandle process() {
         if (process == null) {
             throw new IllegalStateException("server " + files.id() + " was killed");
@@ -77,13 +62,15 @@ final class Server {
         return process.toHandle();
     }
 
-    /// Its view of itself; asked for the first time, its JVM starts an agent.
+    String lastLines() {
+        return files.lastLines(LAST_LINES);
+    }
+
+    /// The first call starts the management agent of the server's JVM.
     Inside inside() throws IOException, EnsembleFailure {
-        Inside found = inside;
-        if (found == null) {
-            found = Inside.of(process());
-            inside = found;
+        if (inside == null) {
+            inside = Inside.of(process());
         }
-        return found;
+        return inside;
     }
 }

@@ -1,26 +1,24 @@
 package io.quorate.benchmark.ensemble;
 
-import io.quorate.benchmark.distance.Distance;
-
-/// Which servers a workload needs.
+/// The servers that a workload needs.
 ///
-/// @param servers 1, standalone, or more, an ensemble
-/// @param observers how many of them are
-/// @param heapMegabytes how large the heap of each may become
-/// @param znodes how many there are from the start
-/// @param distance between any two servers
-/// @param snapshots whether they take any
+/// @param servers 1 for a standalone server
+/// @param observers how many of the servers are observers
+/// @param heapMegabytes the maximum heap of each server
+/// @param znodes the number of znodes to create before the workload
+/// @param distance the network between any two servers
+/// @param snapshots whether the servers take snapshots
 public record Stage(int servers, int observers, int heapMegabytes, int znodes, Distance distance, boolean snapshots) {
-    /// What the start scripts of both kinds of servers set when nobody says anything.
+    /// The default of Quorate's and ZooKeeper's start scripts.
     private static final int DEFAULT_HEAP_MEGABYTES = 1000;
 
-    /// Most that a znode of ours takes in a server, with room for what lives a short time.
+    /// An upper bound for one of the benchmark's znodes, with room for short-lived objects.
     private static final int HEAP_BYTES_PER_ZNODE = 700;
 
     public static final Stage ALONE = together(1);
     public static final Stage ENSEMBLE = together(3);
 
-    /// Work that waits for the network most of the time needs little.
+    /// Servers that mostly wait for the network need little heap.
     private static final int FAR_HEAP_MEGABYTES = 300;
 
     private static Stage together(int servers) {
@@ -36,7 +34,7 @@ public record Stage(int servers, int observers, int heapMegabytes, int znodes, D
         return !distance.equals(Distance.NONE);
     }
 
-    /// Of the names of workloads: nothing, `ensemble-`, `far-80-`, `far-80-100mbit-`.
+    /// The prefix of workload names: empty, `ensemble-`, `far-80-`, `far-80-100mbit-`.
     public String prefix() {
         if (!isFarApart()) {
             return servers == 1 ? "" : "ensemble-";
@@ -45,15 +43,15 @@ public record Stage(int servers, int observers, int heapMegabytes, int znodes, D
         return "far-" + distance.roundTripMillis() + "-" + (megabits == 0 ? "" : megabits + "mbit-");
     }
 
-    /// The same with so many znodes, and a heap that has room for them.
-    public Stage with(int someZnodes) {
-        int needed = (int) (((long) someZnodes * HEAP_BYTES_PER_ZNODE) >> 20);
-        return new Stage(servers, observers, DEFAULT_HEAP_MEGABYTES + needed, someZnodes, distance, snapshots);
+    /// A copy with this many znodes, and a heap that is large enough for them.
+    public Stage with(int count) {
+        int needed = (int) (((long) count * HEAP_BYTES_PER_ZNODE) >> 20);
+        return new Stage(servers, observers, DEFAULT_HEAP_MEGABYTES + needed, count, distance, snapshots);
     }
 
-    /// The same with so many znodes, and the same heap.
-    public Stage withZnodes(int someZnodes) {
-        return new Stage(servers, observers, heapMegabytes, someZnodes, distance, snapshots);
+    /// A copy with this many znodes and the same heap.
+    public Stage withZnodes(int count) {
+        return new Stage(servers, observers, heapMegabytes, count, distance, snapshots);
     }
 
     public Stage withoutSnapshots() {

@@ -1,12 +1,10 @@
-/// Servers on this machine, alone or as ensembles: started, killed, asked for their roles and for what they
-/// have used, ended without a trace.
+/// Starts, kills and measures local servers, standalone or as ensembles.
 ///
-/// Every process is started through {@link Children}, which promises that none outlives this JVM unless
-/// that is killed without a chance to act. A {@link Candidate} knows how a server of its kind is started;
-/// all get the same configuration.
+/// Every process is started through {@link Children}, and none outlives this JVM. A {@link Candidate} knows the
+/// command line of its servers; all get the same configuration.
 ///
-/// What a newcomer gets wrong: which server leads is not decided here, and it matters to a client whether
-/// its server does. {@link Ensemble#followersFirst} asks anew each time.
+/// The servers elect their leader, and a client's latency depends on whether its server leads. So
+/// {@link Ensemble#followersFirst} queries the modes on each call.
 @NullMarked
 package io.quorate.benchmark.ensemble;
 

@@ -16,8 +16,8 @@ import io.quorate.protocol.client.ServerMessage;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 
-/// Gives each request an answer of the right form. What clients ask for most is copied from the request, the rest goes
-/// through the codec.
+/// Builds a well-formed reply to each request. Replies to frequent requests are written directly; the others use the
+/// codec.
 final class Answers {
     private static final int TYPE_AT = 4;
     private static final int PATH_AT = 8;
@@ -28,9 +28,9 @@ final class Answers {
 
     private Answers() {}
 
-    /// Appends the answer to the frame of `length` bytes at `at`.
+    /// Appends the reply to the frame of `length` bytes at `at`.
     ///
-    /// @return whether it was a write, so that the answer may leave only when it is on the disk
+    /// @return whether the request is a write, whose reply must wait for the flush
     static boolean answer(ByteBuffer in, int at, int length, ByteBuffer out) {
         int xid = in.getInt(at);
         int type = in.getInt(at + TYPE_AT);
@@ -93,7 +93,7 @@ final class Answers {
         return in.getInt(at + TYPE_AT) == OpCode.SET_DATA.code();
     }
 
-    /// What those who watch hear of the `setData` of `length` bytes at `at`.
+    /// The watch event for the `setData` of `length` bytes at `at`.
     static byte[] event(ByteBuffer in, int at, int length) {
         var setData = (Request.SetData) request(in, at, length).request();
         return event(EventType.DATA_CHANGED, Objects.requireNonNull(setData.path()));

@@ -9,8 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Properties;
 
-/// Started with a `zoo.cfg`, as the others; reads ports, members and the directory from it. Runs until it is
-/// killed. The first member leads, unasked.
+/// Starts a floor server with the ports, members and data directory of a `zoo.cfg`, and runs until it is killed.
+/// Server 1 leads, without an election.
 public final class FloorMain {
     private static final String MEMBER = "server.";
     private static final int LEADER = 1;

@@ -20,15 +20,15 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/// One thread that answers all that has come, flushing once for all writes among it.
+/// A single thread that answers all available requests, with one flush for all writes among them.
 public final class FloorServer implements AutoCloseable {
     private static final int IN_BYTES = 1024 * 1024;
     private static final int OUT_BYTES = 16 * IN_BYTES;
 
-    /// Of all that is flushed at once.
+    /// The maximum size of one flush.
     static final int MOST_WRITTEN_BYTES = OUT_BYTES;
 
-    /// More than any answer has.
+    /// Larger than any reply.
     private static final int ANSWER_BYTES = 64 * 1024;
 
     private static final int BACKLOG = 1024;
@@ -43,12 +43,12 @@ public final class FloorServer implements AutoCloseable {
     private final ByteBuffer written = ByteBuffer.allocateDirect(MOST_WRITTEN_BYTES);
     private final List<Answered> answered = new ArrayList<>();
 
-    /// Who has asked for a watch. All of them hear of every change.
+    /// The clients that have set a watch. Each gets an event for every change.
     private final Set<SocketChannel> watchers = new LinkedHashSet<>();
 
     private final Lines lines = new Lines();
 
-    /// What is in `out` for one client, up to `end`.
+    /// The bytes in `out` up to `end` belong to this client.
     private record Answered(SocketChannel channel, int end) {}
 
     private static final class Client {
@@ -63,7 +63,7 @@ public final class FloorServer implements AutoCloseable {
         this.srvr = ("Zookeeper version: none\nMode: " + mode + "\n").getBytes(StandardCharsets.US_ASCII);
     }
 
-    /// @param mode what it says of itself: standalone, leader, follower
+    /// @param mode the mode in replies to `srvr`: standalone, leader or follower
     public static FloorServer listen(InetSocketAddress address, String mode, Log log) throws IOException {
         Selector selector = Selector.open();
         ServerSocketChannel listening = ServerSocketChannel.open().bind(address, BACKLOG);
@@ -76,7 +76,7 @@ public final class FloorServer implements AutoCloseable {
         return (InetSocketAddress) listening.getLocalAddress();
     }
 
-    /// Until it is closed.
+    /// Serves until the server is closed.
     public void serve() throws IOException {
         try {
             while (selector.isOpen()) {
@@ -92,7 +92,7 @@ public final class FloorServer implements AutoCloseable {
                 flush();
             }
         } catch (ClosedSelectorException e) {
-            // The end.
+            // The server was closed.
         }
     }
 
@@ -182,7 +182,7 @@ public final class FloorServer implements AutoCloseable {
         written.position(written.position() + length);
     }
 
-    /// @param writer may have answers in `out` already
+    /// @param writer the client that caused the event; `out` may already have replies for it
     private void notify(Collection<SocketChannel> those, SocketChannel writer, byte[] event) {
         answered.add(new Answered(writer, out.position()));
         for (SocketChannel watcher : those) {
@@ -191,7 +191,7 @@ public final class FloorServer implements AutoCloseable {
         }
     }
 
-    /// Lets the answers leave, after what they promise is on the disk.
+    /// Flushes the writes, then sends the replies.
     private void flush() throws IOException {
         if (written.position() > 0) {
             log.append(written.flip());
@@ -208,14 +208,14 @@ public final class FloorServer implements AutoCloseable {
         out.clear();
     }
 
-    /// Clients of a benchmark always read on, so a full socket is soon empty.
+    /// Spins on a full socket, because the benchmark's clients never stop reading.
     private void send(SocketChannel channel) {
         try {
             while (out.hasRemaining()) {
                 channel.write(out);
             }
         } catch (IOException e) {
-            // The client has hung up.
+            // The client has disconnected.
             out.position(out.limit());
         }
     }

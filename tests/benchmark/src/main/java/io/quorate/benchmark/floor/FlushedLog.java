@@ -6,10 +6,9 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/// A file that takes bytes and flushes them, and keeps nothing of it: at its end it begins anew. It has its full size
-/// from the start, so that a flush writes data and nothing about the file.
+/// A circular file that flushes each append. It is preallocated, so that a flush writes no metadata.
 public final class FlushedLog implements Log {
-    /// Written page by page: Linux keeps what is written at once as one piece, and later takes all of it as changed.
+    /// The file is filled page by page. Linux caches a larger write as one unit, and later marks all of it dirty.
     private static final int PAGE_BYTES = 4096;
 
     private static final int PAGES = 16 * 1024;

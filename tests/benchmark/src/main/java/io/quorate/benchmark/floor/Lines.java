@@ -17,8 +17,7 @@ import java.util.Map;
 import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
 
-/// The least that a server must know for the recipe for locks: who stands in line for each of them, and who waits for
-/// whom.
+/// The minimal state for the lock recipe: the queue of each lock, and the client that watches each queued znode.
 final class Lines {
     private static final int SEQUENTIAL_EPHEMERAL = 3;
     private static final int TYPE_AT = 4;
@@ -59,7 +58,7 @@ final class Lines {
         return new ServerMessage.Reply(frame.xid(), new Zxid(1), ErrorCode.OK, body);
     }
 
-    /// The znode at `path` is gone; returns who has waited for that, or null.
+    /// Removes the znode at `path`, and returns the client that watches it, or null.
     @Nullable
     SocketChannel leave(String path) {
         if (line(lock(path)).remove(name(path))) {

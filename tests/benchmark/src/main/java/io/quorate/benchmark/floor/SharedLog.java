@@ -12,12 +12,12 @@ import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The log of a leader: nothing can be lost that a majority has on disk, of which it is one itself. It writes while its
-/// followers do.
+/// The log of a leader. An append is durable when the leader and enough followers for a majority have flushed it. The
+/// leader and the followers write in parallel.
 ///
 /// ```
 /// to a follower    int length, bytes
-/// from it          one byte for each, when it is on its disk
+/// from a follower  one byte per message, after its flush
 /// ```
 final class SharedLog implements Log {
     private static final int ANSWERS_BYTES = 1024;
@@ -45,7 +45,7 @@ final class SharedLog implements Log {
         this.followers = followers;
     }
 
-    /// Waits until all `followers` have come.
+    /// Waits until all `followers` have connected.
     static SharedLog lead(ServerSocketChannel listening, int followers, Log own) throws IOException {
         Selector selector = Selector.open();
         var all = new ArrayList<Follower>();
@@ -74,7 +74,7 @@ final class SharedLog implements Log {
         }
     }
 
-    /// A follower always reads on.
+    /// Spins on a full socket, because a follower never stops reading.
     private static void writeAll(SocketChannel channel, ByteBuffer bytes) throws IOException {
         while (bytes.hasRemaining()) {
             channel.write(bytes);
@@ -92,7 +92,7 @@ final class SharedLog implements Log {
         try {
             int heard = follower.channel.read(answers.clear());
             if (heard < 0) {
-                throw new IOException("a follower has gone");
+                throw new IOException("a follower has disconnected");
             }
             follower.flushed += heard;
         } catch (IOException e) {
@@ -100,7 +100,7 @@ final class SharedLog implements Log {
         }
     }
 
-    /// The other side: until the leader goes.
+    /// Runs a follower until the leader disconnects.
     static void follow(InetSocketAddress leader, Log own) throws IOException, InterruptedException {
         try (SocketChannel channel = connect(leader)) {
             channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
@@ -123,13 +123,13 @@ final class SharedLog implements Log {
             try {
                 return SocketChannel.open(leader);
             } catch (IOException _) {
-                // It is not there yet.
+                // The leader is not listening yet.
                 Thread.sleep(LOOK_AGAIN_MILLIS);
             }
         }
     }
 
-    /// Whether all has come before the leader went.
+    /// Returns false if the leader disconnects before the buffer is full.
     private static boolean readAll(SocketChannel channel, ByteBuffer bytes) {
         try {
             while (bytes.hasRemaining()) {

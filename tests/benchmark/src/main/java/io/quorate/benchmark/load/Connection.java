@@ -23,29 +23,29 @@ import java.nio.channels.SocketChannel;
 import java.util.Collections;
 import org.jspecify.annotations.Nullable;
 
-/// One client's connection with its session, pipelining. Used by one thread; after {@link #open} nothing blocks.
-/// Between two calls it keeps only what did not fit: thousands of connections share the buffers of their thread.
+/// One client's pipelined connection and session. Used by one thread; nothing blocks after {@link #open}. Thousands
+/// of connections share the buffers of their thread, so each keeps only leftover bytes between calls.
 final class Connection implements AutoCloseable {
     private static final int HANDSHAKE_LIMIT_BYTES = 1024;
 
-    /// Of a reply: int xid, long zxid, int error.
+    /// The reply header: int xid, long zxid, int error.
     private static final int HEADER_BYTES = 16;
 
     private static final int ERROR_AT = 12;
 
-    /// Instead of an xid: a watch has fired.
+    /// The xid of a watch event.
     private static final int NOTIFICATION = -1;
 
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
-    /// Empty whenever no connection is at work.
+    /// Shared by the connections of a thread, and empty between their calls.
     record Buffers(ByteBuffer in, ByteBuffer out) {
-        /// @param bytes no message of a server may be longer, and no request
+        /// @param bytes the maximum size of a request or reply
         Buffers(int bytes) {
             this(ByteBuffer.allocateDirect(bytes), ByteBuffer.allocateDirect(bytes));
         }
 
-        /// For one client that asks for little.
+        /// For a single client with small requests.
         static Buffers small() {
             return new Buffers(2 * Work.LONGEST_FRAME_BYTES);
         }
@@ -57,10 +57,10 @@ final class Connection implements AutoCloseable {
     private final Buffers buffers;
     private final SelectionKey key;
 
-    /// What the socket did not take yet; then nothing else is sent.
+    /// Bytes that the socket has not accepted yet. No further request is sent until it has.
     private ByteBuffer unsent = NOTHING;
 
-    /// The beginning of a message whose end has not come yet.
+    /// The start of a partly received message.
     private ByteBuffer unread = NOTHING;
 
     private int firstUnanswered = 1;
@@ -70,7 +70,7 @@ final class Connection implements AutoCloseable {
     private Work work = new Script(Collections.emptyIterator());
     private Tally tally = new Tally();
 
-    /// When each request in flight was due, by its xid modulo the length, which is a power of two.
+    /// The due time of each request in flight, indexed by xid modulo the length, which is a power of two.
     private long[] dueAt = {};
 
     private Timetable timetable = Timetable.AT_ONCE;
@@ -84,23 +84,23 @@ final class Connection implements AutoCloseable {
         key = channel.register(selector, SelectionKey.OP_READ, this);
     }
 
-    /// A connection on which a session was asked for.
+    /// A connection that has sent its connect request.
     ///
-    /// @param tls null if it is spoken without
+    /// @param tls null without TLS
     record Greeted(
             Endpoint server,
             SocketChannel channel,
             @Nullable TlsLayer tls) {}
 
-    /// Connects and asks for a session; blocks for no longer than the patience lasts.
+    /// Connects and sends a connect request. Blocks for at most the reply timeout.
     ///
-    /// @param from the own address; null for the usual one
+    /// @param from the local address; null for the default
     static Greeted greet(Endpoint server, @Nullable InetAddress from, Load.Terms terms) throws IOException {
         SocketChannel channel = SocketChannel.open();
         try {
             channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
             if (from != null) {
-                // Ports of connections that have just ended are as good as others.
+                // Allows ports in TIME_WAIT to be reused.
                 channel.setOption(StandardSocketOptions.SO_REUSEADDR, true);
                 channel.bind(new InetSocketAddress(from, 0));
             }
@@ -120,7 +120,7 @@ final class Connection implements AutoCloseable {
         }
     }
 
-    /// The frame that asks for a new session.
+    /// The frame of a connect request for a new session.
     static byte[] hello(Load.Terms terms) {
         var hello = new JuteWriter();
         int begin = hello.beginBuffer();
@@ -131,7 +131,7 @@ final class Connection implements AutoCloseable {
         return hello.toByteArray();
     }
 
-    /// Waits for the session; blocks for at most the same time.
+    /// Waits for the connect response. Blocks for at most the reply timeout.
     static Connection open(Greeted greeted, Selector selector, Buffers buffers) throws IOException, LoadFailure {
         try {
             TlsLayer tls = greeted.tls();
@@ -157,7 +157,7 @@ final class Connection implements AutoCloseable {
                 throw new LoadFailure(server + " refused a new session");
             }
         } catch (EOFException e) {
-            throw failure(server + " hung up instead of opening a session", e);
+            throw failure(server + " closed the connection instead of opening a session", e);
         } catch (SocketTimeoutException e) {
             throw failure(server + " did not answer the handshake in time", e);
         }
@@ -169,7 +169,7 @@ final class Connection implements AutoCloseable {
         return failure;
     }
 
-    /// Turns to another work; the one before must have been answered in full.
+    /// Switches to new work. All earlier requests must have their replies.
     void begin(Work newWork, int inFlight, Timetable newTimetable, Tally newTally) {
         work = newWork;
         timetable = newTimetable;
@@ -185,14 +185,14 @@ final class Connection implements AutoCloseable {
         return nextXid - firstUnanswered;
     }
 
-    /// Whether there is something to wait for, even if no more is sent.
+    /// Whether requests are in flight or the work is in the middle of a sequence.
     boolean busy() {
         return inFlight() > 0 || work.unfinished();
     }
 
-    /// Sends requests until `limit` are in flight, the work has none, no more are due or the socket takes no more.
+    /// Sends requests until `limit` are in flight, no more are available or due, or the socket is full.
     ///
-    /// @param over whether the time is: then only what was begun is ended
+    /// @param over whether the time is up; only unfinished sequences continue then
     void send(int limit, boolean over) throws IOException {
         if (unsent.hasRemaining() && !flush(unsent)) {
             return;
@@ -213,9 +213,9 @@ final class Connection implements AutoCloseable {
         }
     }
 
-    /// @return whether there may be more to send, for which `out` has no room
+    /// @return whether `out` is full, so that there may be more to send
     private boolean encode(int limit, boolean over, ByteBuffer out) {
-        // One look at the clock for all that leave in one write; the encoding in between takes nanoseconds.
+        // One clock reading serves all requests of a write; encoding them takes nanoseconds.
         long now = System.nanoTime();
         while (inFlight() < limit && (timetable.isDue(now, over) || work.unfinished())) {
             if (out.remaining() < Work.LONGEST_FRAME_BYTES) {
@@ -230,7 +230,7 @@ final class Connection implements AutoCloseable {
         return false;
     }
 
-    /// @return whether the socket took it all; if not, we hear when it takes more
+    /// @return whether the socket accepted all bytes; if not, the selector reports when it is writable
     private boolean flush(ByteBuffer bytes) throws IOException {
         if (!key.isValid()) {
             return true;
@@ -253,18 +253,18 @@ final class Connection implements AutoCloseable {
         return !bytes.hasRemaining();
     }
 
-    /// Reads what has come and accounts for it.
+    /// Reads the available replies and counts them.
     void receive() throws IOException, LoadFailure {
         ByteBuffer in = buffers.in().clear().put(unread);
         unread = NOTHING;
         int read = tls == null ? channel.read(in) : tls.read(in);
         if (read < 0) {
             if (!busy()) {
-                // The last request closed the session, after which a server hangs up.
+                // The last request closed the session, so the server has closed the connection.
                 key.cancel();
                 return;
             }
-            throw new LoadFailure(server + " hung up with " + inFlight() + " requests in flight");
+            throw new LoadFailure(server + " closed the connection with " + inFlight() + " requests in flight");
         }
         long now = System.nanoTime();
         in.flip();
@@ -295,8 +295,8 @@ final class Connection implements AutoCloseable {
         }
         int errorCode = in.getInt(at + ERROR_AT);
         if (xid != firstUnanswered || inFlight() == 0) {
-            throw new LoadFailure(server + " answered xid " + xid + " where "
-                    + (inFlight() == 0 ? "nothing was asked" : "xid " + firstUnanswered + " was next"));
+            throw new LoadFailure(server + " answered xid " + xid + ", but "
+                    + (inFlight() == 0 ? "no request was in flight" : "xid " + firstUnanswered + " was next"));
         }
         long due = dueAt[xid & (dueAt.length - 1)];
         firstUnanswered++;

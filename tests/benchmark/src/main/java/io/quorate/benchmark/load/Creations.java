@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/// Creates one znode after the other below a parent, up to a limit: a server keeps them all in memory.
+/// Creates numbered znodes below a parent. The number is limited, because a server keeps all of them in memory.
 public final class Creations implements Work {
     private static final int DIGITS = 10;
 
@@ -24,12 +24,12 @@ public final class Creations implements Work {
         numberedPath = new Template.NumberedPath(path(0).getBytes(StandardCharsets.UTF_8).length, DIGITS);
     }
 
-    /// How many znodes were asked for.
+    /// The number of create requests sent.
     public int created() {
         return created;
     }
 
-    /// The path of the znode that was asked for as the `number`th, counted from 0.
+    /// The path of the znode with this number, starting at 0.
     public String path(int number) {
         return parent + "/" + String.format("%0" + DIGITS + "d", number);
     }
@@ -46,7 +46,7 @@ public final class Creations implements Work {
         return true;
     }
 
-    /// The answer is the path; of that the number at its end.
+    /// The reply is the path. Checks its length and the number at its end.
     @Override
     public boolean accepts(int number, ByteBuffer in, int at, int bytes) {
         int end = Integer.BYTES + numberedPath.end();

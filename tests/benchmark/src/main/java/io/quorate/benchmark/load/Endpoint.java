@@ -5,16 +5,16 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import org.jspecify.annotations.Nullable;
 
-/// Where a server takes clients.
+/// The client address of a server.
 ///
-/// @param keys with which clients speak TLS there; null if they speak without
+/// @param keys the clients' TLS keys; null without TLS
 public record Endpoint(InetSocketAddress address, @Nullable TlsKeys keys) {
-    /// Where clients speak without TLS.
+    /// An endpoint without TLS.
     public static Endpoint plain(InetSocketAddress address) {
         return new Endpoint(address, null);
     }
 
-    /// One that is not connected yet, and blocks.
+    /// An unconnected, blocking socket.
     Socket newSocket() throws IOException {
         return keys == null
                 ? new Socket()

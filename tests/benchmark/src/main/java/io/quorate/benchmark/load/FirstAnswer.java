@@ -11,15 +11,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 
-/// Knocks at servers that are not there yet until one of them does what it is asked.
+/// Retries a request at servers that are starting or electing a leader, until one of them replies.
 public final class FirstAnswer {
-    /// So long a server may take for an answer before we knock again: it may have taken the request into its fall.
+    /// The reply timeout is short, because a server may lose a request when it changes its role.
     private static final Load.Terms IMPATIENT = new Load.Terms(10_000, 300);
 
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
-    /// Pauses grow with the wait, to a hundredth of it. ZooKeeper logs a stack trace for each connection while it loads
-    /// its data, which would slow down the start that is measured.
+    /// The pause grows to a hundredth of the time waited. ZooKeeper logs a stack trace for each connection while it
+    /// loads its data, which would slow down the start that is measured.
     private static final int PAUSES_PER_WAIT = 100;
 
     /// ZooKeeper needs minutes for ten million znodes on a slow machine.
@@ -47,11 +47,11 @@ public final class FirstAnswer {
             Thread.currentThread().interrupt();
             throw new LoadFailure("interrupted");
         } catch (ExecutionException | TimeoutException e) {
-            throw new LoadFailure("no server did what it was asked for " + AT_MOST_SECONDS + " s");
+            throw new LoadFailure("no server replied within " + AT_MOST_SECONDS + " s");
         }
     }
 
-    /// Until it has succeeded, or the thread is interrupted, as another one has.
+    /// Retries until the request succeeds, or the thread is interrupted because another server has replied.
     private static boolean knock(Endpoint server, Request request) {
         var buffers = Connection.Buffers.small();
         long begin = System.nanoTime();
@@ -62,7 +62,7 @@ public final class FirstAnswer {
                     return true;
                 }
             } catch (IOException | LoadFailure e) {
-                // Not yet.
+                // The server is not ready yet.
             }
             LockSupport.parkNanos(Math.max(PAUSE_NANOS, (System.nanoTime() - begin) / PAUSES_PER_WAIT));
         }

@@ -9,7 +9,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/// All clients of a measurement, shared out among as many threads as asked for, each with a {@link Load} of its own.
+/// All clients of a measurement, divided among threads with one {@link Load} each.
 public final class Generator implements AutoCloseable {
     private final List<Load> loads = new ArrayList<>();
     private final ExecutorService threads;
@@ -18,7 +18,7 @@ public final class Generator implements AutoCloseable {
         this.threads = Executors.newFixedThreadPool(threads);
     }
 
-    /// Opens `clients` sessions, spread over the servers in turn, the first at the first.
+    /// Opens `clients` sessions, round-robin over the servers, starting with the first.
     public static Generator connect(List<Endpoint> servers, int clients, int threads) throws IOException, LoadFailure {
         return connect(servers, clients, threads, Load.Terms.USUAL);
     }
@@ -46,17 +46,17 @@ public final class Generator implements AutoCloseable {
         }
     }
 
-    /// The clients of a thread lie side by side.
+    /// Each thread has a contiguous range of clients.
     private static int first(int thread, int threads, int clients) {
         return (int) ((long) thread * clients / threads);
     }
 
-    /// As {@link Load#run}, with one work for each client, in the order in which they were connected. Blocks.
+    /// Like {@link Load#run}, with one work per client, in the order of connection. Blocks.
     public Tally run(List<? extends Work> works, int inFlight, long sendNanos) throws IOException, LoadFailure {
         return run(works, inFlight, 0, sendNanos);
     }
 
-    /// As the other {@link Load#run}.
+    /// Like {@link Load#run} with a fixed rate.
     public Tally run(List<? extends Work> works, int inFlight, double perSecond, long sendNanos)
             throws IOException, LoadFailure {
         var running = new ArrayList<Future<Tally>>();
@@ -70,7 +70,7 @@ public final class Generator implements AutoCloseable {
         return sum(running);
     }
 
-    /// Waits for all.
+    /// Waits for all threads and adds up their results.
     static Tally sum(List<Future<Tally>> running) throws IOException, LoadFailure {
         var sum = new Tally();
         for (Future<Tally> each : running) {
@@ -94,14 +94,14 @@ public final class Generator implements AutoCloseable {
         }
     }
 
-    /// Closes all sessions, so that none expires in the middle of what comes next. Nothing can be asked afterwards.
+    /// Closes all sessions, so that none expires during the next measurement. No request may follow.
     public void leave() throws IOException, LoadFailure {
         for (Load load : loads) {
             load.leave();
         }
     }
 
-    /// Hangs up. Sessions that were not closed before expire at the servers.
+    /// Closes the connections. Sessions that are still open expire at the servers.
     @Override
     public void close() throws IOException {
         threads.shutdownNow();

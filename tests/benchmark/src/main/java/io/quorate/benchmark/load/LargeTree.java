@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Very many znodes, a thousand below each parent: `/large/000017/000017432`. All have the same data, of 100 bytes, and
-/// a path of 23 characters.
+/// A tree with a thousand znodes below each parent: `/large/000017/000017432`. All have the same 100 bytes of data,
+/// and a path of 23 characters.
 public final class LargeTree {
     private static final String ROOT = "/large";
     private static final int CHILDREN = 1000;
@@ -31,7 +31,7 @@ public final class LargeTree {
         return ROOT + String.format("/%0" + PARENT_DIGITS + "d", number / CHILDREN);
     }
 
-    /// What has to be created before all others.
+    /// Creates the root and the parents, which must exist before {@link #fill}.
     public static Script parents(int znodes) {
         return new Script(Stream.concat(
                         Stream.of(ROOT),
@@ -41,18 +41,18 @@ public final class LargeTree {
                 .iterator());
     }
 
-    /// Creates those from `first` to before `end`, and ends.
+    /// Creates the znodes from `first` to `end`, exclusive.
     public static Work fill(int first, int end) {
         var create = new Request.Create(OpCode.CREATE, path(0), CONTENT, List.copyOf(Acl.OPEN), 0, 0);
         return new Numbered(create, new byte[0], Integer.BYTES + path(0).length(), new InOrder(first, end));
     }
 
-    /// Leaves a watch on each, from the first to the last, and ends.
+    /// Sets a watch on each znode, in order.
     public static Work watch(int znodes) {
         return reads(true, new InOrder(0, znodes));
     }
 
-    /// getData all over the tree, without end.
+    /// Endless getData requests for random znodes.
     public static Work get(int znodes, int seed) {
         return reads(false, new AnyOf(znodes, seed));
     }
@@ -66,13 +66,13 @@ public final class LargeTree {
                 new Request.Watchable(OpCode.GET_DATA, path(0), watch), start, start.length + Znodes.STAT_BYTES, order);
     }
 
-    /// setData all over the tree, without end.
+    /// Endless setData requests for random znodes.
     public static Work set(int znodes, int seed) {
         return new Numbered(
                 new Request.SetData(path(0), CONTENT, -1), new byte[0], Znodes.STAT_BYTES, new AnyOf(znodes, seed));
     }
 
-    /// Which znode comes next; negative: none.
+    /// Returns the number of the next znode, or a negative number at the end.
     private interface Order {
         int next();
     }
@@ -92,7 +92,7 @@ public final class LargeTree {
         }
     }
 
-    /// The same numbers for the same seed, so that all candidates are asked for the same.
+    /// Deterministic for a seed, so that all servers get the same requests.
     private static final class AnyOf implements Order {
         private final int znodes;
         private int state;
@@ -104,7 +104,7 @@ public final class LargeTree {
 
         @Override
         public int next() {
-            // Marsaglia's xorshift: a few instructions, and no two neighbours in the tree.
+            // Marsaglia's xorshift: cheap, and consecutive znodes are far apart in the tree.
             state ^= state << 13;
             state ^= state >>> 17;
             state ^= state << 5;
@@ -112,7 +112,7 @@ public final class LargeTree {
         }
     }
 
-    /// One request, again and again, about another znode each time.
+    /// Repeats one request with a different znode each time.
     private static final class Numbered implements Work {
         private static final Template.NumberedPath PARENT =
                 new Template.NumberedPath(ROOT.length() + 1 + PARENT_DIGITS, PARENT_DIGITS);

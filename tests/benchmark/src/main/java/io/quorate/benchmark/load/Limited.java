@@ -2,12 +2,12 @@ package io.quorate.benchmark.load;
 
 import java.nio.ByteBuffer;
 
-/// The first requests of another work: so that servers of different speed do the same.
+/// Limits the number of requests of a work, so that fast and slow servers do the same amount.
 public final class Limited implements Work {
     private final Work work;
     private int left;
 
-    /// @param count how many requests, at most
+    /// @param count the maximum number of requests
     public Limited(Work work, int count) {
         this.work = work;
         left = count;

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/// Connections to the servers of an ensemble and the one thread, the caller's, that drives them.
+/// Connections to the servers of an ensemble, driven by the caller's thread.
 public final class Load implements AutoCloseable {
     /// For {@link #run}: until every work is exhausted.
     public static final long UNTIL_EXHAUSTED = Long.MAX_VALUE;
@@ -23,17 +23,17 @@ public final class Load implements AutoCloseable {
 
     private static final int BUFFER_BYTES = 1024 * 1024;
 
-    /// Fewer than the 50 that Apache's servers let wait at their door: who comes too many tries again a second later.
+    /// Below ZooKeeper's accept backlog of 50. A connection beyond the backlog is retried only after a second.
     private static final int GREETED_AT_ONCE = 32;
 
     private static final int CONNECTIONS_PER_ADDRESS = 20_000;
     private static final int LOOK_UP_MILLIS = 100;
     private static final long NAP_NANOS = 100_000;
 
-    /// @param sessionMillis how long a server keeps a session that it does not hear of
-    /// @param patienceMillis with requests in flight and no reply at all for so long, a server counts as stuck
+    /// @param sessionMillis the session timeout
+    /// @param patienceMillis the run fails if requests are in flight and no reply arrives for this long
     public record Terms(int sessionMillis, int patienceMillis) {
-        /// A server with our ticks keeps a session for no longer.
+        /// 40 s is the maximum session timeout with the benchmark's `tickTime`.
         static final Terms USUAL = new Terms(40_000, 15_000);
     }
 
@@ -51,7 +51,7 @@ public final class Load implements AutoCloseable {
         this.patienceMillis = patienceMillis;
     }
 
-    /// Opens `count` sessions, spread over the servers in turn, the first at the first.
+    /// Opens `count` sessions, round-robin over the servers, starting with the first.
     public static Load connect(List<Endpoint> servers, int count) throws IOException, LoadFailure {
         return connect(servers, count, Terms.USUAL);
     }
@@ -67,7 +67,7 @@ public final class Load implements AutoCloseable {
             long pingedAt = System.nanoTime();
             while (load.connections.size() < count) {
                 load.join(servers, Math.min(GREETED_AT_ONCE, count - load.connections.size()), terms);
-                // Who came first must not expire while the last ones come.
+                // The first sessions must not expire while the last ones connect.
                 if (System.nanoTime() - pingedAt > TimeUnit.MILLISECONDS.toNanos(terms.sessionMillis() / 4)) {
                     load.askAll(OpCode.PING);
                     pingedAt = System.nanoTime();
@@ -80,7 +80,7 @@ public final class Load implements AutoCloseable {
         }
     }
 
-    /// Opens some sessions at once, so that a server flushes once for all.
+    /// Opens several sessions at once, so that the server needs only one flush for them.
     private void join(List<Endpoint> servers, int count, Terms terms) throws IOException, LoadFailure {
         var greeted = new ArrayList<Connection.Greeted>();
         try {
@@ -98,14 +98,14 @@ public final class Load implements AutoCloseable {
         }
     }
 
-    /// An address has ports for some ten thousand connections, and all of 127.0.0.0/8 is this machine. The first ones
-    /// leave the choice to the system, which takes ports again sooner than if it is asked for one.
+    /// One source address has too few ports for all connections, so later ones bind to other addresses in
+    /// 127.0.0.0/8. The first connections do not bind, because the kernel then reuses ports sooner.
     private static @Nullable InetAddress ownAddress(int connection) throws IOException {
         int address = connection / CONNECTIONS_PER_ADDRESS;
         return address == 0 ? null : InetAddress.getByAddress(new byte[] {127, 0, 0, (byte) (1 + address)});
     }
 
-    /// Closes all sessions, so that none expires in the middle of what comes next. Nothing can be asked afterwards.
+    /// Closes all sessions, so that none expires during the next measurement. No request may follow.
     void leave() throws IOException, LoadFailure {
         askAll(OpCode.CLOSE_SESSION);
     }
@@ -116,18 +116,18 @@ public final class Load implements AutoCloseable {
         run(once, 1, UNTIL_EXHAUSTED);
     }
 
-    /// Gives each connection its work and keeps `inFlight` requests of each on their way, for `sendNanos` or until all
-    /// works are exhausted; then waits for the replies that are missing. Blocks. All that was sent counts.
+    /// Gives each connection its work and keeps `inFlight` requests in flight on each, for `sendNanos` or until all
+    /// works are exhausted. Then waits for the remaining replies, which count too.
     ///
-    /// @throws LoadFailure if the servers fall silent, hang up, or break the order of replies
+    /// @throws LoadFailure if the servers time out, close a connection, or reply out of order
     public Tally run(List<? extends Work> works, int inFlight, long sendNanos) throws IOException, LoadFailure {
         return run(works, inFlight, 0, sendNanos);
     }
 
-    /// The same at a fixed rate, whatever the servers do: a request that had to wait, as `inFlight` others of its
-    /// connection had no reply yet, is as late as its reply.
+    /// The same at a fixed rate. If a request must wait because `inFlight` requests of its connection are
+    /// outstanding, the wait counts as latency.
     ///
-    /// @param perSecond of all connections together; 0: as fast as they answer
+    /// @param perSecond the rate of all connections together; 0 for no limit
     public Tally run(List<? extends Work> works, int inFlight, double perSecond, long sendNanos)
             throws IOException, LoadFailure {
         if (works.size() != connections.size()) {
@@ -155,7 +155,7 @@ public final class Load implements AutoCloseable {
             } else if (now - lastReply > TimeUnit.MILLISECONDS.toNanos(patienceMillis)) {
                 long waiting = connections.stream().filter(Connection::busy).count();
                 throw new LoadFailure("no server has answered for " + patienceMillis + " ms, and " + waiting + " of "
-                        + connections.size() + " clients wait");
+                        + connections.size() + " clients are waiting");
             }
             if (perSecond > 0) {
                 firstBusy = 0;
@@ -167,7 +167,7 @@ public final class Load implements AutoCloseable {
         return tally;
     }
 
-    /// A selector sleeps for whole milliseconds; what is due must leave sooner.
+    /// A selector waits for whole milliseconds, which is too coarse for the next due request.
     private int selectSoon() throws IOException {
         int ready = selector.selectNow();
         if (ready == 0) {
@@ -177,7 +177,7 @@ public final class Load implements AutoCloseable {
         return ready;
     }
 
-    /// Who has nothing to wait for any more stays so until the next run.
+    /// A connection that has become idle stays idle until the next run.
     private boolean anyBusy() {
         while (firstBusy < connections.size() && !connections.get(firstBusy).busy()) {
             firstBusy++;
@@ -191,7 +191,7 @@ public final class Load implements AutoCloseable {
         }
     }
 
-    /// One whose connection has too many in flight is sent when a reply has come.
+    /// A request whose connection is at its limit is sent when a reply arrives.
     private void sendDue(Timetable.Rate rate, int inFlight) throws IOException {
         long now = System.nanoTime();
         while (rate.isDue(nextDue, now)) {
@@ -206,14 +206,14 @@ public final class Load implements AutoCloseable {
                 if (key.isReadable()) {
                     connection.receive();
                 }
-                // Also when the time is over: what did not fit into the socket still has to leave.
+                // Even after the time is up, the bytes that did not fit into the socket must be sent.
                 connection.send(inFlight, over);
             }
         }
         selector.selectedKeys().clear();
     }
 
-    /// Hangs up. Sessions that were not closed before expire at the servers.
+    /// Closes the connections. Sessions that are still open expire at the servers.
     @Override
     public void close() throws IOException {
         for (Connection connection : connections) {

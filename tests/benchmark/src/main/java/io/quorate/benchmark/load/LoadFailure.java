@@ -1,6 +1,6 @@
 package io.quorate.benchmark.load;
 
-/// A server did what no measurement can go on after: it fell silent, hung up, or answered out of order.
+/// A server has timed out, closed a connection or replied out of order, so the measurement cannot continue.
 public final class LoadFailure extends Exception {
     private static final long serialVersionUID = 1L;
 

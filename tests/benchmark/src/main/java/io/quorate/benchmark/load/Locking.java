@@ -8,9 +8,9 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/// Takes a lock and gives it back, again and again, by ZooKeeper's recipe: create a sequential
-/// ephemeral znode, list the znodes, and hold the lock if none is before one's own; else watch the
-/// one before and list again when it has gone. Wants one request in flight.
+/// Acquires and releases a lock repeatedly, with ZooKeeper's recipe: create a sequential ephemeral znode and list its
+/// siblings. The lowest znode holds the lock; any other watches its predecessor and lists again when that is deleted.
+/// Needs a limit of one request in flight.
 public final class Locking implements Work {
     private static final int SEQUENTIAL_EPHEMERAL = 3;
     private static final int DIGITS = 10;
@@ -28,12 +28,12 @@ public final class Locking implements Work {
         ENQUEUE,
         LIST,
         WATCH,
-        /// Nothing is asked until the watch has fired.
+        /// No request is sent until the watch fires.
         WAIT,
         RELEASE
     }
 
-    /// @param lock the znode that those who want this lock have in common
+    /// @param lock the parent znode that the contenders share
     public Locking(String lock) {
         this.lock = lock;
         enqueue = Template.of(new Request.Create(
@@ -81,7 +81,7 @@ public final class Locking implements Work {
         return true;
     }
 
-    /// Finds the nearest znode before the own one; the own one must be there.
+    /// Finds the predecessor in a list of children. Returns whether the list contains this client's znode.
     private boolean look(ByteBuffer in, int at, int bytes) {
         int nearest = -1;
         boolean found = false;
@@ -98,14 +98,14 @@ public final class Locking implements Work {
         return found;
     }
 
-    /// That at the end of a name.
+    /// Parses the sequence number at the end of a name.
     private static int number(ByteBuffer in, int end) {
         byte[] digits = new byte[DIGITS];
         in.get(end - DIGITS, digits);
         return Integer.parseInt(new String(digits, StandardCharsets.US_ASCII));
     }
 
-    /// The one before may go between the listing and the watch.
+    /// The predecessor may be deleted between the listing and the watch.
     @Override
     public boolean acceptsError(int number, int errorCode) {
         boolean gone = step == Step.WATCH && errorCode == ErrorCode.NO_NODE.code();
@@ -115,7 +115,7 @@ public final class Locking implements Work {
         return gone;
     }
 
-    /// The watch may fire before the answer comes that tells that it was set.
+    /// The event may arrive before the reply to the request that sets the watch.
     @Override
     public void notified() {
         fired = true;

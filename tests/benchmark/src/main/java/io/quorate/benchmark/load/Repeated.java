@@ -4,7 +4,7 @@ import io.quorate.protocol.client.Request;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/// The same few requests in turn, without end, and what must come back.
+/// Cycles through a list of requests endlessly, and checks the replies.
 public final class Repeated implements Work {
     private final List<Template> templates;
     private final List<Expected> expected;
@@ -14,17 +14,17 @@ public final class Repeated implements Work {
     /// A body of `bytes` bytes that begins with `start`.
     private record Expected(ByteBuffer start, int bytes) {}
 
-    /// What is asked, and the body of the answer.
+    /// A request and the expected body of its reply.
     ///
-    /// @param start how the body begins; the rest of it may be anything
-    /// @param bytes how long it is
+    /// @param start the first bytes of the body; the rest is not checked
+    /// @param bytes the length of the body
     public record Exchange(Request request, byte[] start, int bytes) {}
 
     public Repeated(List<Exchange> exchanges) {
         this(exchanges, 1);
     }
 
-    /// @param group how many belong together: it never ends within such a group
+    /// @param group the number of consecutive requests that belong together; a run never ends within a group
     public Repeated(List<Exchange> exchanges, int group) {
         this.group = group;
         templates = exchanges.stream()

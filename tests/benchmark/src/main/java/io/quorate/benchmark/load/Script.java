@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.List;
 
-/// Requests that are sent once: what comes before and after a measurement.
+/// Requests that are sent once, for set-up and clean-up.
 public final class Script implements Work {
     private final Iterator<? extends Request> requests;
 
@@ -26,7 +26,7 @@ public final class Script implements Work {
         return true;
     }
 
-    /// What comes before and after needs to succeed and no more.
+    /// Any reply without an error is accepted.
     @Override
     public boolean accepts(int number, ByteBuffer in, int at, int bytes) {
         return true;

@@ -2,17 +2,21 @@ package io.quorate.benchmark.load;
 
 import java.util.Map;
 import java.util.TreeMap;
+import org.HdrHistogram.Histogram;
 
-/// What came of a run of a {@link Load}. Requests that were answered with an error are counted here and nowhere else.
+/// The counts and latencies of one run of a {@link Load}. A failed request counts only as an error.
 public final class Tally {
-    private final LatencyHistogram latencies = new LatencyHistogram();
+    /// Nanoseconds, accurate to 1 %. The range is fixed, so recording never allocates.
+    private final Histogram latencies = new Histogram(Long.MAX_VALUE, 2);
+
     private final Map<String, Long> errors = new TreeMap<>();
+    private long maxNanos;
     private long elapsedNanos;
     private long cpuNanos;
 
-    /// Requests answered without an error.
+    /// The number of successful requests.
     public long operations() {
-        return latencies.count();
+        return latencies.getTotalCount();
     }
 
     /// From the first request to the last reply.
@@ -20,16 +24,21 @@ public final class Tally {
         return elapsedNanos;
     }
 
-    /// What the generator's threads used meanwhile.
+    /// The CPU time of the generator's threads.
     public long cpuNanos() {
         return cpuNanos;
     }
 
-    public LatencyHistogram latencies() {
-        return latencies;
+    /// Never above the exact maximum; 0 if no request succeeded.
+    public long percentileNanos(double percent) {
+        return Math.min(latencies.getValueAtPercentile(percent), maxNanos);
     }
 
-    /// How often which error was the answer, by what is to be told of it.
+    public long maxNanos() {
+        return maxNanos;
+    }
+
+    /// The number of replies with each error.
     public Map<String, Long> errors() {
         return Map.copyOf(errors);
     }
@@ -38,8 +47,10 @@ public final class Tally {
         return errors.values().stream().mapToLong(Long::longValue).sum();
     }
 
-    void answered(long latencyNanos) {
-        latencies.record(latencyNanos);
+    /// A negative latency counts as 0: the clocks of two CPUs may differ slightly.
+    public void answered(long latencyNanos) {
+        latencies.recordValue(Math.max(0, latencyNanos));
+        maxNanos = Math.max(maxNanos, latencyNanos);
     }
 
     void failed(String error) {
@@ -51,9 +62,10 @@ public final class Tally {
         cpuNanos = cpu;
     }
 
-    /// Adds what another thread counted at the same time.
+    /// Adds the counts of a thread that ran at the same time.
     void add(Tally other) {
         latencies.add(other.latencies);
+        maxNanos = Math.max(maxNanos, other.maxNanos);
         other.errors.forEach((error, count) -> errors.merge(error, count, Long::sum));
         elapsedNanos = Math.max(elapsedNanos, other.elapsedNanos);
         cpuNanos += other.cpuNanos;

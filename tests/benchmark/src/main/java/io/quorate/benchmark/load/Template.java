@@ -6,7 +6,7 @@ import io.quorate.protocol.client.ClientCodec;
 import io.quorate.protocol.client.Request;
 import java.nio.ByteBuffer;
 
-/// A request that was encoded once and is sent many times, with another xid and, in a part of its path, another number.
+/// A request that is encoded once and sent many times. Only the xid and a number in the path are patched.
 ///
 /// ```
 /// int length, int xid, int type, int length of the path, path, ...
@@ -16,8 +16,8 @@ final class Template {
     private static final int XID_AT = 4;
     private static final int PATH_AT = 16;
 
-    /// Instead of an xid, of a ping and of its answer. A server of Apache's that gets another one counts the ping as a
-    /// request that it never answers, and in the end stops to read.
+    /// The xid of a ping and its reply. With any other xid, ZooKeeper counts the ping as outstanding forever, and
+    /// eventually stops reading.
     static final int PING_XID = -2;
 
     private final byte[] frame;
@@ -42,9 +42,9 @@ final class Template {
         out.putInt(at + XID_AT, ping ? PING_XID : xid);
     }
 
-    /// Where a path carries a number of fixed width: the `digits` digits that end before byte `end` of it.
+    /// The position of a fixed-width number in a path: `digits` digits that end before byte `end`.
     record NumberedPath(int end, int digits) {
-        /// Writes the number into the request that was put at `at`.
+        /// Writes the number into the request that starts at index `at`.
         void put(ByteBuffer out, int at, long number) {
             long rest = number;
             for (int i = end - 1; i >= end - digits; i--) {

@@ -6,10 +6,10 @@ import java.util.concurrent.TimeUnit;
 abstract sealed class Timetable {
     static final Timetable AT_ONCE = new AtOnce();
 
-    /// @param over whether the time of the run is: what was due before and has not left is due all the same
+    /// @param over whether the time is up; requests that were due earlier must still be sent
     abstract boolean isDue(long now, boolean over);
 
-    /// When the next request was due, which leaves now.
+    /// Advances to the next request, which is sent now, and returns when it was due.
     abstract long take(long now);
 
     private static final class AtOnce extends Timetable {
@@ -26,9 +26,9 @@ abstract sealed class Timetable {
 
     /// The requests of all connections of a run, at a fixed rate, numbered from 0.
     ///
-    /// @param lengthNanos what would be due after that time is not
+    /// @param lengthNanos no request is due after this time
     record Rate(long begin, long lengthNanos, double perSecond) {
-        /// Whether the request with this number is due, or has been.
+        /// Whether the request with this number is due or overdue.
         boolean isDue(long number, long now) {
             long due = due(number);
             return due - now <= 0 && due - begin < lengthNanos;
@@ -38,7 +38,7 @@ abstract sealed class Timetable {
             return begin + (long) (number * TimeUnit.SECONDS.toNanos(1) / perSecond);
         }
 
-        /// For the connection that sends the request with the number `first` and from then on every `stride`th.
+        /// The schedule of the connection that sends request `first` and then every `stride`th request.
         Timetable of(int first, int stride) {
             return new Fixed(this, first, stride);
         }

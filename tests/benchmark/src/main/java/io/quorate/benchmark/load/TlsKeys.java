@@ -12,18 +12,18 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/// A key that a server and its clients show to one another, and the only one that they believe.
+/// A self-signed key that a server and its clients both present and trust.
 ///
-/// @param file PKCS12, for both sides
+/// @param file the PKCS12 key store and trust store of both sides
 public record TlsKeys(Path file, KeyManagerFactory shown, TrustManagerFactory believed) {
     public static final String PASSWORD = "benchmark";
 
-    private static final String SHOWN = "shown";
-    private static final String BELIEVED = "believed";
+    private static final String SHOWN = "key";
+    private static final String BELIEVED = "trusted";
 
-    /// Has the `keytool` of this Java make a key.
+    /// Generates a key with this JDK's `keytool`.
     ///
-    /// @param directory is created
+    /// @param directory is created if necessary
     public static TlsKeys create(Path directory) throws IOException {
         Path file = Files.createDirectories(directory).resolve("keys.p12");
         Process keytool = new ProcessBuilder(
@@ -47,7 +47,7 @@ public record TlsKeys(Path file, KeyManagerFactory shown, TrustManagerFactory be
                 .start();
         byte[] said = keytool.getInputStream().readAllBytes();
         if (!Files.exists(file)) {
-            throw new IOException("keytool made no key: " + new String(said, StandardCharsets.UTF_8).strip());
+            throw new IOException("keytool failed: " + new String(said, StandardCharsets.UTF_8).strip());
         }
         return of(file);
     }
@@ -56,7 +56,7 @@ public record TlsKeys(Path file, KeyManagerFactory shown, TrustManagerFactory be
         char[] password = PASSWORD.toCharArray();
         try {
             KeyStore store = KeyStore.getInstance(file.toFile(), password);
-            // Apache's servers believe nobody who is not there by himself.
+            // ZooKeeper trusts a certificate only if it has its own entry.
             store.setCertificateEntry(BELIEVED, store.getCertificate(SHOWN));
             try (OutputStream out = Files.newOutputStream(file)) {
                 store.store(out, password);
@@ -71,14 +71,14 @@ public record TlsKeys(Path file, KeyManagerFactory shown, TrustManagerFactory be
         }
     }
 
-    /// For one client: it remembers no session of another, and so begins with a whole handshake, as new clients do.
+    /// A context for one client. It shares no session cache, so each client does a full handshake.
     SSLContext newContext() {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(shown.getKeyManagers(), believed.getTrustManagers(), null);
             return context;
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java knows TLS", e);
+            throw new IllegalStateException("cannot create a TLS context", e);
         }
     }
 }

@@ -13,15 +13,15 @@ import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLEngineResult.Status;
 
-/// TLS between a connection and its socket, on the client's side. Blocks if the socket does. Used by one thread.
+/// The client side of TLS on a socket. Blocks only if the socket is blocking. Used by one thread.
 final class TlsLayer {
     private final SSLEngine engine;
     private final SocketChannel channel;
 
-    /// Encrypted, and not looked at yet: the beginning of a record at most, between two calls.
+    /// Received bytes that are not decrypted yet. Between calls, this is at most a partial record.
     private final ByteBuffer received;
 
-    /// Encrypted, and not taken by the socket yet.
+    /// Encrypted bytes that the socket has not accepted yet.
     private final ByteBuffer unsent;
 
     private TlsLayer(SSLEngine engine, SocketChannel channel) {
@@ -32,7 +32,7 @@ final class TlsLayer {
         unsent = ByteBuffer.allocate(recordBytes).flip();
     }
 
-    /// Shakes hands on a connected socket that blocks; its timeout counts.
+    /// Does the handshake on a connected, blocking socket, subject to the socket's timeout.
     static TlsLayer open(SSLContext context, SocketChannel channel) throws IOException {
         SSLEngine engine = context.createSSLEngine();
         engine.setUseClientMode(true);
@@ -51,13 +51,13 @@ final class TlsLayer {
             } else if (next == HandshakeStatus.NEED_WRAP) {
                 write(ByteBuffer.allocate(0));
             } else if (read(patient, nothing) < 0) {
-                throw new EOFException("hung up in the handshake of TLS");
+                throw new EOFException("the server closed the connection during the TLS handshake");
             }
             next = engine.getHandshakeStatus();
         }
     }
 
-    /// What the server says first, in one record, while the socket blocks; its timeout counts. Nothing if it hangs up.
+    /// Reads the server's first record from the blocking socket, subject to its timeout. Empty if the server closes.
     byte[] firstWords() throws IOException {
         ReadableByteChannel patient = Channels.newChannel(channel.socket().getInputStream());
         ByteBuffer words = ByteBuffer.allocate(engine.getSession().getApplicationBufferSize());
@@ -68,14 +68,14 @@ final class TlsLayer {
         return Arrays.copyOf(words.array(), words.position());
     }
 
-    /// As {@link SocketChannel#read}: 0 also if what has come does not make a record yet.
+    /// Like {@link SocketChannel#read}. Also returns 0 if only a partial record has arrived.
     int read(ByteBuffer to) throws IOException {
         return read(channel, to);
     }
 
     private int read(ReadableByteChannel from, ByteBuffer to) throws IOException {
         int before = to.position();
-        // In a handshake, several records may have come at once, and each is answered before the next is looked at.
+        // Several handshake records may arrive together, so the buffered ones are processed before the next read.
         if (!decrypt(to)) {
             received.compact();
             int read = from.read(received);
@@ -104,7 +104,7 @@ final class TlsLayer {
         return some;
     }
 
-    /// @return whether the socket has taken all that was ever written; if not, call again when it takes more
+    /// @return whether the socket has accepted all bytes so far; if not, call again when it is writable
     boolean write(ByteBuffer from) throws IOException {
         while (flush()) {
             if (!from.hasRemaining() && engine.getHandshakeStatus() != HandshakeStatus.NEED_WRAP) {
@@ -113,7 +113,7 @@ final class TlsLayer {
             SSLEngineResult result = engine.wrap(from, unsent.clear());
             unsent.flip();
             if (result.getStatus() == Status.CLOSED) {
-                throw new EOFException("the server has ended TLS");
+                throw new EOFException("the server has closed the TLS session");
             }
         }
         return false;

@@ -13,12 +13,12 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/// Clients that come, open a session, close it and go, again and again; each is a thread, as most of it is waiting.
+/// Clients that repeatedly connect, open a session, close it and disconnect. Each has a thread, as it mostly waits.
 public final class Visits {
     private static final byte[] HELLO = Connection.hello(Load.Terms.USUAL);
     private static final byte[] GOODBYE = goodbye();
 
-    /// Of the answer to it: the length, xid, zxid, and error.
+    /// The reply to closeSession: length, xid, zxid and error.
     private static final int ANSWER_BYTES = 20;
 
     private static final int ERROR_AT = 16;
@@ -33,7 +33,7 @@ public final class Visits {
         return frame;
     }
 
-    /// Blocks for about `nanos`; each client comes at least once. One operation is a whole visit.
+    /// Blocks for about `nanos`. Each client opens at least one session, and each session counts as one operation.
     public static Tally run(Endpoint server, int clients, long nanos) throws IOException, LoadFailure {
         long end = System.nanoTime() + nanos;
         Callable<Tally> client = () -> visitUntil(end, server);
@@ -71,7 +71,7 @@ public final class Visits {
             socket.getOutputStream().write(GOODBYE);
             ByteBuffer answer = ByteBuffer.wrap(in.readNBytes(ANSWER_BYTES));
             if (answer.capacity() < ANSWER_BYTES || answer.getInt(ERROR_AT) != 0) {
-                throw new LoadFailure(server + " did not close a session as it was asked to");
+                throw new LoadFailure(server + " did not confirm closeSession");
             }
         }
     }

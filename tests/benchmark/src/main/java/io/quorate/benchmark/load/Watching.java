@@ -2,12 +2,12 @@ package io.quorate.benchmark.load;
 
 import java.nio.ByteBuffer;
 
-/// Asks for nothing and waits until a watch has fired.
+/// Sends no request, and waits until a watch fires.
 public final class Watching implements Work {
     private boolean fired;
     private long firedAt;
 
-    /// When, by `System.nanoTime()`; after the end of the run.
+    /// The `System.nanoTime()` of the event. Valid after the run.
     public long firedAt() {
         return firedAt;
     }

@@ -2,23 +2,23 @@ package io.quorate.benchmark.load;
 
 import java.nio.ByteBuffer;
 
-/// What one connection asks for, request after request. Used by one thread.
+/// The sequence of requests of one connection. Used by one thread.
 public interface Work {
-    /// No request is longer, with its length; so much room there always is when {@link #next} is called.
+    /// The maximum size of a request with its length prefix. {@link #next} always has this much room.
     int LONGEST_FRAME_BYTES = 128 * 1024;
 
     /// Appends the next request to `out`, length first.
     ///
-    /// @return whether there was one; after `false` it is asked again when something has come from the server
+    /// @return false if there is none; the next message from the server then causes another call
     boolean next(int xid, ByteBuffer out);
 
-    /// Looks at a reply without error to the `number`th request, counted from 0. Its body is what `in` holds from index
-    /// `at` on, `bytes` long; position and limit of `in` mean nothing and must stay.
+    /// Checks a successful reply to request `number`, counted from 0. The body is the `bytes` bytes of `in` from
+    /// index `at`. Do not use or change the position and limit of `in`.
     ///
-    /// @return whether it is an answer to that request
+    /// @return whether the reply fits the request
     boolean accepts(int number, ByteBuffer in, int at, int bytes);
 
-    /// Whether an error is the answer to the `number`th request that it had to expect.
+    /// Whether this error is an expected reply to request `number`.
     default boolean acceptsError(int number, int errorCode) {
         return false;
     }
@@ -26,8 +26,8 @@ public interface Work {
     /// A watch has fired.
     default void notified() {}
 
-    /// Whether it has begun something that it has to end: then it goes on although the time is over, and although
-    /// nothing is in flight.
+    /// Whether the work is in the middle of a sequence. It then continues even if the time is up or nothing is in
+    /// flight.
     default boolean unfinished() {
         return false;
     }

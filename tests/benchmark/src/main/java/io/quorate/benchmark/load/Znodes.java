@@ -17,23 +17,23 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// The znodes that clients work on, and requests about them with the answers that are right.
+/// The znodes that clients work on, and requests for them with the expected replies.
 public final class Znodes {
     public static final int CONTENT_BYTES = 100;
     public static final int STAT_BYTES = 68;
 
-    /// Children of a znode that has many.
+    /// The number of children in the `children` workload.
     public static final int MANY = 1000;
 
     private static final int EPHEMERAL = 1;
 
-    /// Of the reply to a multi: the type and the error of the first part.
+    /// The header of the first result in the reply to a multi.
     private static final int RESULT_HEADER_BYTES = 9;
 
-    /// Of a reply, its length included: what stands before the body.
+    /// The bytes of a reply before its body.
     private static final int BEFORE_BODY_BYTES = 16;
 
-    /// Deletes in one multi: it stays far below {@link Work#LONGEST_FRAME_BYTES}.
+    /// The deletes per multi, which keeps it far below {@link Work#LONGEST_FRAME_BYTES}.
     private static final int DELETES_AT_ONCE = 200;
 
     private static final Stat STAT = new Stat(1, 1, 0, 0, 0, 0, 0, 0, CONTENT_BYTES, 0, 1);
@@ -45,7 +45,7 @@ public final class Znodes {
         return IntStream.range(0, count).mapToObj(i -> parent + "/" + i).toList();
     }
 
-    /// Each znode has data of its own, so that an answer about another one is found out.
+    /// Each znode has different data, so that a reply for the wrong znode is detected.
     public static byte[] content(String path) {
         return Arrays.copyOf(path.getBytes(StandardCharsets.UTF_8), CONTENT_BYTES);
     }
@@ -54,7 +54,7 @@ public final class Znodes {
         return new Request.Create(OpCode.CREATE, path, content(path), List.copyOf(Acl.OPEN), 0, 0);
     }
 
-    /// Deletes all of these, some hundred at a time.
+    /// Deletes the znodes in batches.
     public static Stream<Request> deleteAll(List<String> paths) {
         return IntStream.iterate(0, first -> first < paths.size(), first -> first + DELETES_AT_ONCE)
                 .mapToObj(first -> new Request.Multi(
@@ -80,13 +80,13 @@ public final class Znodes {
         return set(path, CONTENT_BYTES);
     }
 
-    /// @param bytes how much data
+    /// @param bytes the size of the data
     public static Repeated.Exchange set(String path, int bytes) {
         byte[] data = Arrays.copyOf(content(path), bytes);
         return new Repeated.Exchange(new Request.SetData(path, data, -1), new byte[0], STAT_BYTES);
     }
 
-    /// All in one multi.
+    /// One multi that sets all znodes.
     public static Repeated.Exchange setAll(List<String> paths) {
         List<Request> sets = paths.stream()
                 .map(path -> (Request) new Request.SetData(path, content(path), -1))
@@ -114,7 +114,7 @@ public final class Znodes {
         return new Repeated.Exchange(new Request.Delete(path, -1), new byte[0], 0);
     }
 
-    /// getChildren of a znode that has {@link #MANY}. Their order is the server's own.
+    /// getChildren of a znode with {@link #MANY} children. Their order is not checked.
     public static Repeated.Exchange listMany(String parent) {
         byte[] body = manyNames();
         return new Repeated.Exchange(
@@ -123,7 +123,7 @@ public final class Znodes {
                 body.length);
     }
 
-    /// The body of the answer to that.
+    /// The body of the reply to {@link #listMany}.
     public static byte[] manyNames() {
         return body(new Response.Names(
                 IntStream.range(0, MANY).mapToObj(Integer::toString).toList()));

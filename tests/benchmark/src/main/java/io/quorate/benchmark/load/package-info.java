@@ -1,15 +1,12 @@
-/// The generator: few threads or one, many connections, and every reply checked.
+/// The load generator: few threads, many connections, and every reply is checked.
 ///
-/// A {@link Load} drives its connections by a {@link Work} each and keeps as many requests of each in
-/// flight as it is told, or sends them at a fixed rate; a {@link Generator} is several of these in threads
-/// of their own. It relies on what every server promises, that replies come in the order of the requests,
-/// and fails where one does not keep it. Requests are encoded by the client codec of `core`; those of a
-/// measurement are encoded once and then patched, so that the generator, which shares the processors with
-/// the servers, costs little.
+/// A {@link Load} drives its connections with one {@link Work} each. It keeps a fixed number of requests in flight,
+/// or sends at a fixed rate. A {@link Generator} runs several loads, each in its own thread. A reply that is out of
+/// order fails the run. Requests are encoded once with the client codec of `core` and then patched, so that the
+/// generator takes little CPU time from the servers.
 ///
-/// What a newcomer gets wrong: without a rate this is a closed loop. A server that stalls is asked nothing
-/// meanwhile, so its percentiles tell what these clients saw, not what clients arriving at a fixed rate
-/// would have seen.
+/// Without a rate, this is a closed loop: a stalled server gets no new requests. The percentiles are then lower than
+/// those that clients with a fixed arrival rate would see.
 @NullMarked
 package io.quorate.benchmark.load;
 

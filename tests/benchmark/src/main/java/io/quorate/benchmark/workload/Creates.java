@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /// create of znodes with 100 bytes, each client below its own parent.
 record Creates() implements Traffic {
-    /// Of all clients of a measurement together: what the servers' memory has room for, however fast they are.
+    /// The limit for all clients of a measurement together, so that the znodes fit in the heap of a fast server.
     private static final int MOST = 400_000;
 
     @Override

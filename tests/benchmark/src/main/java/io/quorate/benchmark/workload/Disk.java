@@ -2,13 +2,13 @@ package io.quorate.benchmark.workload;
 
 import io.quorate.benchmark.ensemble.Candidate;
 import io.quorate.benchmark.floor.FlushedLog;
-import io.quorate.benchmark.load.LatencyHistogram;
+import io.quorate.benchmark.load.Tally;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Map;
 
-/// What any write must wait for: a kilobyte appended to a file and flushed, one after the other, without a server.
+/// The lower bound for any write: appends 1 KiB to a file and flushes it, repeatedly and without a server.
 record Disk() implements Workload {
     private static final int BYTES = 1024;
 
@@ -34,7 +34,7 @@ record Disk() implements Workload {
 
     @Override
     public Outcome measure(Site site, Duration duration) throws IOException {
-        var latencies = new LatencyHistogram();
+        var latencies = new Tally();
         ByteBuffer bytes = ByteBuffer.allocateDirect(BYTES);
         try (var log = new FlushedLog(site.newFile())) {
             long begin = System.nanoTime();
@@ -42,12 +42,12 @@ record Disk() implements Workload {
             while (now - begin < duration.toNanos()) {
                 log.append(bytes.clear());
                 long flushed = System.nanoTime();
-                latencies.record(flushed - now);
+                latencies.answered(flushed - now);
                 now = flushed;
             }
             return new Outcome(
                     Map.of(
-                            Quantity.OPERATIONS, latencies.count() * 1e9 / (now - begin),
+                            Quantity.OPERATIONS, latencies.operations() * 1e9 / (now - begin),
                             Quantity.P50, latencies.percentileNanos(50) / 1e6,
                             Quantity.P99, latencies.percentileNanos(99) / 1e6),
                     Map.of());

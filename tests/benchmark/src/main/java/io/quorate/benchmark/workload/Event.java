@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// A znode changes that each of very many clients has a persistent watch on, until the last client has the event.
+/// The time from a change of a znode until the last of many clients with a persistent watch has received the event.
 record Event(int watchers) implements Workload {
     private static final int PERSISTENT = 0;
 
@@ -60,7 +60,7 @@ record Event(int watchers) implements Workload {
         Ensemble server = site.servers(Stage.ALONE);
         List<Endpoint> address = List.of(server.leader());
         String znode = "/event-" + site.newNumber();
-        // The first one only writes.
+        // The first client only writes.
         try (Generator clients = Generator.connect(address, 1 + watchers, site.generatorThreads())) {
             var watch = new Request.WatchSelection(OpCode.ADD_WATCH, znode, PERSISTENT);
             run(clients, Script.of(Znodes.create(znode)), Script::of);
@@ -79,7 +79,7 @@ record Event(int watchers) implements Workload {
         }
     }
 
-    /// @return from when the write leaves until the last client has its event
+    /// @return the nanoseconds from sending the write until the last client has its event
     private long fire(Generator clients, String znode) throws IOException, LoadFailure, WorkloadFailure {
         var waiting = new ArrayList<Watching>();
         long[] sentAt = new long[1];

@@ -12,8 +12,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
-/// The leader of an ensemble is killed, until one of the others has acknowledged a write; then it is started again.
-/// What a round tells is the median of some.
+/// The time from killing the leader until another server acknowledges a write. The killed server is then restarted. A
+/// round reports the median of several failovers.
 record Failover(Stage stage, Map<Quantity, Goal> goals) implements Workload {
     private static final int TIMES = 5;
 
@@ -45,7 +45,7 @@ record Failover(Stage stage, Map<Quantity, Goal> goals) implements Workload {
     }
 
     private static long once(Ensemble ensemble) throws IOException, LoadFailure, EnsembleFailure {
-        // Waits until the three are together again.
+        // Waits until all servers are serving again.
         Endpoint leader = ensemble.leader();
         long begin = System.nanoTime();
         List<Endpoint> others = ensemble.kill(leader);

@@ -1,22 +1,27 @@
 package io.quorate.benchmark.workload;
 
-import io.quorate.benchmark.distance.Distance;
+import static io.quorate.benchmark.workload.CyclicTraffic.GET;
+import static io.quorate.benchmark.workload.CyclicTraffic.SET;
+import static io.quorate.benchmark.workload.CyclicTraffic.SYNC;
+import static io.quorate.benchmark.workload.CyclicTraffic.setKib;
+
+import io.quorate.benchmark.ensemble.Distance;
 import io.quorate.benchmark.ensemble.Stage;
 import io.quorate.benchmark.workload.Shape.Where;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// Five servers in as many cities, each with its clients beside it. What a request costs is counted in round trips
-/// between servers, and the goals are those that the protocol allows.
+/// Workloads for five servers in five cities, with the clients next to their servers. Latency is counted in round
+/// trips between servers, and the goals are the minimum that the protocol allows.
 final class FarApart {
     private static final List<Integer> ROUND_TRIPS_MILLIS = List.of(1, 20, 80);
     private static final int OBSERVERS = 2;
 
-    /// From here on the network decides, and not what servers need themselves.
+    /// From this round-trip time on, the network dominates the latency.
     private static final int FAR_MILLIS = 20;
 
-    /// Of a line between two servers.
+    /// The bandwidth between two servers.
     private static final int MEGABITS_PER_SECOND = 100;
 
     private FarApart() {}
@@ -32,21 +37,21 @@ final class FarApart {
     private static List<Workload> quiet(int millis) {
         Stage stage = Stage.farApart(OBSERVERS, new Distance(millis, 0));
         return List.of(
-                one(Sets.SMALL, stage, Where.LEADER, 1),
-                one(Sets.SMALL, stage, Where.FOLLOWER, 2),
-                one(Sets.SMALL, stage, Where.OBSERVER, 2),
-                one(new Syncs(), stage, Where.LEADER, 1),
-                one(new Syncs(), stage, Where.FOLLOWER, 1),
-                one(new Syncs(), stage, Where.OBSERVER, 1),
-                one(new Gets(), stage, Where.OBSERVER, 0),
-                many(Sets.SMALL, stage, Where.LEADER),
-                many(Sets.SMALL, stage, Where.FOLLOWER),
-                many(Sets.SMALL, stage, Where.OBSERVER));
+                one(SET, stage, Where.LEADER, 1),
+                one(SET, stage, Where.FOLLOWER, 2),
+                one(SET, stage, Where.OBSERVER, 2),
+                one(SYNC, stage, Where.LEADER, 1),
+                one(SYNC, stage, Where.FOLLOWER, 1),
+                one(SYNC, stage, Where.OBSERVER, 1),
+                one(GET, stage, Where.OBSERVER, 0),
+                many(SET, stage, Where.LEADER),
+                many(SET, stage, Where.FOLLOWER),
+                many(SET, stage, Where.OBSERVER));
     }
 
     private static List<Workload> narrow(int millis) {
         Stage stage = Stage.farApart(OBSERVERS, new Distance(millis, MEGABITS_PER_SECOND));
-        return List.of(many(new Sets(10), stage, Where.LEADER), many(new Sets(10), stage, Where.FOLLOWER));
+        return List.of(many(setKib(10), stage, Where.LEADER), many(setKib(10), stage, Where.FOLLOWER));
     }
 
     private static List<Workload> elections(int millis) {

@@ -1,10 +1,10 @@
 package io.quorate.benchmark.workload;
 
-/// What Quorate is to reach of a quantity.
+/// Quorate's goal for a quantity.
 ///
-/// @param value a ratio to what `of` reaches in the same run, or, if that is nobody, the figure itself
+/// @param value a ratio to the result of `of` in the same run, or an absolute value
 public record Goal(Of of, double value) {
-    /// Whom Quorate is compared with for it.
+    /// The server that Quorate is compared with.
     public enum Of {
         APACHE,
         FLOOR,

@@ -16,12 +16,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// By how much the live heap of a server alone grows with very many of one thing, divided by their number.
+/// The growth of a standalone server's live heap per znode, watch or session.
 record Heap(Thing thing) implements Workload {
-    /// Each by two clients: what a watch costs depends on who else watches the same.
+    /// Two clients watch each znode, because the size of a watch depends on the number of watchers of its znode.
     private static final int WATCHED_ZNODES = 250_000;
 
-    /// Enough for the files of the generator and of the server.
+    /// Stays within the file descriptor limits of the generator and the server.
     private static final int SESSIONS = 10_000;
 
     private static final int WATCHERS = 2;

@@ -9,9 +9,9 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 
-/// Three servers that nobody asks anything.
+/// The CPU usage of three idle servers.
 record Idle() implements Workload {
-    /// Processor time comes in steps of a hundredth of a second: that of an idle server needs a while to show.
+    /// CPU time is counted in steps of 10 ms, so an idle server needs a longer measurement.
     private static final int TIMES_LONGER = 5;
 
     @Override
@@ -24,7 +24,6 @@ record Idle() implements Workload {
         return "idle ensemble of three servers, after the workloads before";
     }
 
-    /// What JVMs do after a start must be over.
     @Override
     public Map<Quantity, Goal> goals() {
         return Map.of(Quantity.CORE, Goal.figure(0.5));

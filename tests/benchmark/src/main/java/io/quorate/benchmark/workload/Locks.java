@@ -4,7 +4,7 @@ import io.quorate.benchmark.load.Locking;
 import io.quorate.benchmark.load.Work;
 import java.util.List;
 
-/// The recipe for locks: five clients want each lock.
+/// The lock recipe, with five clients per lock.
 record Locks() implements Traffic {
     private static final int CLIENTS_PER_LOCK = 5;
 

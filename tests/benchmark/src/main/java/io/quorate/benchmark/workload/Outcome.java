@@ -4,16 +4,16 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Map;
 
-/// What one measurement found.
+/// The result of one measurement.
 ///
-/// @param errors how often which error was the answer; if there are any, the figures mean nothing
+/// @param errors the number of replies with each error; any error makes the figures invalid
 public record Outcome(Map<Quantity, Double> figures, Map<String, Long> errors) {
     public Outcome {
         figures = Collections.unmodifiableMap(new EnumMap<>(figures));
         errors = Map.copyOf(errors);
     }
 
-    /// Not a number if it was not measured.
+    /// NaN if the quantity was not measured.
     public double figure(Quantity quantity) {
         return figures.getOrDefault(quantity, Double.NaN);
     }

@@ -7,10 +7,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 
-/// Traffic at a fixed rate: half of what the slowest candidate reached when it was warmed up. Latencies count from when
-/// a request was due, so a server that stalls pays for all who would have come meanwhile.
+/// Traffic at a fixed rate: half of the slowest server's throughput after warm-up. Latency counts from the time a
+/// request was due, so a stall also counts for the requests that it delays (no coordinated omission).
 final class Paced implements Workload {
-    /// Of a client: whoever stalls is to be late, not to be spared.
+    /// Per client. High enough that a stalled server does not slow down the clients.
     private static final int MOST_IN_FLIGHT = 1000;
 
     private final Steady steady;

@@ -18,11 +18,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// Very many sessions that only say that they are there: three times in their timeout of ten seconds, as clients do.
+/// Many idle sessions that ping three times per timeout of 10 s, as real clients do.
 final class Pings implements Workload {
     private static final int WANTED = 100_000;
 
-    /// Files that generator and server need besides the connections.
+    /// The file descriptors that the generator and the server need besides the connections.
     private static final int OTHER_FILES = 1_000;
 
     private static final Load.Terms TERMS = new Load.Terms(10_000, 15_000);
@@ -32,7 +32,7 @@ final class Pings implements Workload {
 
     private final int sessions = most();
 
-    /// As many as one process may have connections here.
+    /// Limited by the file descriptors of one process.
     private static int most() {
         return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
                 ? (int) Math.min(WANTED, unix.getMaxFileDescriptorCount() - OTHER_FILES)
@@ -49,7 +49,7 @@ final class Pings implements Workload {
         return String.format("%,d sessions with a timeout of 10 s that only ping, %s", sessions, Stage.ALONE);
     }
 
-    /// Fewer sessions than wanted prove nothing about them.
+    /// The goal applies only to the full number of sessions.
     @Override
     public Map<Quantity, Goal> goals() {
         return sessions == WANTED ? Map.of(Quantity.CORE, Goal.figure(100)) : Map.of();
@@ -65,7 +65,7 @@ final class Pings implements Workload {
         site.servers(Stage.ALONE);
     }
 
-    /// Twice, as the first time the server is still warming up.
+    /// Runs twice; the first run warms up the server.
     @Override
     public Outcome measure(Site site, Duration duration) throws IOException, LoadFailure, EnsembleFailure {
         Ensemble server = site.servers(Stage.ALONE);
@@ -80,12 +80,7 @@ final class Pings implements Workload {
             double share = (double) (server.cpuNanos() - before) / tally.elapsedNanos();
             clients.leave();
             return new Outcome(
-                    Map.of(
-                            Quantity.CORE,
-                            100 * share,
-                            Quantity.P99,
-                            tally.latencies().percentileNanos(99) / 1e6),
-                    tally.errors());
+                    Map.of(Quantity.CORE, 100 * share, Quantity.P99, tally.percentileNanos(99) / 1e6), tally.errors());
         }
     }
 }

@@ -1,11 +1,11 @@
 package io.quorate.benchmark.workload;
 
-/// What can be measured, in the order of the tables.
+/// The measured quantities, in the order of the tables.
 public enum Quantity {
     OPERATIONS("ops/s", "Throughput, operations per second", true),
     SERVER_CPU("CPU us/op", "CPU time of all servers per operation, µs", false),
     P50("p50 ms", "Median latency, ms", false),
-    /// Beside how long one takes between two servers.
+    /// Latency divided by the round-trip time between servers.
     ROUND_TRIPS("round trips", "Latency of the fastest tenth, in round trips between servers", false),
     P99("p99 ms", "p99 latency, ms", false),
     P999("p99.9 ms", "p99.9 latency, ms", false),
@@ -13,22 +13,22 @@ public enum Quantity {
     ALLOCATED("allocated B/op", "Heap allocated per operation, bytes", false),
     WRITTEN("written B/op", "Written to disk per operation, bytes", false),
     FLUSHES("flushes/op", "Flushes (fdatasync) per operation", false),
-    /// What the clients cost: beside the servers' it tells whether they were the bottleneck. Nothing to win here.
+    /// Shows whether the load generator was the bottleneck. It has no goal.
     GENERATOR_CPU("(generator us)", "CPU time of the load generator per operation, µs", false),
-    /// Beside those of the same server without what is looked at.
+    /// Relative to the same server without snapshots.
     P999_TIMES("p99.9 / without", "p99.9 latency during snapshots, divided by that without", false),
     LONGEST_TIMES("max / without", "Maximum latency during snapshots, divided by that without", false),
-    /// From the event that it is about until it is over.
+    /// The duration of an event, such as a failover or a restart.
     TIME("time ms", "Duration, ms", false),
-    /// Of all servers, in the same time.
+    /// The CPU time of all servers during that event.
     CPU("CPU ms", "CPU time during that, ms", false),
-    /// Until it serves again.
+    /// Sent to a restarted server until it is serving again.
     RETURNING("MB to returning", "Sent to a returning server, MB", false),
-    /// The same stream at a server that was there.
+    /// Sent in the same time to a server that kept running.
     MISSED("MB missed", "Sent to another server meanwhile, MB", false),
     HEAP("live heap B each", "Live heap, bytes", false),
     RESIDENT("RSS MB each", "Resident memory (RSS) of a server, MB", false),
-    /// Counts a page that several processes share for each with its share.
+    /// Divides each shared page among the processes that map it.
     PROPORTIONAL("PSS MB each", "Proportional resident memory (PSS) of a server, MB", false),
     CORE("% of a core each", "CPU usage of a server, % of a core", false);
 
@@ -46,7 +46,7 @@ public enum Quantity {
         return moreIsBetter;
     }
 
-    /// For a page, where there is room; the short text also names it in files of results.
+    /// The heading on a page. Result files use the short text.
     public String heading() {
         return heading;
     }

@@ -9,6 +9,7 @@ import io.quorate.benchmark.load.LoadFailure;
 import io.quorate.benchmark.load.Repeated;
 import io.quorate.benchmark.load.Tally;
 import io.quorate.benchmark.load.Znodes;
+import io.quorate.harness.Mode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -18,7 +19,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/// A follower is killed and started again, while a client writes at the leader: it should notice nothing.
+/// Kills and restarts a follower while a client writes at the leader. The writes should not be delayed.
 record Rejoin(Stage stage) implements Workload {
     private static final long PIECE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
@@ -47,7 +48,7 @@ record Rejoin(Stage stage) implements Workload {
             throws IOException, LoadFailure, EnsembleFailure, WorkloadFailure {
         Ensemble ensemble = site.servers(stage);
         Endpoint leader = ensemble.leader();
-        Endpoint follower = ensemble.first("follower");
+        Endpoint follower = ensemble.first(Mode.FOLLOWER);
         double longestMillis = 0;
         var errors = new HashMap<String, Long>();
         try (var threads = Executors.newSingleThreadExecutor();
@@ -57,13 +58,13 @@ record Rejoin(Stage stage) implements Workload {
             Future<Endpoint> together = threads.submit(ensemble::leader);
             while (!together.isDone()) {
                 Tally tally = client.run(List.of(new Repeated(List.of(Znodes.set("/")))), 1, PIECE_NANOS);
-                longestMillis = Math.max(longestMillis, tally.latencies().maxNanos() / 1e6);
+                longestMillis = Math.max(longestMillis, tally.maxNanos() / 1e6);
                 tally.errors().forEach((error, count) -> errors.merge(error, count, Long::sum));
             }
             client.leave();
         }
         if (!ensemble.leader().equals(leader)) {
-            throw new WorkloadFailure(name() + ": another server leads since a follower was started again");
+            throw new WorkloadFailure(name() + ": the leader changed during the restart of a follower");
         }
         return new Outcome(Map.of(Quantity.LONGEST, longestMillis), errors);
     }

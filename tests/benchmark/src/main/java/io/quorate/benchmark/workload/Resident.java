@@ -18,15 +18,15 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
-/// The memory of servers that have all done the same since their start, by number and not by time: who works faster
-/// would otherwise have more to remember.
+/// The resident memory of servers after a fixed number of operations. With a fixed time, a faster server would hold
+/// more data.
 ///
-/// @param stage with the heap that start scripts set, unless the znodes need more
+/// @param stage has the start scripts' default heap, unless the znodes need more
 record Resident(State state, Stage stage) implements Workload {
     private static final int CLIENTS = 50;
     private static final int IN_FLIGHT = 20;
 
-    /// Those that are written to, again and again.
+    /// The number of znodes that are written repeatedly.
     private static final int ZNODES = 10_000;
 
     private static final int BURST = 500_000;
@@ -83,7 +83,7 @@ record Resident(State state, Stage stage) implements Workload {
 
     @Override
     public void warmUp(Site site, Duration duration) {
-        // Every measurement is about new servers.
+        // Every measurement starts new servers.
     }
 
     @Override
@@ -112,7 +112,7 @@ record Resident(State state, Stage stage) implements Workload {
                 LockSupport.parkNanos(QUIET.toNanos());
                 yield look(ensemble);
             }
-            // The stage has them from the start.
+            // The znodes were created when the servers started.
             case FILLED -> look(ensemble);
             case SESSIONS -> {
                 try (Generator _ = Generator.connect(ensemble.followersFirst(), SESSIONS, 1)) {

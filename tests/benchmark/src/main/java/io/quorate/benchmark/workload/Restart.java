@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 
-/// A server alone with a large tree is killed and started again, until it has served a request.
+/// Kills and restarts a standalone server with a large tree, and measures the time until its first reply.
 record Restart(String name, Stage stage, Map<Quantity, Goal> goals) implements Workload {
     @Override
     public String about() {

@@ -1,6 +1,6 @@
 package io.quorate.benchmark.workload;
 
-import io.quorate.benchmark.distance.Distance;
+import io.quorate.benchmark.ensemble.Distance;
 import io.quorate.benchmark.ensemble.Ensemble;
 import io.quorate.benchmark.ensemble.EnsembleFailure;
 import io.quorate.benchmark.ensemble.Stage;
@@ -21,15 +21,15 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-/// Each of three servers with a large tree is killed and started again, while clients write through the others. What
-/// counts is how much the returning server is sent, beside what it has missed.
+/// Kills and restarts each of three servers with a large tree, while clients write through the others. Compares the
+/// bytes sent to the restarted server with the bytes that it missed.
 record RollingRestart(int znodes) implements Workload {
     private static final int CLIENTS = 20;
     private static final int IN_FLIGHT = 100;
     private static final int PER_SECOND = 5_000;
     private static final long PIECE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /// Fast enough to be no limit; the network between the servers counts what they send.
+    /// Too fast to be a limit. The proxies are there only to count bytes.
     private static final Distance COUNTED = new Distance(0, 10_000);
 
     private Stage stage() {
@@ -76,7 +76,7 @@ record RollingRestart(int znodes) implements Workload {
             ensemble.launch();
             write(ensemble, others, errors);
             returning += ensemble.bytesTo(victim) - victimHad;
-            // The leader is sent less than a follower.
+            // Takes the maximum, because the leader receives less than a follower.
             missed += IntStream.range(0, others.size())
                     .mapToLong(i -> ensemble.bytesTo(others.get(i)) - othersHad.get(i))
                     .max()
@@ -90,7 +90,7 @@ record RollingRestart(int znodes) implements Workload {
                 errors);
     }
 
-    /// Until all servers are together again.
+    /// Writes until all servers are serving again.
     private void write(Ensemble ensemble, List<Endpoint> servers, Map<String, Long> errors)
             throws IOException, LoadFailure {
         try (var threads = Executors.newSingleThreadExecutor();
@@ -104,8 +104,8 @@ record RollingRestart(int znodes) implements Workload {
                 tally.errors().forEach((error, count) -> errors.merge(error, count, Long::sum));
             }
             if (together.state() == Future.State.FAILED) {
-                throw new LoadFailure(
-                        "a server has not returned: " + together.exceptionNow().getMessage());
+                throw new LoadFailure("a restarted server did not rejoin: "
+                        + together.exceptionNow().getMessage());
             }
             clients.leave();
         }

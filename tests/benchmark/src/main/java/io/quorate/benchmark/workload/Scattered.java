@@ -4,9 +4,9 @@ import io.quorate.benchmark.load.LargeTree;
 import io.quorate.benchmark.load.Work;
 import java.util.List;
 
-/// getData or setData all over the znodes that are there from the start.
+/// getData or setData of random znodes of a large tree.
 ///
-/// @param used how many of them are asked for: the first ones
+/// @param used requests go to this many znodes, the first ones of the tree
 record Scattered(boolean writes, int znodes, int used) implements Traffic {
     @Override
     public String name() {

@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 
-/// Clients that connect, open a session, close it and hang up, at a server alone.
+/// Clients repeatedly connect to a standalone server, open a session, close it and disconnect.
 record Sessions(int clients) implements Workload {
     @Override
     public String name() {

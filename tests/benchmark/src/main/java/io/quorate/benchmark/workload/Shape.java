@@ -4,20 +4,20 @@ import io.quorate.benchmark.ensemble.Ensemble;
 import io.quorate.benchmark.ensemble.EnsembleFailure;
 import io.quorate.benchmark.ensemble.Stage;
 import io.quorate.benchmark.load.Endpoint;
+import io.quorate.harness.Mode;
 import java.util.List;
 import java.util.Locale;
 
-/// How many clients there are, and where.
+/// The number of clients, and the servers that they connect to.
 ///
-/// @param clients connections, each with its session
-/// @param inFlight requests of each connection that have no reply yet
-/// @param where they are connected
+/// @param clients the number of connections, each with its own session
+/// @param inFlight the requests in flight per connection
 record Shape(Stage stage, int clients, int inFlight, Where where) {
     enum Where {
         LEADER,
         FOLLOWER,
         OBSERVER,
-        /// Over all servers.
+        /// Evenly over all servers.
         SPREAD;
 
         String text() {
@@ -29,7 +29,7 @@ record Shape(Stage stage, int clients, int inFlight, Where where) {
         return new Shape(Stage.ALONE, clients, inFlight, Where.LEADER);
     }
 
-    /// Among so many znodes.
+    /// A copy with a tree of this size.
     Shape among(int znodes) {
         return new Shape(stage.with(znodes), clients, inFlight, where);
     }
@@ -45,12 +45,13 @@ record Shape(Stage stage, int clients, int inFlight, Where where) {
     List<Endpoint> servers(Ensemble ensemble) throws EnsembleFailure {
         return switch (where) {
             case LEADER -> List.of(ensemble.leader());
-            case FOLLOWER, OBSERVER -> List.of(ensemble.first(where.text()));
+            case FOLLOWER -> List.of(ensemble.first(Mode.FOLLOWER));
+            case OBSERVER -> List.of(ensemble.first(Mode.OBSERVER));
             case SPREAD -> ensemble.followersFirst();
         };
     }
 
-    /// Whether it takes more than a leader.
+    /// Whether the result depends on servers other than a nearby leader.
     boolean isSpread() {
         return where != Where.LEADER || stage.isFarApart();
     }
@@ -60,7 +61,7 @@ record Shape(Stage stage, int clients, int inFlight, Where where) {
         return new Shape(another, clients, inFlight, place);
     }
 
-    /// Behind the name of a traffic: `50x20`, `1`, `30x20-spread`.
+    /// The suffix of the workload's name: `50x20`, `1`, `30x20-spread`.
     String suffix() {
         return clients
                 + (inFlight == 1 ? "" : "x" + inFlight)

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Where one candidate is measured: the servers of it that run at the moment. At most one ensemble does.
+/// The running servers of one implementation. There is at most one ensemble at a time.
 public final class Site {
     private static final int FILLING_CLIENTS = 20;
     private static final int FILLING_IN_FLIGHT = 50;
@@ -42,7 +42,7 @@ public final class Site {
         return candidate;
     }
 
-    /// What the servers call their version; empty before any served.
+    /// The version that the servers report; empty until one has served.
     public String version() {
         return version;
     }
@@ -51,12 +51,12 @@ public final class Site {
         return generatorThreads;
     }
 
-    /// Whether there are servers for this stage already.
+    /// Whether servers with this specification are running.
     boolean runs(Stage wanted) {
         return running != null && wanted.equals(stage);
     }
 
-    /// Servers for this stage: those that run, if they fit, with all that they have seen before.
+    /// Returns the running servers, with their data, if they match the specification. Otherwise starts new ones.
     Ensemble servers(Stage wanted) throws IOException, EnsembleFailure, LoadFailure {
         Ensemble found = running;
         if (found != null && wanted.equals(stage)) {
@@ -91,7 +91,7 @@ public final class Site {
 
     private static void expectNoError(Tally tally) throws LoadFailure {
         if (tally.errorCount() > 0) {
-            throw new LoadFailure("errors when filling the tree: " + tally.errors());
+            throw new LoadFailure("errors while filling the tree: " + tally.errors());
         }
     }
 
@@ -99,7 +99,7 @@ public final class Site {
         return (int) ((long) client * znodes / FILLING_CLIENTS);
     }
 
-    /// Servers that have not been started yet and are the caller's; what ran here before is ended.
+    /// Replaces the running servers with new ones, which the caller must start.
     Ensemble prepare(Stage wanted) throws IOException {
         end();
         Ensemble prepared = Ensemble.prepare(candidate, wanted, children);
@@ -107,19 +107,19 @@ public final class Site {
         return prepared;
     }
 
-    /// A file on the disk that the servers use, which does not exist yet. It is gone when the run is.
+    /// The path for a new file on the servers' disk. The file is removed at the end of the run.
     Path newFile() {
         return children.newDirectory("file");
     }
 
-    /// Waits until what runs, if anything does, no longer works on what it was asked before.
+    /// Waits until the running servers, if any, are idle.
     public void awaitRest() throws IOException, EnsembleFailure {
         if (running != null) {
             running.awaitRest();
         }
     }
 
-    /// Ends what runs, if anything does, and removes what it wrote.
+    /// Kills the running servers, if any, and removes their data.
     public void end() {
         if (running != null) {
             running.discard();
@@ -128,12 +128,12 @@ public final class Site {
         stage = null;
     }
 
-    /// The last lines of the servers' logs, for telling what went wrong.
+    /// The last lines of the servers' logs, for failure messages.
     public String logs() {
         return running == null ? "" : running.logs();
     }
 
-    /// A number that was not given before here, for names.
+    /// A unique number, for znode names.
     int newNumber() {
         return ++numbers;
     }

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/// Writes at a fixed rate to a server alone with a million znodes, for long enough that it takes snapshots meanwhile;
-/// before, the same to a server that takes none. What counts is by how much that differs.
+/// Writes at a fixed rate to a standalone server with a million znodes, long enough for it to take snapshots. The
+/// latency is compared with that of a server that takes no snapshots.
 final class Snapshots implements Workload {
     private static final int MANY = 1_000_000;
     private static final Stage WITH = Stage.ALONE.with(MANY);

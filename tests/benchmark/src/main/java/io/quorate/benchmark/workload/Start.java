@@ -11,8 +11,8 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 
-/// A server alone is started on empty data, by its start script, until it has served a request. Then it is left alone
-/// for a while, and its memory is looked at.
+/// Starts a standalone server without data through its start script, and measures the time until its first reply. Its
+/// memory is measured after an idle period.
 record Start() implements Workload {
     @Override
     public String name() {
@@ -37,7 +37,7 @@ record Start() implements Workload {
         return true;
     }
 
-    /// The first start reads from the disk what the others find in memory.
+    /// The first start loads the files into the page cache.
     @Override
     public void warmUp(Site site, Duration duration) throws IOException, LoadFailure, EnsembleFailure {
         measure(site, Duration.ZERO);

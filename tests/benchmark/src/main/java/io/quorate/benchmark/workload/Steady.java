@@ -5,7 +5,6 @@ import io.quorate.benchmark.ensemble.Ensemble;
 import io.quorate.benchmark.ensemble.EnsembleFailure;
 import io.quorate.benchmark.ensemble.Usage;
 import io.quorate.benchmark.load.Generator;
-import io.quorate.benchmark.load.LatencyHistogram;
 import io.quorate.benchmark.load.Load;
 import io.quorate.benchmark.load.LoadFailure;
 import io.quorate.benchmark.load.Script;
@@ -23,25 +22,25 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Clients that ask for the same all the time: connect, create what is needed, measure, remove what was created,
-/// disconnect. Only the middle counts.
+/// Clients that send the same traffic continuously. A measurement creates the znodes, runs the traffic and deletes
+/// the znodes; only the traffic is measured.
 record Steady(Traffic traffic, Shape shape, Map<Quantity, Goal> goals) implements Workload {
-    /// So many requests met no pause of a JVM, a disk or a processor, and tell what the protocol costs.
+    /// The fastest requests met no pause of a JVM, disk or CPU, so they show the cost of the protocol.
     private static final double UNDISTURBED_PERCENT = 10;
 
     private static final int HANDS = 10;
     private static final int HANDS_IN_FLIGHT = 20;
 
-    /// What is asked one at a time does not warm a JVM: at least so many requests are in flight then.
+    /// The minimum for a warm-up: one request at a time does not warm up a JVM.
     private static final int WARM_UP_IN_FLIGHT = 100;
 
     private static final int WARM_UP_CLIENTS = 10;
 
-    /// Servers that have just been started are warmed up so many times as long: their JVMs' compilers are busy.
+    /// Newly started servers are warmed up this many times longer, because their JIT compilers are still busy.
     private static final int FIRST_WARM_UP = 4;
 
-    /// Clients come and go while a server is warmed up, as they do when it is measured. A JVM that has seen one kind of
-    /// request for long compiles for that alone, and begins anew when a session is opened or closed.
+    /// Clients reconnect at this interval during a warm-up. A JVM that sees only one kind of request compiles for
+    /// that kind, and deoptimizes when a session is opened or closed.
     private static final Duration WARM_UP_PIECE = Duration.ofSeconds(2);
 
     @Override
@@ -66,7 +65,7 @@ record Steady(Traffic traffic, Shape shape, Map<Quantity, Goal> goals) implement
         var crowd = new Shape(shape.stage(), clients, Math.min(inFlight, traffic.mostInFlight()), shape.where());
         var steady = new Steady(traffic, crowd, goals);
         int times = site.runs(shape.stage()) ? 1 : FIRST_WARM_UP;
-        // To start them, and to fill a large tree, is no warm-up.
+        // Starting the servers and filling a large tree do not count as warm-up time.
         site.servers(shape.stage());
         long end = System.nanoTime() + times * duration.toNanos();
         for (long left = times * duration.toNanos(); left > 0; left = end - System.nanoTime()) {
@@ -89,23 +88,22 @@ record Steady(Traffic traffic, Shape shape, Map<Quantity, Goal> goals) implement
         List<Work> works = each(client -> traffic.work(new Traffic.Place(prefix, client, shape.clients())));
         Outcome outcome;
         try (Generator clients = Generator.connect(shape.servers(ensemble), shape.clients(), site.generatorThreads())) {
-            // A follower may not know yet what was created at the leader.
+            // A follower may not have applied the creates yet.
             clients.run(each(_ -> Script.of(new Request.PathOnly(OpCode.SYNC, "/"))), 1, Load.UNTIL_EXHAUSTED);
             Usage before = ensemble.usage();
             Tally tally = clients.run(works, shape.inFlight(), perSecond, duration.toNanos());
             outcome = withRoundTrips(
-                    outcome(tally, ensemble.usage().minus(before)),
-                    tally.latencies().percentileNanos(UNDISTURBED_PERCENT));
+                    outcome(tally, ensemble.usage().minus(before)), tally.percentileNanos(UNDISTURBED_PERCENT));
             clients.leave();
         }
         if (outcome.errors().isEmpty()) {
-            // Also a check: a parent can be deleted only if exactly what was created below it has been deleted.
-            prepare(ensemble, "clearing away", client -> clearAway(prefix + client, works.get(client)));
+            // This is also a check: a parent can be deleted only if it has no unexpected children.
+            prepare(ensemble, "cleaning up", client -> clearAway(prefix + client, works.get(client)));
         }
         return outcome;
     }
 
-    /// What comes before and after is done at the leader by a few, for all: thousands would stand in each other's way.
+    /// A few clients at the leader do the set-up and clean-up for all: thousands would slow each other down.
     private void prepare(Ensemble ensemble, String what, IntFunction<Stream<Request>> ofClient)
             throws IOException, LoadFailure, EnsembleFailure, WorkloadFailure {
         int hands = Math.min(shape.clients(), HANDS);
@@ -119,7 +117,7 @@ record Steady(Traffic traffic, Shape shape, Map<Quantity, Goal> goals) implement
                     .toList();
             Tally tally = few.run(scripts, HANDS_IN_FLIGHT, Load.UNTIL_EXHAUSTED);
             if (tally.errorCount() > 0) {
-                throw new WorkloadFailure(name() + ": errors when " + what + ": " + tally.errors());
+                throw new WorkloadFailure(name() + ": errors while " + what + ": " + tally.errors());
             }
             few.leave();
         }
@@ -141,7 +139,7 @@ record Steady(Traffic traffic, Shape shape, Map<Quantity, Goal> goals) implement
                 .flatMap(requests -> requests);
     }
 
-    /// Only who waits for each reply notices how many there were.
+    /// Round trips are meaningful only with one request in flight.
     private Outcome withRoundTrips(Outcome outcome, long undisturbedNanos) {
         if (!shape.stage().isFarApart() || shape.inFlight() > 1) {
             return outcome;
@@ -152,7 +150,7 @@ record Steady(Traffic traffic, Shape shape, Map<Quantity, Goal> goals) implement
         return new Outcome(figures, outcome.errors());
     }
 
-    /// What clients and servers tell of the same time.
+    /// Combines the clients' and the servers' counters for the same interval.
     static Outcome outcome(Tally tally, Usage used) {
         double operations = Math.max(1, tally.operations());
         var figures = new EnumMap<Quantity, Double>(Quantity.class);
@@ -162,11 +160,10 @@ record Steady(Traffic traffic, Shape shape, Map<Quantity, Goal> goals) implement
         figures.put(Quantity.WRITTEN, used.writtenBytes() / operations);
         figures.put(Quantity.FLUSHES, used.flushes() / operations);
         figures.put(Quantity.GENERATOR_CPU, tally.cpuNanos() / 1e3 / operations);
-        LatencyHistogram latencies = tally.latencies();
-        figures.put(Quantity.P50, latencies.percentileNanos(50) / 1e6);
-        figures.put(Quantity.P99, latencies.percentileNanos(99) / 1e6);
-        figures.put(Quantity.P999, latencies.percentileNanos(99.9) / 1e6);
-        figures.put(Quantity.LONGEST, latencies.maxNanos() / 1e6);
+        figures.put(Quantity.P50, tally.percentileNanos(50) / 1e6);
+        figures.put(Quantity.P99, tally.percentileNanos(99) / 1e6);
+        figures.put(Quantity.P999, tally.percentileNanos(99.9) / 1e6);
+        figures.put(Quantity.LONGEST, tally.maxNanos() / 1e6);
         return new Outcome(figures, tally.errors());
     }
 }

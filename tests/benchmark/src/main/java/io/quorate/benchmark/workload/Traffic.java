@@ -6,29 +6,29 @@ import io.quorate.protocol.client.Request;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// What each client of a {@link Steady} workload asks for. Every client has a znode of its own, the parent, with all
-/// that it touches below, and so reads what it wrote.
+/// The requests of each client of a {@link Steady} workload. Every client works below its own parent znode, and so
+/// reads only its own writes.
 interface Traffic {
     String name();
 
-    /// What must exist below the parent before.
+    /// The znodes to create below the parent before the measurement.
     List<String> znodes(String parent);
 
     Work work(Place place);
 
-    /// Whether its answers depend on what clients did before, so that {@link Candidate.Floor} cannot give them.
+    /// Whether the replies depend on earlier requests, so that {@link Candidate.Floor} cannot give them.
     default boolean needsTree() {
         return false;
     }
 
-    /// How many requests of a client may be without a reply: some ask by what they were answered.
+    /// The limit of requests in flight per client, for traffic in which a request depends on the previous reply.
     default int mostInFlight() {
         return Integer.MAX_VALUE;
     }
 
-    /// Where a client works.
+    /// The parent znode of a client.
     ///
-    /// @param prefix of the names of all clients' parents, which end with the client's number
+    /// @param prefix the path of each parent without the client's number
     /// @param client from 0 to `clients - 1`
     record Place(String prefix, int client, int clients) {
         String parent() {
@@ -40,7 +40,7 @@ interface Traffic {
         }
     }
 
-    /// Deletes all below the parent but {@link #znodes}: no more and no less than there is.
+    /// Deletes exactly the znodes that `work` has created below the parent.
     default Stream<Request> undo(Work work) {
         return Stream.empty();
     }

@@ -7,32 +7,32 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 
-/// One thing that servers are compared by.
+/// One benchmark case.
 public interface Workload {
-    /// What `--only` knows it by.
+    /// The name for `--only`.
     String name();
 
-    /// One line for people.
+    /// A one-line description.
     String about();
 
-    /// What is to be reached, of the quantities that have a goal.
+    /// The goals, for the quantities that have one.
     default Map<Quantity, Goal> goals() {
         return Map.of();
     }
 
-    /// Whether this candidate can do it at all.
+    /// Whether this server can run the workload.
     default boolean suits(Candidate candidate) {
         return !(candidate instanceof Candidate.Floor);
     }
 
-    /// How often it is worth being measured: some things take long, and hardly differ.
+    /// A limit on the rounds, for slow workloads with stable results.
     default int mostRounds() {
         return Integer.MAX_VALUE;
     }
 
-    /// Brings the servers to speed for about so long.
+    /// Warms up the servers for about this long.
     void warmUp(Site site, Duration duration) throws IOException, LoadFailure, EnsembleFailure, WorkloadFailure;
 
-    /// @param duration how long it is to take where that is open
+    /// @param duration the length of the measurement, unless the workload has its own
     Outcome measure(Site site, Duration duration) throws IOException, LoadFailure, EnsembleFailure, WorkloadFailure;
 }

@@ -1,6 +1,6 @@
 package io.quorate.benchmark.workload;
 
-/// Something around a measurement went wrong that leaves it without meaning.
+/// A failure that makes a measurement invalid, such as an error during its set-up.
 public final class WorkloadFailure extends Exception {
     private static final long serialVersionUID = 1L;
 

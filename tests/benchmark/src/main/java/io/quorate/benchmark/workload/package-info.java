@@ -1,11 +1,10 @@
-/// What servers are compared by: one file for each kind of traffic, and one for each event in a server's life.
+/// The workloads: kinds of traffic, and events such as start, restart and failover.
 ///
-/// {@link Workloads} lists them all with their names. Most are {@link Steady}: clients that ask for the same all the
-/// time, told apart by their {@link Traffic} and their {@link Shape}. A workload gets a {@link Site}, where it finds
-/// servers of one candidate, and returns an {@link Outcome}; it knows neither rounds nor the other candidates. It
-/// leaves the tree as it found it.
+/// {@link Workloads} lists them all. Most are {@link Steady}, and differ in their {@link Traffic} and their
+/// {@link Shape}. A workload gets its servers from a {@link Site} and returns an {@link Outcome}. It knows nothing
+/// about rounds or other implementations, and it leaves the tree unchanged.
 ///
-/// What a newcomer gets wrong: a number is worth something only beside the others of its round.
+/// A figure is comparable only with the other figures of the same round.
 @NullMarked
 package io.quorate.benchmark.workload;
 

@@ -3,6 +3,7 @@ package io.quorate.benchmark.ensemble;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.harness.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,13 +20,14 @@ final class ChildrenTest {
     void closingEndsProcessesRemovesFilesAndAllowsNoMore() throws Exception {
         Path directory = temporary.resolve("run");
         var children = new Children(directory, 20_000, 20_099);
-        // Reads its input, which is a pipe that we never write to: it would not end by itself.
-        Process process = children.start(new ProcessBuilder("cat"));
+        Command endless = Command.of("sleep", "600");
+        Path log = temporary.resolve("log");
+        Process process = children.start(endless, log);
         Files.writeString(Files.createDirectories(directory.resolve("a/b")).resolve("file"), "text");
         children.close();
         assertThat(process.isAlive()).isFalse();
         assertThat(directory).doesNotExist();
-        assertThatThrownBy(() -> children.start(new ProcessBuilder("cat"))).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> children.start(endless, log)).isInstanceOf(IOException.class);
         children.close();
     }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
 final class InsideTest {
-    /// Keeps ten megabytes and then waits for its input, which never comes.
+    /// Retains 10 MB and then blocks on its input.
     private static final String PROGRAM = """
             class Waiting {
                 static final byte[] KEPT = new byte[10_000_000];
@@ -24,7 +24,7 @@ final class InsideTest {
             """;
 
     @Test
-    void aJvmTellsWhatItHasAllocatedAndWhatIsAlive(@TempDir Path directory) throws Exception {
+    void readsAllocatedBytesAndLiveHeap(@TempDir Path directory) throws Exception {
         Path source = Files.writeString(directory.resolve("Waiting.java"), PROGRAM);
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(), source.toString())

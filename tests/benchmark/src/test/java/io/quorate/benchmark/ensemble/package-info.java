@@ -1,4 +1,4 @@
-/// What is read of processes and of their answers.
+/// Tests of starting and measuring server processes.
 @NullMarked
 package io.quorate.benchmark.ensemble;
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
 final class SharedLogTest {
-    /// Keeps what it gets as text; flushes only when `open` is.
+    /// Stores appended bytes as text. An append blocks until `open` is released.
     private record Memory(AtomicReference<String> text, CountDownLatch open) implements Log {
         Memory(CountDownLatch open) {
             this(new AtomicReference<>(""), open);

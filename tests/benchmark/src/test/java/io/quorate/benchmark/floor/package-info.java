@@ -1,4 +1,4 @@
-/// The generator against {@link ScriptedServer}, a server of a few lines that can misbehave.
+/// Tests of the floor's replicated log.
 @NullMarked
 package io.quorate.benchmark.floor;
 

@@ -16,7 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// One client and its requests, answered by hand.
+/// Feeds replies to one client and checks its next request.
 final class LockingTest {
     private static final Response EXISTS = new Response.StatOnly(new Stat(1, 1, 0, 0, 0, 0, 0, 0, 0, 0, 1));
 

@@ -26,9 +26,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLServerSocket;
 import org.jspecify.annotations.Nullable;
 
-/// Answers each request by a script, in order, without keeping anything.
+/// A stateless server whose replies come from a script.
 final class ScriptedServer implements AutoCloseable {
-    /// How the `number`th request of a connection, counted from 1, is answered; null: the connection is closed.
+    /// Returns the reply to request `number` of a connection, counted from 1, or null to close the connection.
     interface Answers {
         ServerMessage.@Nullable Reply answer(int number, int xid, Request request);
     }
@@ -48,7 +48,7 @@ final class ScriptedServer implements AutoCloseable {
         return start(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()), answers);
     }
 
-    /// Speaks TLS with those who have a certificate.
+    /// Uses TLS and requires a client certificate.
     static ScriptedServer start(TlsKeys keys, Answers answers) throws IOException {
         ServerSocket listening =
                 keys.newContext().getServerSocketFactory().createServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -62,7 +62,7 @@ final class ScriptedServer implements AutoCloseable {
         return server;
     }
 
-    /// Answers `count` requests of a connection as it should, and closes it without waiting for more.
+    /// Replies correctly to `count` requests of a connection, and then closes it.
     static ScriptedServer hangingUpAfter(int count) throws IOException {
         var server = new ScriptedServer(
                 new ServerSocket(0, 50, InetAddress.getLoopbackAddress()), (_, xid, request) -> right(xid, request));
@@ -71,7 +71,7 @@ final class ScriptedServer implements AutoCloseable {
         return server;
     }
 
-    /// What a good server answers.
+    /// The correct reply.
     static ServerMessage.Reply right(int xid, Request request) {
         Response body = switch (request) {
             case Request.Create create -> new Response.Path(create.path());
@@ -102,7 +102,7 @@ final class ScriptedServer implements AutoCloseable {
                 threads.execute(() -> serve(socket));
             }
         } catch (IOException e) {
-            // Closed: the test is over.
+            // The server was closed.
         }
     }
 
@@ -128,7 +128,7 @@ final class ScriptedServer implements AutoCloseable {
             }
             out.flush();
         } catch (IOException e) {
-            // The client has hung up.
+            // The client has disconnected.
         }
     }
 

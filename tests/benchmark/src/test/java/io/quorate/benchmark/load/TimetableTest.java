@@ -10,7 +10,7 @@ final class TimetableTest {
         Timetable timetable = new Timetable.Rate(1_000, 3_000, 2e6).of(1, 2);
         assertThat(timetable.isDue(1_499, false)).isFalse();
         assertThat(timetable.isDue(1_500, false)).isTrue();
-        // Three at once, after a stall beyond the end: each is as late as it is.
+        // After a stall past the end, three requests are sent at once. Each keeps its own due time.
         assertThat(timetable.take(4_000)).isEqualTo(1_500);
         assertThat(timetable.take(4_000)).isEqualTo(2_500);
         assertThat(timetable.take(4_000)).isEqualTo(3_500);

@@ -49,7 +49,7 @@ final class TlsTest {
         }
     }
 
-    /// So much is under way at once that the socket does not take it all.
+    /// More bytes are in flight than the socket's buffer holds.
     @Test
     void whatASocketDoesNotTakeLeavesLater() throws Exception {
         try (var server = server();

@@ -15,7 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// What is patched into encoded requests must be what a server decodes.
+/// Decodes the patched requests as a server does.
 final class WorkTest {
     private final ByteBuffer out = ByteBuffer.allocate(Work.LONGEST_FRAME_BYTES);
 
@@ -100,7 +100,7 @@ final class WorkTest {
         Request any = new Request.Watchable(OpCode.GET_DATA, "/a", false);
         var repeated = new Repeated(
                 List.of(new Repeated.Exchange(any, new byte[] {1}, 3), new Repeated.Exchange(any, new byte[] {2}, 3)));
-        // Indices are absolute: a reply stands anywhere in a buffer.
+        // Indices are absolute, because a reply can start anywhere in a buffer.
         ByteBuffer in = ByteBuffer.wrap(new byte[] {9, 2, 0, 0});
         assertThat(repeated.accepts(5, in, 1, 3)).isTrue();
         assertThat(repeated.accepts(4, in, 1, 3)).isFalse();

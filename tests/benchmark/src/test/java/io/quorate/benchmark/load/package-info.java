@@ -1,4 +1,4 @@
-/// The generator against {@link ScriptedServer}, a server of a few lines that can misbehave.
+/// Tests of the load generator against {@link ScriptedServer}, a small server that can misbehave.
 @NullMarked
 package io.quorate.benchmark.load;
 

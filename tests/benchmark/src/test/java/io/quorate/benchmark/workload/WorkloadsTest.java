@@ -40,7 +40,7 @@ final class WorkloadsTest {
                 .distinct();
     }
 
-    /// The generator believes only right answers, and the floor gives them without a tree: so this checks both.
+    /// The generator verifies each reply, so this tests both the workloads and the floor.
     @ParameterizedTest
     @MethodSource("traffics")
     void theFloorAnswersAsTheGeneratorExpects(Traffic traffic, @TempDir Path directory) throws Exception {

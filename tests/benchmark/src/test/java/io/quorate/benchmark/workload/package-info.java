@@ -1,4 +1,4 @@
-/// Workloads without the servers they are for.
+/// Tests of the workloads, without real servers.
 @NullMarked
 package io.quorate.benchmark.workload;
 

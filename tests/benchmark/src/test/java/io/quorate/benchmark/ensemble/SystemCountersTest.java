@@ -11,35 +11,35 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
-final class CpuTimeTest {
+final class SystemCountersTest {
     @Test
     void theTimesOfAllProcessesAreAdded() throws Exception {
         ProcessHandle self = ProcessHandle.current();
-        Duration before = CpuTime.sum(List.of(self));
-        Duration twice = CpuTime.sum(List.of(self, self));
-        Duration after = CpuTime.sum(List.of(self));
+        Duration before = SystemCounters.cpuTime(List.of(self));
+        Duration twice = SystemCounters.cpuTime(List.of(self, self));
+        Duration after = SystemCounters.cpuTime(List.of(self));
         assertThat(twice).isBetween(before.multipliedBy(2), after.multipliedBy(2));
     }
 
     @Test
-    void workShowsInTheTime() throws Exception {
+    void cpuTimeGrowsWithWork() throws Exception {
         List<ProcessHandle> self = List.of(ProcessHandle.current());
-        Duration before = CpuTime.sum(self);
-        while (CpuTime.sum(self).compareTo(before) <= 0) {
+        Duration before = SystemCounters.cpuTime(self);
+        while (SystemCounters.cpuTime(self).compareTo(before) <= 0) {
             Thread.onSpinWait();
         }
-        assertThat(CpuTime.sum(self)).isGreaterThan(before);
+        assertThat(SystemCounters.cpuTime(self)).isGreaterThan(before);
     }
 
     @Test
-    void aProcessThatHasEndedIsNamed() throws Exception {
+    void aProcessThatHasExitedIsNamed() throws Exception {
         Process ended = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(), "--version")
                 .redirectOutput(new File("/dev/null"))
                 .start();
         ended.waitFor();
-        assertThatThrownBy(() -> CpuTime.sum(List.of(ended.toHandle())))
+        assertThatThrownBy(() -> SystemCounters.cpuTime(List.of(ended.toHandle())))
                 .isInstanceOf(EnsembleFailure.class)
-                .hasMessage("process " + ended.pid() + " has ended");
+                .hasMessage("process " + ended.pid() + " has exited");
     }
 }

@@ -1,4 +1,4 @@
-package io.quorate.benchmark.distance;
+package io.quorate.harness;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -12,15 +12,15 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// Where programs of this machine listen, as Linux tells: to try it out by connecting would disturb them.
+/// The listening TCP addresses of this machine, from Linux's `/proc`. Probing with connections would disturb servers.
 record ListeningPorts(Set<String> addresses) {
     private static final List<Path> TABLES = List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"));
     private static final Pattern BLANKS = Pattern.compile(" +");
-    private static final String LISTENS = "0A";
+    private static final String LISTEN = "0A";
     private static final int ADDRESS = 1;
     private static final int STATE = 3;
 
-    /// `IPv4:PORT` in hexadecimal digits, also where an IPv6 address stands for one of IPv4.
+    /// The length of `IPv4:PORT` in hexadecimal. An IPv4-mapped IPv6 address ends with the same digits.
     private static final int ADDRESS_DIGITS = 13;
 
     static ListeningPorts now() throws IOException {
@@ -35,12 +35,12 @@ record ListeningPorts(Set<String> addresses) {
         return new ListeningPorts(found);
     }
 
-    /// Those that listen stand before all others, of which there may be thousands.
+    /// Listening sockets come first in the table, so the thousands of others are not read.
     private static void read(BufferedReader lines, Set<String> found) throws IOException {
         lines.readLine();
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
             String[] columns = BLANKS.split(line.strip(), -1);
-            if (!columns[STATE].equals(LISTENS)) {
+            if (!columns[STATE].equals(LISTEN)) {
                 return;
             }
             String address = columns[ADDRESS];
@@ -48,7 +48,7 @@ record ListeningPorts(Set<String> addresses) {
         }
     }
 
-    /// @param address of IPv4, and not one that stands for all
+    /// @param address an IPv4 address other than the wildcard
     boolean contains(InetSocketAddress address) {
         byte[] bytes = address.getAddress().getAddress();
         return addresses.contains(String.format(

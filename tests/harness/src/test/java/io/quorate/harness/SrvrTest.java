@@ -1,4 +1,4 @@
-package io.quorate.benchmark.ensemble;
+package io.quorate.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,7 +13,7 @@ final class SrvrTest {
                         Zxid: 0x100000000
                         Mode: follower
                         Node count: 5
-                        """)).contains(new Srvr("follower", "3.9.6-1234, built on 2025-01-01 00:00 UTC"));
+                        """)).contains(new Srvr(Mode.FOLLOWER, "3.9.6-1234, built on 2025-01-01 00:00 UTC"));
     }
 
     @Test

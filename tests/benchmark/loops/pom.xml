@@ -13,7 +13,7 @@
 
   <artifactId>quorate-loops</artifactId>
   <name>Quorate :: loops</name>
-  <description>The inner loops of core and storage, measured one by one. Built with the profile `loops` only.</description>
+  <description>Microbenchmarks of core and storage. Built with the profile `loops` only.</description>
 
   <dependencies>
     <dependency>

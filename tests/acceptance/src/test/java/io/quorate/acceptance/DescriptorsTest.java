@@ -45,7 +45,8 @@ final class DescriptorsTest {
 
         List<RawSession> crowd = connectUntilRefused(server);
         assertThat(crowd).hasSizeBetween(LIMIT / 10, LIMIT - LIMIT / 4);
-        assertThat(server.lastLines()).contains("too few file descriptors", "may have " + LIMIT + " (ulimit -n)");
+        assertThat(server.lastLines())
+                .contains("too few file descriptors", "may have " + LIMIT + " open files (ulimit -n)");
         long before = logFiles(server);
         client.zk().create("/a", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         Eventually.holds("new log files are begun", () -> {

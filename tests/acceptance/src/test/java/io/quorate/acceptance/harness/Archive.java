@@ -35,7 +35,7 @@ public final class Archive {
                 .toList()));
     }
 
-    /// Links the shared copy's class caches into another copy, whose JVMs then start in half the time. The jars must
+    /// Links the shared copy's class caches into another copy, whose JVMs then start faster. The jars must
     /// have kept their modification times.
     public static void shareClassCaches(Path home) throws IOException {
         try (var caches = Files.newDirectoryStream(unpackedOnce().resolve("lib"), "*.aot")) {

@@ -2,7 +2,7 @@
 ///
 /// A test gets an {@link io.quorate.acceptance.harness.Ensemble} from a {@link io.quorate.acceptance.harness.Stage}
 /// and connects any client to it. Each server starts from a `zoo.cfg`. By default it is embedded in the test's JVM,
-/// which costs a tenth of the CPU time. A test of crashes, signals, scripts or JVM options calls {@link
+/// which costs a fraction of the CPU time. A test of crashes, signals, scripts or JVM options calls {@link
 /// io.quorate.acceptance.harness.Member#asProcess}: Quorate then runs from the archive through `zkServer.sh`, and
 /// ZooKeeper from its main class.
 ///

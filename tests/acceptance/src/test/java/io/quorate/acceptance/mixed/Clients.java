@@ -131,7 +131,7 @@ final class Clients {
         Stat _ = talk.writer.setData(path, new byte[1], 0);
         talk.writer.delete(path, 1);
         talk.seen(
-                "all are heard of",
+                "all events arrive",
                 () -> events.ofZnodes()
                         .equals(List.of("NodeCreated " + path, "NodeDataChanged " + path, "NodeDeleted " + path)));
     }

@@ -112,7 +112,7 @@ final class CompatibilityTest {
 
     private void assertThatThePageIsRight() throws IOException {
         assertThat(page.differences(Files.readString(PAGE)))
-                .as("seen otherwise than %s says, because of %s", PAGE, failures)
+                .as("results that differ from %s; failures: %s", PAGE, failures)
                 .isEmpty();
     }
 

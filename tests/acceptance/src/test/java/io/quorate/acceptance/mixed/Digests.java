@@ -53,11 +53,11 @@ final class Digests {
         for (Member member : ensemble.members()) {
             try (StockClient client = StockClient.connect(member)) {
                 String root = write(client.zk());
-                Eventually.holds("what is brief is gone", () -> isTidy(client.zk(), root));
+                Eventually.holds("the TTL znodes are gone", () -> isTidy(client.zk(), root));
             }
         }
         long since = before;
-        Eventually.passes("all servers tell of the same", () -> {
+        Eventually.passes("all servers report the same digests", () -> {
             Map<Long, TreeSet<Long>> byZxid = new TreeMap<>();
             Map<Member, Long> told = new HashMap<>();
             for (Member member : ensemble.members()) {

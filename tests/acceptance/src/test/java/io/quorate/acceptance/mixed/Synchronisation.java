@@ -130,9 +130,7 @@ final class Synchronisation {
                 .map(line -> line.substring(line.indexOf(BEGIN) + BEGIN.length()))
                 .toList();
         // The first attempt must succeed.
-        assertThat(kinds)
-                .as("kinds of synchronisation that %s tells of", learner)
-                .hasSize(1);
+        assertThat(kinds).as("kinds of synchronization that %s logs", learner).hasSize(1);
         return kinds.getFirst();
     }
 }

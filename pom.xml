@@ -373,7 +373,7 @@
             <!-- Test classes share two processes; those with whole servers wait more than they work. -->
             <forkCount>2</forkCount>
             <!-- Byte-code tools in the oracles' libraries and in Netty ask for these. -->
-            <argLine>-XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xshare:auto -Dtests.process=${surefire.forkNumber} ${tests.jvm}</argLine>
+            <argLine>-XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xshare:auto -Xmx2g -Dtests.process=${surefire.forkNumber} ${tests.jvm}</argLine>
           </configuration>
         </plugin>
       </plugins>

@@ -291,7 +291,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- Servers that elect, expire and restart leave two processors idle half of the time. -->
-          <forkCount>3</forkCount>
+          <forkCount>4</forkCount>
           <!-- Run the long storm and migration tests first. If one started last, a processor would be idle. -->
           <runOrder>reversealphabetical</runOrder>
           <systemPropertyVariables>

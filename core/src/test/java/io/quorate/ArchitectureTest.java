@@ -99,18 +99,15 @@ final class ArchitectureTest {
 
     @Test
     void packagesHaveNoCycles() {
-        slices().matching("io.quorate.(*)..").should().beFreeOfCycles().check(CORE);
+        slices().matching("io.quorate.(**)").should().beFreeOfCycles().check(CORE);
     }
 
     /// The replica's events, effects and settings must not depend on its implementation in the subpackages.
     @Test
-    void onlyReplicaDependsOnItsSubpackages() {
-        slices().matching("io.quorate.replica.(*)..").should().beFreeOfCycles().check(CORE);
+    void replicaPackageDoesNotDependOnItsSubpackages() {
         noClasses()
                 .that()
                 .resideInAPackage("io.quorate.replica")
-                .and()
-                .doNotHaveFullyQualifiedName("io.quorate.replica.Replica")
                 .should()
                 .dependOnClassesThat(resideInAPackage("io.quorate.replica.(*)"))
                 .check(CORE);

@@ -24,38 +24,39 @@ final class ServerArchitectureTest {
                     "io.quorate.runtime");
 
     @Test
-    void roomsThatTouchTheWorldDoNotKnowEachOther() {
-        room("metrics");
-        room("storage", "model", "protocol");
-        room("transport", "model", "protocol", "replica", "metrics", "sasl");
-        room("admin", "model", "protocol", "replica", "metrics");
+    void packagesUseOnlyAllowedPackages() {
+        assertDependsOnlyOn("metrics");
+        assertDependsOnlyOn("storage", "model", "protocol");
+        assertDependsOnlyOn("transport", "model", "protocol", "replica", "metrics", "sasl");
+        assertDependsOnlyOn("admin", "model", "protocol", "replica", "metrics");
     }
 
     @Test
     void serverDoesNotUseTheDiskOfTests() {
-        outside("storage.memory", "io.quorate.storage.memory..");
+        assertUsedOnlyIn("storage.memory", "io.quorate.storage.memory..");
     }
 
     @Test
-    void onlyTransportKnowsNetty() {
-        outside("transport", "io.netty..");
+    void onlyTransportUsesNetty() {
+        assertUsedOnlyIn("transport", "io.netty..");
     }
 
     @Test
-    void optionalLibrariesAreKnownInOnePlace() {
-        outside("runtime.audit", "ch.qos.logback..");
-        outside("runtime.tracing", "io.opentelemetry..");
+    void eachOptionalLibraryIsUsedInOnePackage() {
+        assertUsedOnlyIn("runtime.audit", "ch.qos.logback..");
+        assertUsedOnlyIn("runtime.tracing", "io.opentelemetry..");
     }
 
     @Test
-    void noRoomsDependOnEachOtherInACircle() {
-        slices().matching("io.quorate.(*)..").should().beFreeOfCycles().check(SERVER);
+    void packagesHaveNoCycles() {
+        slices().matching("io.quorate.(**)").should().beFreeOfCycles().check(SERVER);
     }
 
-    private static void room(String name, String... mayImport) {
+    private static void assertDependsOnlyOn(String name, String... mayImport) {
         String own = "io.quorate." + name + "..";
-        String[] allowed =
-                Stream.of(mayImport).map(room -> "io.quorate." + room + "..").toArray(String[]::new);
+        String[] allowed = Stream.of(mayImport)
+                .map(packageName -> "io.quorate." + packageName + "..")
+                .toArray(String[]::new);
         noClasses()
                 .that()
                 .resideInAPackage(own)
@@ -66,10 +67,10 @@ final class ServerArchitectureTest {
                 .check(SERVER);
     }
 
-    private static void outside(String room, String forbidden) {
+    private static void assertUsedOnlyIn(String packageName, String forbidden) {
         noClasses()
                 .that()
-                .resideOutsideOfPackage("io.quorate." + room + "..")
+                .resideOutsideOfPackage("io.quorate." + packageName + "..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage(forbidden)

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// @param sizeBytes the size of the frame, once it has been sent
 record Call(Request request, @Nullable String path, CompletableFuture<Response> answer, AtomicInteger sizeBytes) {
     /// The default size limit of servers.
-    private static final int USUAL_LIMIT_BYTES = 0xfffff;
+    private static final int DEFAULT_LIMIT_BYTES = 0xfffff;
 
     static Call of(Request request, @Nullable String path) {
         return new Call(request, path, new CompletableFuture<>(), new AtomicInteger());
@@ -25,9 +25,9 @@ record Call(Request request, @Nullable String path, CompletableFuture<Response> 
         int bytes = sizeBytes.get();
         fail(
                 Failure.CONNECTION_LOSS,
-                bytes <= USUAL_LIMIT_BYTES
+                bytes <= DEFAULT_LIMIT_BYTES
                         ? why
-                        : why + "; the request has " + bytes + " bytes, and servers take " + USUAL_LIMIT_BYTES
+                        : why + "; the request has " + bytes + " bytes, and servers take " + DEFAULT_LIMIT_BYTES
                                 + " unless jute.maxbuffer says more");
     }
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// futures are completed outside the lock.
 final class CallQueue {
     /// The largest number of calls without a reply; further calls fail.
-    static final int MOST = 65_536;
+    static final int MAX_CALLS = 65_536;
 
     /// The xid of requests that restore watches on a new connection. Their replies are ignored.
     static final int SET_WATCHES_XID = -8;
@@ -42,7 +42,7 @@ final class CallQueue {
         lock.lock();
         try {
             refusal = end;
-            if (refusal == null && waiting.size() + sent.size() < MOST) {
+            if (refusal == null && waiting.size() + sent.size() < MAX_CALLS) {
                 if (call.request() instanceof Request.Auth) {
                     credentials.add(call);
                 }
@@ -54,7 +54,7 @@ final class CallQueue {
             lock.unlock();
         }
         if (refusal == null) {
-            call.fail(Failure.THROTTLED_OP, "this client waits for " + MOST + " answers already");
+            call.fail(Failure.THROTTLED_OP, "this client waits for " + MAX_CALLS + " answers already");
         } else {
             call.fail(refusal, null);
         }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// Methods with a path throw an `IllegalArgumentException` that names the broken rule if the path is invalid.
 public final class Client implements AutoCloseable {
     /// How long {@link #close} waits for the reply; without it the session expires by itself.
-    private static final long GOODBYE_MILLIS = 5000;
+    private static final long CLOSE_TIMEOUT_MILLIS = 5000;
 
     /// A version argument that matches any version.
     public static final int ANY_VERSION = -1;
@@ -294,7 +294,7 @@ public final class Client implements AutoCloseable {
             Call goodbye = Call.of(new Request.Bare(OpCode.CLOSE_SESSION), null);
             calls.add(goodbye);
             try {
-                goodbye.answer().get(GOODBYE_MILLIS, TimeUnit.MILLISECONDS);
+                goodbye.answer().get(CLOSE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
             } catch (InterruptedException ignored) {
                 Thread.currentThread().interrupt();
             } catch (ExecutionException | TimeoutException | CancellationException ignored) {

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 /// for them.
 final class EventDispatcher {
     /// A listener that is this far behind blocks the thread that reads replies.
-    private static final int MOST = 65_536;
+    private static final int MAX_QUEUED_EVENTS = 65_536;
 
     private sealed interface Item {
         record Event(WatchEvent event) implements Item {}
@@ -19,7 +19,7 @@ final class EventDispatcher {
         record End() implements Item {}
     }
 
-    private final BlockingQueue<Item> queue = new LinkedBlockingQueue<>(MOST);
+    private final BlockingQueue<Item> queue = new LinkedBlockingQueue<>(MAX_QUEUED_EVENTS);
     private final Consumer<WatchEvent> listener;
     private volatile boolean ended;
 

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// A connection that transfers frames: a length of 4 bytes, then the data. One thread reads, one writes, and any
 /// thread can close it.
 final class FramedConnection implements AutoCloseable {
-    private static final int LONGEST_WORD_BYTES = 1024;
+    private static final int MAX_WORD_BYTES = 1024;
     private static final int BUFFER_BYTES = 64 * 1024;
 
     private final Socket socket;
@@ -103,7 +103,7 @@ final class FramedConnection implements AutoCloseable {
     String ask(String word) throws IOException {
         out.write(word.getBytes(StandardCharsets.US_ASCII));
         out.flush();
-        return new String(in.readNBytes(LONGEST_WORD_BYTES), StandardCharsets.US_ASCII).strip();
+        return new String(in.readNBytes(MAX_WORD_BYTES), StandardCharsets.US_ASCII).strip();
     }
 
     /// Also ends blocked reads and writes.

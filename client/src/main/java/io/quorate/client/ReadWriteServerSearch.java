@@ -15,8 +15,8 @@ record ReadWriteServerSearch(
         FramedConnection readOnlyConnection)
         implements Runnable {
     private static final long FIRST_PAUSE_MILLIS = 100;
-    private static final long LONGEST_PAUSE_MILLIS = 60_000;
-    private static final int PATIENCE_MILLIS = 1000;
+    private static final long MAX_PAUSE_MILLIS = 60_000;
+    private static final int TIMEOUT_MILLIS = 1000;
 
     @Override
     public void run() {
@@ -24,7 +24,7 @@ record ReadWriteServerSearch(
         try {
             while (!foundOne()) {
                 Thread.sleep(pause);
-                pause = Math.min(LONGEST_PAUSE_MILLIS, 2 * pause);
+                pause = Math.min(MAX_PAUSE_MILLIS, 2 * pause);
             }
         } catch (InterruptedException ignored) {
             // The connection was closed.
@@ -43,7 +43,7 @@ record ReadWriteServerSearch(
     }
 
     private boolean canWrite(ServerAddress server) {
-        try (FramedConnection connection = FramedConnection.open(server, PATIENCE_MILLIS, settings, dialer)) {
+        try (FramedConnection connection = FramedConnection.open(server, TIMEOUT_MILLIS, settings, dialer)) {
             return connection.ask("isro").equals("rw");
         } catch (IOException ignored) {
             // This server cannot be reached.

@@ -36,7 +36,7 @@ final class ReplyHandler {
     }
 
     /// @throws MalformedException if the frame is invalid or out of order
-    void hear(byte[] frame) {
+    void onFrame(byte[] frame) {
         ClientCodec.ReplyFrame reply = ClientCodec.readReply(frame);
         switch (reply.xid()) {
             case ClientCodec.NOTIFICATION_XID -> fired(reply.zxid(), reply.body());

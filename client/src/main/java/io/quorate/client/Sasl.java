@@ -19,7 +19,7 @@ public record Sasl(Login login, @Nullable String principal, String service, bool
     /// Whether the server accepts the client.
     boolean prove(FramedConnection connection, ServerAddress server) throws IOException {
         try (ClientExchange exchange = ClientExchange.begin(login, Service.CLIENTS, principal(server))) {
-            byte[] token = exchange.opening();
+            byte[] token = exchange.initialToken();
             for (int xid = 1; token != null; xid++) {
                 JuteWriter out = new JuteWriter();
                 int begin = out.beginBuffer();
@@ -31,7 +31,7 @@ public record Sasl(Login login, @Nullable String principal, String service, bool
                     return false;
                 }
                 byte[] theirs = reply.body().readBuffer();
-                token = exchange.isComplete() || theirs == null ? null : exchange.answer(theirs);
+                token = exchange.isComplete() || theirs == null ? null : exchange.evaluate(theirs);
             }
             return true;
         }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// Selects the next server to try, and records why servers have failed since the last connection.
 final class ServerSelector {
     private static final long FIRST_PAUSE_MILLIS = 50;
-    private static final long LONGEST_PAUSE_MILLIS = 1000;
+    private static final long MAX_PAUSE_MILLIS = 1000;
 
     /// @param down whether the connection was refused or the host is unknown
     private record Attempt(String why, boolean down) {}
@@ -108,7 +108,7 @@ final class ServerSelector {
 
     /// Grows from round to round. It is random, so that not all clients return to a restarted ensemble at once.
     long pauseNanos() {
-        long millis = Math.min(LONGEST_PAUSE_MILLIS, FIRST_PAUSE_MILLIS << Math.min(rounds, 10));
+        long millis = Math.min(MAX_PAUSE_MILLIS, FIRST_PAUSE_MILLIS << Math.min(rounds, 10));
         return TimeUnit.MILLISECONDS.toNanos(
                 millis / 2 + ThreadLocalRandom.current().nextLong(millis / 2 + 1));
     }

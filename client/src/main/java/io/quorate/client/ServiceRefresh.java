@@ -10,7 +10,7 @@ final class ServiceRefresh {
     /// ZooKeeper's system property; 0 keeps the first servers.
     private static final String INTERVAL = "zookeeper.hostProvider.dnsSrvRefreshIntervalSeconds";
 
-    private static final long USUAL_INTERVAL_SECONDS = 60;
+    private static final long DEFAULT_INTERVAL_SECONDS = 60;
 
     private final ServiceName service;
     private final long intervalNanos;
@@ -23,7 +23,7 @@ final class ServiceRefresh {
 
     /// Null if there is nothing to look up.
     static @Nullable ServiceRefresh of(@Nullable String service) {
-        long seconds = Long.getLong(INTERVAL, USUAL_INTERVAL_SECONDS);
+        long seconds = Long.getLong(INTERVAL, DEFAULT_INTERVAL_SECONDS);
         return service == null || seconds <= 0
                 ? null
                 : new ServiceRefresh(new ServiceName(service), TimeUnit.SECONDS.toNanos(seconds));

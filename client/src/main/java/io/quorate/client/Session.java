@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// One session with an ensemble. Its thread connects, reads replies, and reconnects until the session ends.
 final class Session {
     /// The interval to check for the end of the writer, which ends soon after the connection was closed.
-    private static final Duration LONGEST_WRITE = Duration.ofSeconds(1);
+    private static final Duration MAX_WRITE = Duration.ofSeconds(1);
 
     /// If a connection lasted less than this, the client pauses before it reconnects.
     private static final long SHORT_NANOS = Duration.ofMillis(200).toNanos();
@@ -168,7 +168,7 @@ final class Session {
 
     private void run() {
         try {
-            connectAndConverse();
+            connectAndRun();
         } catch (RuntimeException e) {
             // A bug in this client. Fail all calls, as no thread reads their replies any more.
             end(ConnectionState.CLOSED, Failure.SYSTEM_ERROR, e.toString());
@@ -176,13 +176,13 @@ final class Session {
         }
     }
 
-    private void connectAndConverse() {
+    private void connectAndRun() {
         while (isOpen()) {
             ServerAddress next = servers.next();
             try (FramedConnection opened = FramedConnection.open(next, connectTimeoutMillis(), settings, dialer)) {
                 if (handshake(opened, next)) {
                     servers.answered();
-                    converse(opened, next);
+                    runConnection(opened, next);
                 }
             } catch (IOException | MalformedException e) {
                 failed(next, e);
@@ -270,7 +270,7 @@ final class Session {
         return true;
     }
 
-    private void converse(FramedConnection opened, ServerAddress with) {
+    private void runConnection(FramedConnection opened, ServerAddress with) {
         long begun = System.nanoTime();
         Thread writer = Thread.ofPlatform()
                 .daemon()
@@ -288,7 +288,7 @@ final class Session {
             while (true) {
                 byte[] frame = opened.receive();
                 lastHeardNanos = System.nanoTime();
-                replies.hear(frame);
+                replies.onFrame(frame);
             }
         } catch (IOException | MalformedException e) {
             why = reason(e);
@@ -308,7 +308,7 @@ final class Session {
         boolean ended = false;
         while (!ended) {
             try {
-                ended = writer.join(LONGEST_WRITE);
+                ended = writer.join(MAX_WRITE);
             } catch (InterruptedException ignored) {
                 // This thread is never interrupted on purpose, and the writer is about to end.
             }

@@ -137,7 +137,7 @@ final class UnwillingServersTest {
             try (Socket connection = listener.accept()) {
                 ConnectRequest again = ClientCodec.readConnectRequest(frame(connection));
                 assertThat(again.session()).isEqualTo(GRANTED.session());
-                say(connection, new ServerMessage.Handshake(ConnectResponse.refused(true, false)));
+                say(connection, new ServerMessage.Handshake(ConnectResponse.rejected(true, false)));
                 assertThat(nextState()).isEqualTo(WatchEvent.State.EXPIRED);
             }
             assertThatThrownBy(() -> Client.await(client.getData("/x", false)))

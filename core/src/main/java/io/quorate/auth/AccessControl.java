@@ -16,30 +16,30 @@ final class AccessControl {
 
     /// Whether an entry grants any bit of `permission` to one of `identities`. An empty ACL grants everything.
     /// Undefined permission bits grant nothing.
-    static boolean allows(Schemes schemes, @Nullable List<Acl> acl, int permission, List<Identity> who) {
+    static boolean allows(Schemes schemes, @Nullable List<Acl> acl, int permission, List<Identity> identities) {
         if (acl == null || acl.isEmpty()) {
             return true;
         }
-        int wanted = permission & Acl.ALL;
+        int requestedBits = permission & Acl.ALL;
         for (int i = 0; i < acl.size(); i++) {
             Acl entry = acl.get(i);
-            if ((entry.permissions() & wanted) != 0 && covers(schemes, entry.identity(), who)) {
+            if ((entry.permissions() & requestedBits) != 0 && matchesAny(schemes, entry.identity(), identities)) {
                 return true;
             }
         }
-        return isSuper(who);
+        return isSuper(identities);
     }
 
-    private static boolean isSuper(List<Identity> who) {
-        for (int i = 0; i < who.size(); i++) {
-            if (who.get(i).scheme().equals(Identity.SUPER.scheme())) {
+    private static boolean isSuper(List<Identity> identities) {
+        for (int i = 0; i < identities.size(); i++) {
+            if (identities.get(i).scheme().equals(Identity.SUPER.scheme())) {
                 return true;
             }
         }
         return false;
     }
 
-    private static boolean covers(Schemes schemes, Identity entry, List<Identity> who) {
+    private static boolean matchesAny(Schemes schemes, Identity entry, List<Identity> identities) {
         if (entry.equals(Identity.ANYONE)) {
             return true;
         }
@@ -47,8 +47,8 @@ final class AccessControl {
         if (scheme == null) {
             return false;
         }
-        for (int i = 0; i < who.size(); i++) {
-            Identity identity = who.get(i);
+        for (int i = 0; i < identities.size(); i++) {
+            Identity identity = identities.get(i);
             if (identity.scheme().equals(entry.scheme()) && scheme.matches(identity.id(), entry.id())) {
                 return true;
             }
@@ -57,32 +57,33 @@ final class AccessControl {
     }
 
     /// See {@link AuthSettings#resolve}.
-    static @Nullable List<Acl> resolve(Schemes schemes, @Nullable List<@Nullable Acl> asked, List<Identity> who) {
-        if (asked == null || asked.isEmpty()) {
+    static @Nullable List<Acl> resolve(
+            Schemes schemes, @Nullable List<@Nullable Acl> requested, List<Identity> identities) {
+        if (requested == null || requested.isEmpty()) {
             return null;
         }
-        if (asked.size() == 1 && Acl.OPEN.getFirst().equals(asked.getFirst())) {
+        if (requested.size() == 1 && Acl.OPEN.getFirst().equals(requested.getFirst())) {
             return Acl.OPEN;
         }
-        List<Acl> resolved = new ArrayList<>(asked.size());
-        for (@Nullable Acl entry : new LinkedHashSet<>(asked)) {
-            if (entry == null || !resolveEntry(schemes, entry, who, resolved)) {
+        List<Acl> resolved = new ArrayList<>(requested.size());
+        for (@Nullable Acl entry : new LinkedHashSet<>(requested)) {
+            if (entry == null || !resolveEntry(schemes, entry, identities, resolved)) {
                 return null;
             }
         }
         return List.copyOf(resolved);
     }
 
-    private static boolean resolveEntry(Schemes schemes, Acl entry, List<Identity> who, List<Acl> resolved) {
+    private static boolean resolveEntry(Schemes schemes, Acl entry, List<Identity> identities, List<Acl> resolved) {
         Identity identity = entry.identity();
         return switch (identity.scheme()) {
             case WORLD -> identity.equals(Identity.ANYONE) && resolved.add(entry);
             case Identity.AUTH -> {
                 int before = resolved.size();
-                for (Identity mine : who) {
-                    Scheme scheme = schemes.named(mine.scheme());
+                for (Identity own : identities) {
+                    Scheme scheme = schemes.named(own.scheme());
                     if (scheme != null && scheme.isAuthenticated()) {
-                        resolved.add(new Acl(entry.permissions(), mine));
+                        resolved.add(new Acl(entry.permissions(), own));
                     }
                 }
                 yield resolved.size() > before;

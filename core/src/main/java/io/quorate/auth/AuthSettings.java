@@ -25,38 +25,39 @@ public record AuthSettings(boolean skipAcl, Schemes schemes, Set<String> require
     /// @throws IllegalArgumentException if a required scheme is unknown
     public AuthSettings {
         required = Set.copyOf(required);
-        for (String word : required) {
-            if (schemes.named(word) == null) {
-                throw new IllegalArgumentException("The required authentication scheme \"" + word + "\" is not known.");
+        for (String schemeName : required) {
+            if (schemes.named(schemeName) == null) {
+                throw new IllegalArgumentException(
+                        "The required authentication scheme \"" + schemeName + "\" is not known.");
             }
         }
     }
 
     /// Whether `acl` grants `permission` to a client with `identities`. If several bits are set, one suffices.
-    public boolean allows(@Nullable List<Acl> acl, int permission, List<Identity> who) {
-        return skipAcl || AccessControl.allows(schemes, acl, permission, who);
+    public boolean allows(@Nullable List<Acl> acl, int permission, List<Identity> identities) {
+        return skipAcl || AccessControl.allows(schemes, acl, permission, identities);
     }
 
     /// Whether a client with `identities` has authenticated with a required scheme, or none is required.
-    public boolean admits(List<Identity> who) {
-        return required.isEmpty() || who.stream().anyMatch(identity -> required.contains(identity.scheme()));
+    public boolean admits(List<Identity> identities) {
+        return required.isEmpty() || identities.stream().anyMatch(identity -> required.contains(identity.scheme()));
     }
 
     /// Returns the ACL to store for a requested ACL: removes duplicates, replaces `auth` with the client's
     /// authenticated identities, and keeps the order. Permission bits are stored as sent, even undefined ones.
     ///
     /// @return null if the ACL is null, is empty, or has an entry that can never match (INVALID_ACL)
-    public @Nullable List<Acl> resolve(@Nullable List<@Nullable Acl> asked, List<Identity> who) {
-        return AccessControl.resolve(schemes, asked, who);
+    public @Nullable List<Acl> resolve(@Nullable List<@Nullable Acl> requested, List<Identity> identities) {
+        return AccessControl.resolve(schemes, requested, identities);
     }
 
     /// Authenticates the credentials of an auth packet.
     ///
     /// @param peerAddress the client's IP address as text
-    public Authentication authenticate(@Nullable String word, byte @Nullable [] credentials, String peerAddress) {
-        Scheme scheme = schemes.named(word);
+    public Authentication authenticate(@Nullable String schemeName, byte @Nullable [] credentials, String peerAddress) {
+        Scheme scheme = schemes.named(schemeName);
         if (scheme == null) {
-            return new Authentication.Refused("The authentication scheme \"" + word + "\" is not known.");
+            return new Authentication.Refused("The authentication scheme \"" + schemeName + "\" is not known.");
         }
         if (credentials == null && scheme instanceof DigestScheme) {
             return new Authentication.Refused("The digest scheme needs credentials, but the client sent none.");
@@ -66,26 +67,26 @@ public record AuthSettings(boolean skipAcl, Schemes schemes, Set<String> require
 
     /// Returns the identities of a client whose verified TLS certificate has this subject.
     public List<Identity> identitiesOf(@Nullable String subject) {
-        return subject != null && schemes.named(CertificateScheme.WORD) instanceof CertificateScheme scheme
+        return subject != null && schemes.named(CertificateScheme.NAME) instanceof CertificateScheme scheme
                 ? scheme.identitiesOf(subject)
                 : List.of();
     }
 
     /// Whether clients may authenticate with SASL.
     public boolean takesSasl() {
-        return schemes.named(SaslScheme.WORD) != null;
+        return schemes.named(SaslScheme.NAME) != null;
     }
 
     /// Whether a client whose SASL authentication fails may continue unauthenticated.
     public boolean forgivesSasl() {
-        return schemes.named(SaslScheme.WORD) instanceof SaslScheme scheme
-                && scheme.forgives()
-                && !required.contains(SaslScheme.WORD);
+        return schemes.named(SaslScheme.NAME) instanceof SaslScheme scheme
+                && scheme.allowsFailedClients()
+                && !required.contains(SaslScheme.NAME);
     }
 
     /// Returns the identities of a client that has authenticated as `user` with SASL.
     public List<Identity> identitiesOfUser(String user) {
-        return schemes.named(SaslScheme.WORD) instanceof SaslScheme scheme ? scheme.identitiesOf(user) : List.of();
+        return schemes.named(SaslScheme.NAME) instanceof SaslScheme scheme ? scheme.identitiesOf(user) : List.of();
     }
 
     /// Returns the display name of an identity, such as a digest's user without the hash; empty if the scheme

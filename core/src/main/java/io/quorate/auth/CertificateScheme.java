@@ -9,16 +9,16 @@ import javax.security.auth.x500.X500Principal;
 ///
 /// @param superUser the subject of the super user; empty for none
 public record CertificateScheme(String superUser) implements Scheme {
-    public static final String WORD = "x509";
+    public static final String NAME = "x509";
 
     @Override
     public String word() {
-        return WORD;
+        return NAME;
     }
 
     /// Returns the identities that a client gets when it connects with a certificate for `subject`.
     List<Identity> identitiesOf(String subject) {
-        Identity own = new Identity(WORD, subject);
+        Identity own = new Identity(NAME, subject);
         return !subject.isEmpty() && subject.equals(superUser) ? List.of(own, Identity.SUPER) : List.of(own);
     }
 

@@ -16,7 +16,7 @@ import java.util.List;
 /// @param algorithm the hash algorithm, `SHA1` by default; must be the same on all servers of an ensemble
 /// @param superDigest the id (`name:base64`) of the super user; empty for none
 public record DigestScheme(String algorithm, String superDigest) implements Scheme {
-    public static final String WORD = "digest";
+    public static final String NAME = "digest";
 
     /// @throws IllegalArgumentException if this JVM does not support the algorithm
     public DigestScheme {
@@ -32,7 +32,7 @@ public record DigestScheme(String algorithm, String superDigest) implements Sche
 
     @Override
     public String word() {
-        return WORD;
+        return NAME;
     }
 
     /// @param credentials `user:password` in UTF-8; the password may contain colons. As in ZooKeeper, text
@@ -41,7 +41,7 @@ public record DigestScheme(String algorithm, String superDigest) implements Sche
     public Authentication authenticate(byte[] credentials, String peerAddress) {
         String text = new String(credentials, UTF_8);
         String id = userName(text) + ":" + hash(text);
-        Identity user = new Identity(WORD, id);
+        Identity user = new Identity(NAME, id);
         return new Authentication.Accepted(id.equals(superDigest) ? List.of(Identity.SUPER, user) : List.of(user));
     }
 
@@ -74,17 +74,17 @@ public record DigestScheme(String algorithm, String superDigest) implements Sche
     /// Masks the password hashes in `acl`, for a client with READ but not ADMIN permission. Applies even if the
     /// digest scheme is disabled.
     public static List<Acl> withoutHashes(List<Acl> acl) {
-        List<Acl> shown = new ArrayList<>(acl.size());
+        List<Acl> masked = new ArrayList<>(acl.size());
         for (Acl entry : acl) {
             Identity identity = entry.identity();
-            int colon = identity.scheme().equals(WORD) ? identity.id().indexOf(':') : -1;
-            shown.add(
+            int colon = identity.scheme().equals(NAME) ? identity.id().indexOf(':') : -1;
+            masked.add(
                     colon < 0
                             ? entry
                             : new Acl(
                                     entry.permissions(),
-                                    new Identity(WORD, identity.id().substring(0, colon) + ":x")));
+                                    new Identity(NAME, identity.id().substring(0, colon) + ":x")));
         }
-        return List.copyOf(shown);
+        return List.copyOf(masked);
     }
 }

@@ -10,7 +10,7 @@ import java.util.Set;
 ///
 /// @param names the names of this ensemble; empty to accept any name
 public record EnsembleScheme(Set<String> names) implements Scheme {
-    public static final String WORD = "ensemble";
+    public static final String NAME = "ensemble";
 
     public EnsembleScheme {
         names = Set.copyOf(names);
@@ -18,7 +18,7 @@ public record EnsembleScheme(Set<String> names) implements Scheme {
 
     @Override
     public String word() {
-        return WORD;
+        return NAME;
     }
 
     @Override
@@ -30,7 +30,7 @@ public record EnsembleScheme(Set<String> names) implements Scheme {
     }
 
     @Override
-    public boolean matches(String id, String named) {
+    public boolean matches(String id, String aclId) {
         return false;
     }
 

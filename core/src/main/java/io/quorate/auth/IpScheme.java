@@ -10,19 +10,19 @@ import org.jspecify.annotations.Nullable;
 public record IpScheme() implements Scheme {
     private static final int IPV4_BYTES = 4;
     private static final int IPV6_BYTES = 16;
-    private static final int MOST_GROUP_DIGITS = 4;
+    private static final int MAX_GROUP_DIGITS = 4;
     private static final int MAX_NUMBER = 0xFFFF;
 
-    public static final String WORD = "ip";
+    public static final String NAME = "ip";
 
     /// Returns the identity that every connection has without authenticating.
     public static Identity identityOf(String peerAddress) {
-        return new Identity(WORD, peerAddress);
+        return new Identity(NAME, peerAddress);
     }
 
     @Override
     public String word() {
-        return WORD;
+        return NAME;
     }
 
     @Override
@@ -43,7 +43,7 @@ public record IpScheme() implements Scheme {
             if (address == null) {
                 return null;
             }
-            int bits = slash < 0 ? address.length * Byte.SIZE : number(text.substring(slash + 1), 10);
+            int bits = slash < 0 ? address.length * Byte.SIZE : parseNumber(text.substring(slash + 1), 10);
             return bits < 0 || bits > address.length * Byte.SIZE ? null : new Network(address, bits);
         }
 
@@ -51,12 +51,14 @@ public record IpScheme() implements Scheme {
             if (other.length != address.length) {
                 return false;
             }
-            int whole = bits / Byte.SIZE;
-            if (!Arrays.equals(address, 0, whole, other, 0, whole)) {
+            int wholeBytes = bits / Byte.SIZE;
+            if (!Arrays.equals(address, 0, wholeBytes, other, 0, wholeBytes)) {
                 return false;
             }
-            int rest = bits % Byte.SIZE;
-            return rest == 0 || (address[whole] & 0xFF) >>> (Byte.SIZE - rest) == (other[whole] & 0xFF) >>> (8 - rest);
+            int remainingBits = bits % Byte.SIZE;
+            return remainingBits == 0
+                    || (address[wholeBytes] & 0xFF) >>> (Byte.SIZE - remainingBits)
+                            == (other[wholeBytes] & 0xFF) >>> (8 - remainingBits);
         }
     }
 
@@ -88,7 +90,7 @@ public record IpScheme() implements Scheme {
             if (last != (dot < 0)) {
                 return null;
             }
-            int value = number(text.substring(start, last ? text.length() : dot), 10);
+            int value = parseNumber(text.substring(start, last ? text.length() : dot), 10);
             if (value < 0 || value > 255) {
                 return null;
             }
@@ -123,7 +125,7 @@ public record IpScheme() implements Scheme {
         while (start < text.length()) {
             int colon = text.indexOf(':', start);
             int end = colon < 0 ? text.length() : colon;
-            int value = end - start > MOST_GROUP_DIGITS ? -1 : number(text.substring(start, end), 16);
+            int value = end - start > MAX_GROUP_DIGITS ? -1 : parseNumber(text.substring(start, end), 16);
             boolean dangling = colon == text.length() - 1;
             if (value < 0 || length == IPV6_BYTES || dangling) {
                 return null;
@@ -138,7 +140,7 @@ public record IpScheme() implements Scheme {
     /// Parses a number, which may have leading zeros.
     ///
     /// @return -1 if `text` contains anything but digits, or is far too large
-    private static int number(String text, int radix) {
+    private static int parseNumber(String text, int radix) {
         int value = text.isEmpty() ? -1 : 0;
         for (int i = 0; i < text.length() && value >= 0; i++) {
             char c = text.charAt(i);

@@ -10,13 +10,13 @@ import java.util.regex.Pattern;
 /// if host and realm are kept.
 ///
 /// @param superUsers the users that pass every ACL check
-/// @param anybody an ACL entry with this id matches every SASL client; empty for none
-/// @param forgives whether a client whose authentication fails may continue unauthenticated
-public record SaslScheme(Set<String> superUsers, String anybody, boolean forgives) implements Scheme {
-    public static final String WORD = "sasl";
+/// @param wildcardId an ACL entry with this id matches every SASL client; empty for none
+/// @param allowsFailedClients whether a client whose authentication fails may continue unauthenticated
+public record SaslScheme(Set<String> superUsers, String wildcardId, boolean allowsFailedClients) implements Scheme {
+    public static final String NAME = "sasl";
 
     private static final String SUPER_USER = "super";
-    private static final Pattern NAME = Pattern.compile("[^@]*|[^/@]+(/[^/@]+)?@[^/@]+");
+    private static final Pattern USER_PATTERN = Pattern.compile("[^@]*|[^/@]+(/[^/@]+)?@[^/@]+");
 
     public SaslScheme {
         superUsers = Set.copyOf(superUsers);
@@ -24,12 +24,12 @@ public record SaslScheme(Set<String> superUsers, String anybody, boolean forgive
 
     @Override
     public String word() {
-        return WORD;
+        return NAME;
     }
 
     /// Returns the identities of a client that has authenticated as `user`.
     List<Identity> identitiesOf(String user) {
-        Identity own = new Identity(WORD, user);
+        Identity own = new Identity(NAME, user);
         return superUsers.contains(user) ? List.of(own, Identity.SUPER) : List.of(own);
     }
 
@@ -39,12 +39,12 @@ public record SaslScheme(Set<String> superUsers, String anybody, boolean forgive
     }
 
     @Override
-    public boolean matches(String id, String named) {
-        return id.equals(named) || id.equals(SUPER_USER) || (!anybody.isEmpty() && named.equals(anybody));
+    public boolean matches(String id, String aclId) {
+        return id.equals(aclId) || id.equals(SUPER_USER) || (!wildcardId.isEmpty() && aclId.equals(wildcardId));
     }
 
     @Override
     public boolean isValid(String id) {
-        return NAME.matcher(id).matches();
+        return USER_PATTERN.matcher(id).matches();
     }
 }

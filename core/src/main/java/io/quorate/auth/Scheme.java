@@ -18,8 +18,8 @@ public interface Scheme {
     Authentication authenticate(byte[] credentials, String peerAddress);
 
     /// Whether the client's `id` matches an ACL entry with `aclId`. Both belong to this scheme.
-    default boolean matches(String id, String named) {
-        return id.equals(named);
+    default boolean matches(String id, String aclId) {
+        return id.equals(aclId);
     }
 
     /// Whether `id` is allowed in an ACL entry. If not, the request fails with INVALID_ACL.

@@ -17,22 +17,22 @@ public final class Schemes {
     /// The default schemes.
     public static final Schemes USUAL = new Schemes(List.of(new IpScheme(), new DigestScheme("SHA1", "")));
 
-    private final Map<String, Scheme> byWord;
+    private final Map<String, Scheme> byName;
 
     /// @throws IllegalArgumentException if two schemes have the same name
     public Schemes(Collection<? extends Scheme> schemes) {
-        Map<String, Scheme> words = new LinkedHashMap<>();
+        Map<String, Scheme> map = new LinkedHashMap<>();
         for (Scheme scheme : schemes) {
-            if (words.put(scheme.word(), scheme) != null) {
+            if (map.put(scheme.word(), scheme) != null) {
                 throw new IllegalArgumentException(
                         "There are two authentication schemes called \"" + scheme.word() + "\".");
             }
         }
-        byWord = Map.copyOf(words);
+        byName = Map.copyOf(map);
     }
 
     /// Returns the scheme with this name, or null if there is none.
-    public @Nullable Scheme named(@Nullable String word) {
-        return word == null ? null : byWord.get(word);
+    public @Nullable Scheme named(@Nullable String name) {
+        return name == null ? null : byName.get(name);
     }
 }

@@ -15,7 +15,7 @@ public record Acl(int permissions, Identity identity) {
     private static final String LETTERS = "rwcda";
 
     /// The order in which the letters are printed.
-    private static final String ORDER = "cdrwa";
+    private static final String PRINT_ORDER = "cdrwa";
 
     /// Grants all permissions to anyone.
     public static final List<Acl> OPEN = List.of(new Acl(ALL, Identity.ANYONE));
@@ -32,7 +32,8 @@ public record Acl(int permissions, Identity identity) {
     /// Returns the permissions as letters: `cdrwa` for all.
     public String letters() {
         StringBuilder letters = new StringBuilder();
-        ORDER.chars()
+        PRINT_ORDER
+                .chars()
                 .filter(letter -> (permissions & permission((char) letter)) != 0)
                 .forEach(letter -> letters.append((char) letter));
         return letters.toString();

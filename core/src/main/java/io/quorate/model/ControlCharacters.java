@@ -7,17 +7,17 @@ public final class ControlCharacters {
     /// Replaces control characters and line separators with Unicode escapes.
     public static String escape(String text) {
         StringBuilder escaped = null;
-        int written = 0;
+        int copiedUpTo = 0;
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             if (Character.isISOControl(c) || c == '\u2028' || c == '\u2029') {
                 escaped = escaped == null ? new StringBuilder(text.length() + 16) : escaped;
-                escaped.append(text, written, i).append(String.format("\\u%04x", (int) c));
-                written = i + 1;
+                escaped.append(text, copiedUpTo, i).append(String.format("\\u%04x", (int) c));
+                copiedUpTo = i + 1;
             }
         }
         return escaped == null
                 ? text
-                : escaped.append(text, written, text.length()).toString();
+                : escaped.append(text, copiedUpTo, text.length()).toString();
     }
 }

@@ -10,16 +10,16 @@ public final class ZnodePath {
     public static final String ROOT = "/";
 
     /// The system znodes. Every tree has them, and they cannot be deleted.
-    private static final Set<String> RESERVED = Set.of(ROOT, "/zookeeper", "/zookeeper/quota", "/zookeeper/config");
+    private static final Set<String> SYSTEM_PATHS = Set.of(ROOT, "/zookeeper", "/zookeeper/quota", "/zookeeper/config");
 
     private ZnodePath() {}
 
     public static boolean isValid(@Nullable String path) {
-        return problemWith(path) == null;
+        return validationError(path) == null;
     }
 
     /// Returns a sentence that says why `path` is invalid, or null if it is valid.
-    public static @Nullable String problemWith(@Nullable String path) {
+    public static @Nullable String validationError(@Nullable String path) {
         if (path == null || path.isEmpty()) {
             return "A path must not be empty.";
         }
@@ -32,7 +32,7 @@ public final class ZnodePath {
         int componentStart = 1;
         for (int i = 1; i <= path.length(); i++) {
             if (i == path.length() || path.charAt(i) == '/') {
-                String problem = problemWithComponent(path, componentStart, i);
+                String problem = componentError(path, componentStart, i);
                 if (problem != null) {
                     return problem;
                 }
@@ -45,7 +45,7 @@ public final class ZnodePath {
         return null;
     }
 
-    private static @Nullable String problemWithComponent(String path, int start, int end) {
+    private static @Nullable String componentError(String path, int start, int end) {
         int length = end - start;
         if (length == 0) {
             return end == path.length()
@@ -66,12 +66,12 @@ public final class ZnodePath {
     }
 
     private static String printable(String path) {
-        StringBuilder shown = new StringBuilder(path.length());
+        StringBuilder escaped = new StringBuilder(path.length());
         for (int i = 0; i < path.length(); i++) {
             char c = path.charAt(i);
-            shown.append(isForbidden(c) ? '?' : c);
+            escaped.append(isForbidden(c) ? '?' : c);
         }
-        return shown.toString();
+        return escaped.toString();
     }
 
     /// Returns the part before the last slash; `/` for top-level znodes and for the root.
@@ -91,6 +91,6 @@ public final class ZnodePath {
 
     /// Whether `path` is a system znode, which cannot be deleted.
     public static boolean isReserved(String path) {
-        return RESERVED.contains(path);
+        return SYSTEM_PATHS.contains(path);
     }
 }

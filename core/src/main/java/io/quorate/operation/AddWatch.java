@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
 final class AddWatch {
     private AddWatch() {}
 
-    static Answer read(Request.WatchSelection request, Caller caller, ReadContext context) {
+    static OperationResult read(Request.WatchSelection request, Caller caller, ReadContext context) {
         Watches.Kind kind = kind(request.selector());
         if (kind == null) {
-            return Answer.failed(ErrorCode.MARSHALLING_ERROR);
+            return OperationResult.failed(ErrorCode.MARSHALLING_ERROR);
         }
         context.watches().add(caller.watcher(), path(request), kind);
-        return Answer.of(new Response.WatchAdded());
+        return OperationResult.of(new Response.WatchAdded());
     }
 
     /// Maps a null path to the empty path, which also matches no znode.

@@ -26,7 +26,7 @@ final class Check {
         }
         int version = znode.version();
         // ZooKeeper logs the checked version plus one. The value is never read.
-        return Operations.isExpected(request.version(), version)
+        return Operations.versionMatches(request.version(), version)
                 ? new Txn.Check(path, Operations.nextVersion(version))
                 : new Txn.Failed(ErrorCode.BAD_VERSION);
     }

@@ -20,29 +20,29 @@ final class CheckNotExists {
         }
         Znode znode = context.tree().find(path);
         boolean readable = znode == null || context.allows(znode, Acl.READ, caller);
-        ErrorCode verdict = verdict(request, znode, readable);
-        return verdict == ErrorCode.OK ? NoOp.at(path) : new Txn.Failed(verdict);
+        ErrorCode error = evaluate(request, znode, readable);
+        return error == ErrorCode.OK ? NoOp.at(path) : new Txn.Failed(error);
     }
 
-    static Answer read(Request.CheckNotExists request, Caller caller, ReadContext context) {
+    static OperationResult read(Request.CheckNotExists request, Caller caller, ReadContext context) {
         String path = request.path();
         if (path == null || !ZnodePath.isValid(path)) {
-            return Answer.failed(ErrorCode.BAD_ARGUMENTS);
+            return OperationResult.failed(ErrorCode.BAD_ARGUMENTS);
         }
         Znode znode = context.find(path);
         boolean readable = znode == null || context.allows(znode, Acl.READ, caller);
-        ErrorCode verdict = verdict(request, znode, readable);
-        return verdict == ErrorCode.OK ? Answer.empty() : Answer.failed(verdict);
+        ErrorCode error = evaluate(request, znode, readable);
+        return error == ErrorCode.OK ? OperationResult.empty() : OperationResult.failed(error);
     }
 
     /// Requires read permission, because the result can reveal the znode's version.
-    private static ErrorCode verdict(Request.CheckNotExists request, @Nullable Znode znode, boolean readable) {
+    private static ErrorCode evaluate(Request.CheckNotExists request, @Nullable Znode znode, boolean readable) {
         if (znode == null) {
             return ErrorCode.OK;
         }
         if (!readable) {
             return ErrorCode.NO_AUTH;
         }
-        return Operations.isExpected(request.version(), znode.version()) ? ErrorCode.NODE_EXISTS : ErrorCode.OK;
+        return Operations.versionMatches(request.version(), znode.version()) ? ErrorCode.NODE_EXISTS : ErrorCode.OK;
     }
 }

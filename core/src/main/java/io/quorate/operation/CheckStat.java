@@ -22,22 +22,22 @@ final class CheckStat {
         }
         Znode znode = context.tree().find(path);
         boolean readable = znode != null && context.allows(znode, Acl.READ, caller);
-        ErrorCode verdict = verdict(request, znode, readable);
-        return verdict == ErrorCode.OK ? NoOp.at(path) : new Txn.Failed(verdict);
+        ErrorCode error = evaluate(request, znode, readable);
+        return error == ErrorCode.OK ? NoOp.at(path) : new Txn.Failed(error);
     }
 
-    static Answer read(Request.CheckStat request, Caller caller, ReadContext context) {
+    static OperationResult read(Request.CheckStat request, Caller caller, ReadContext context) {
         String path = request.path();
         if (path == null || !ZnodePath.isValid(path)) {
-            return Answer.failed(ErrorCode.BAD_ARGUMENTS);
+            return OperationResult.failed(ErrorCode.BAD_ARGUMENTS);
         }
         Znode znode = context.find(path);
         boolean readable = znode != null && context.allows(znode, Acl.READ, caller);
-        ErrorCode verdict = verdict(request, znode, readable);
-        return verdict == ErrorCode.OK ? Answer.empty() : Answer.failed(verdict);
+        ErrorCode error = evaluate(request, znode, readable);
+        return error == ErrorCode.OK ? OperationResult.empty() : OperationResult.failed(error);
     }
 
-    private static ErrorCode verdict(Request.CheckStat request, @Nullable Znode znode, boolean readable) {
+    private static ErrorCode evaluate(Request.CheckStat request, @Nullable Znode znode, boolean readable) {
         if (znode == null) {
             return ErrorCode.NO_NODE;
         }
@@ -45,26 +45,26 @@ final class CheckStat {
             return ErrorCode.NO_AUTH;
         }
         Stat stat = znode.stat();
-        return Operations.isExpected(request.version(), stat.version()) && fits(request.stat(), stat)
+        return Operations.versionMatches(request.version(), stat.version()) && matches(request.stat(), stat)
                 ? ErrorCode.OK
                 : ErrorCode.BAD_VERSION;
     }
 
-    private static boolean fits(Stat wanted, Stat stat) {
-        return fits(wanted.czxid(), stat.czxid())
-                && fits(wanted.mzxid(), stat.mzxid())
-                && fits(wanted.ctime(), stat.ctime())
-                && fits(wanted.mtime(), stat.mtime())
-                && fits(wanted.version(), stat.version())
-                && fits(wanted.cversion(), stat.cversion())
-                && fits(wanted.aversion(), stat.aversion())
-                && fits(wanted.ephemeralOwner(), stat.ephemeralOwner())
-                && fits(wanted.dataLength(), stat.dataLength())
-                && fits(wanted.numChildren(), stat.numChildren())
-                && fits(wanted.pzxid(), stat.pzxid());
+    private static boolean matches(Stat expected, Stat stat) {
+        return matches(expected.czxid(), stat.czxid())
+                && matches(expected.mzxid(), stat.mzxid())
+                && matches(expected.ctime(), stat.ctime())
+                && matches(expected.mtime(), stat.mtime())
+                && matches(expected.version(), stat.version())
+                && matches(expected.cversion(), stat.cversion())
+                && matches(expected.aversion(), stat.aversion())
+                && matches(expected.ephemeralOwner(), stat.ephemeralOwner())
+                && matches(expected.dataLength(), stat.dataLength())
+                && matches(expected.numChildren(), stat.numChildren())
+                && matches(expected.pzxid(), stat.pzxid());
     }
 
-    private static boolean fits(long wanted, long actual) {
-        return wanted == ANY || wanted == actual;
+    private static boolean matches(long expected, long actual) {
+        return expected == ANY || expected == actual;
     }
 }

@@ -8,12 +8,12 @@ import io.quorate.watch.Watches;
 final class CheckWatches {
     private CheckWatches() {}
 
-    static Answer read(Request.WatchSelection request, Caller caller, ReadContext context) {
-        if (!Watches.isSelector(request.selector())) {
-            return Answer.failed(ErrorCode.MARSHALLING_ERROR);
+    static OperationResult read(Request.WatchSelection request, Caller caller, ReadContext context) {
+        if (!Watches.isValidSelector(request.selector())) {
+            return OperationResult.failed(ErrorCode.MARSHALLING_ERROR);
         }
         return context.watches().has(caller.watcher(), AddWatch.path(request), request.selector())
-                ? Answer.empty()
-                : Answer.failed(ErrorCode.NO_WATCHER);
+                ? OperationResult.empty()
+                : OperationResult.failed(ErrorCode.NO_WATCHER);
     }
 }

@@ -22,48 +22,50 @@ import org.jspecify.annotations.Nullable;
 /// @param after the last name of the previous page; null for the first page
 record ChildrenPage(String parent, @Nullable String after) {
     /// Below the reply size that clients accept, and small enough not to delay other requests.
-    private static final int MOST_BYTES = 256 << 10;
+    private static final int MAX_BYTES = 256 << 10;
 
     /// With the default maximum txn size of 2 MiB, this gives pages of about 256 KiB.
-    private static final int SHARE_OF_TXN = 8;
+    private static final int PAGES_PER_TXN = 8;
 
-    private static final String MARK = "/zookeeper_children";
+    private static final String SUFFIX = "/zookeeper_children";
 
     /// Returns the maximum total size of the names in a page, given the maximum txn size.
     static int bytes(int maxTxnBytes) {
-        return Math.min(MOST_BYTES, maxTxnBytes / SHARE_OF_TXN);
+        return Math.min(MAX_BYTES, maxTxnBytes / PAGES_PER_TXN);
     }
 
     /// Parses `path` as a page path; returns null if it is not one. Call this only if no znode exists at
     /// `path`.
-    static @Nullable ChildrenPage at(String path) {
-        if (path.endsWith(MARK)) {
-            return new ChildrenPage(above(path), null);
+    static @Nullable ChildrenPage parse(String path) {
+        if (path.endsWith(SUFFIX)) {
+            return new ChildrenPage(stripSuffix(path), null);
         }
-        String mark = ZnodePath.parent(path);
+        String pagePath = ZnodePath.parent(path);
         String after = ZnodePath.name(path);
-        return mark.endsWith(MARK) && !after.isEmpty() ? new ChildrenPage(above(mark), after) : null;
+        return pagePath.endsWith(SUFFIX) && !after.isEmpty() ? new ChildrenPage(stripSuffix(pagePath), after) : null;
     }
 
-    private static String above(String mark) {
-        return mark.length() == MARK.length() ? ZnodePath.ROOT : mark.substring(0, mark.length() - MARK.length());
+    private static String stripSuffix(String pagePath) {
+        return pagePath.length() == SUFFIX.length()
+                ? ZnodePath.ROOT
+                : pagePath.substring(0, pagePath.length() - SUFFIX.length());
     }
 
-    Answer read(Request.Watchable request, Caller caller, ReadContext context) {
+    OperationResult read(Request.Watchable request, Caller caller, ReadContext context) {
         Znode znode = context.find(parent);
         if (znode == null) {
-            return Answer.failed(ErrorCode.NO_NODE);
+            return OperationResult.failed(ErrorCode.NO_NODE);
         }
         if (!context.allows(znode, Acl.READ, caller)) {
-            return Answer.failed(ErrorCode.NO_AUTH);
+            return OperationResult.failed(ErrorCode.NO_AUTH);
         }
         if (request.watch()) {
             // Watches are not supported: the event would have a different path than the one that the client
             // watched.
-            return Answer.failed(ErrorCode.BAD_ARGUMENTS);
+            return OperationResult.failed(ErrorCode.BAD_ARGUMENTS);
         }
-        List<String> names = znode.childNamesBehind(after, context.pageBytes());
-        return Answer.of(
+        List<String> names = znode.childNamesAfter(after, context.pageBytes());
+        return OperationResult.of(
                 request.op() == OpCode.GET_CHILDREN2
                         ? new Response.NamesAndStat(names, znode.stat())
                         : new Response.Names(names));

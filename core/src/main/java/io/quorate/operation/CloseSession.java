@@ -16,10 +16,10 @@ final class CloseSession {
 
     static Txn prepare(SessionId session, WriteContext context) {
         List<String> listed = new ArrayList<>();
-        int room = context.maxTxnBytes() - TxnSize.of(new Txn.CloseSession(List.of()));
+        int remainingBytes = context.maxTxnBytes() - TxnSize.of(new Txn.CloseSession(List.of()));
         for (String path : context.tree().ephemeralsOf(session).keys()) {
-            room -= TxnSize.of(path);
-            if (room < 0) {
+            remainingBytes -= TxnSize.of(path);
+            if (remainingBytes < 0) {
                 break;
             }
             listed.add(path);

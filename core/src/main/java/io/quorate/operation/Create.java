@@ -27,7 +27,7 @@ final class Create {
             // This check comes first, for every operation with a TTL flag.
             return new Txn.Failed(ErrorCode.UNIMPLEMENTED);
         }
-        if (mode == null || !mode.belongsTo(request.op()) || (mode.hasTtl() && !isTtl(request.ttlMillis()))) {
+        if (mode == null || !mode.isValidFor(request.op()) || (mode.hasTtl() && !isValidTtl(request.ttlMillis()))) {
             return new Txn.Failed(ErrorCode.BAD_ARGUMENTS);
         }
         boolean ephemeral = isEphemeral(request);
@@ -35,71 +35,71 @@ final class Create {
             // A replicated znode can only be owned by a global session.
             return new Txn.Failed(ErrorCode.EPHEMERAL_ON_LOCAL_SESSION);
         }
-        String asked = request.path();
-        if (asked == null) {
+        String requestedPath = request.path();
+        if (requestedPath == null) {
             return new Txn.Failed(ErrorCode.MARSHALLING_ERROR);
         }
-        if (asked.indexOf('/') < 0 || asked.indexOf('\0') >= 0) {
+        if (requestedPath.indexOf('/') < 0 || requestedPath.indexOf('\0') >= 0) {
             return new Txn.Failed(ErrorCode.BAD_ARGUMENTS);
         }
         List<Acl> acl = context.settings().resolve(request.acl(), caller.identities());
         if (acl == null) {
             return new Txn.Failed(ErrorCode.INVALID_ACL);
         }
-        Znode parent = context.tree().findToChange(ZnodePath.parent(asked));
+        Znode parent = context.tree().findForUpdate(ZnodePath.parent(requestedPath));
         if (parent == null) {
             return new Txn.Failed(ErrorCode.NO_NODE);
         }
         int counter = parent.storedStat().cversion();
-        String path = mode.isSequential() ? asked + sequence(counter) : asked;
-        ErrorCode refusal = refusal(path, parent, caller, context);
-        if (refusal == ErrorCode.OK) {
-            refusal = QuotaValidation.isMalformed(path, request.data())
+        String path = mode.isSequential() ? requestedPath + sequence(counter) : requestedPath;
+        ErrorCode error = validate(path, parent, caller, context);
+        if (error == ErrorCode.OK) {
+            error = QuotaValidation.isMalformed(path, request.data())
                     ? ErrorCode.BAD_ARGUMENTS
-                    : QuotaCheck.creation(path, request.data(), context);
+                    : QuotaCheck.checkCreate(path, request.data(), context);
         }
         long ttl = mode.hasTtl() ? request.ttlMillis() : 0;
         // The counter counts only creations, so a sequence number is never reused.
-        return refusal == ErrorCode.OK
+        return error == ErrorCode.OK
                 ? new Txn.Create(request.op(), path, request.data(), acl, ephemeral, counter + 1, ttl)
-                : new Txn.Failed(refusal);
+                : new Txn.Failed(error);
     }
 
     static boolean isEphemeral(Request.Create request) {
         CreateMode mode = CreateMode.of(request.flags());
         return mode != null
                 && mode.isEphemeral()
-                && mode.belongsTo(request.op())
+                && mode.isValidFor(request.op())
                 && request.op() != OpCode.CREATE_CONTAINER;
     }
 
     /// Adjusts the operation of a create inside a multi. There the flags take precedence over the operation,
     /// except that createContainer stays createContainer.
-    static Request.Create asMember(Request.Create request) {
+    static Request.Create forMulti(Request.Create request) {
         CreateMode mode = CreateMode.of(request.flags());
         OpCode op = request.op();
         if (mode == null || mode.hasTtl() || op == OpCode.CREATE_IF_NOT_EXISTS) {
             return request;
         }
-        OpCode meant =
+        OpCode effectiveOp =
                 mode == CreateMode.CONTAINER ? OpCode.CREATE_CONTAINER : op == OpCode.CREATE_TTL ? OpCode.CREATE : op;
-        return meant == op
+        return effectiveOp == op
                 ? request
-                : new Request.Create(meant, request.path(), request.data(), request.acl(), request.flags(), 0);
+                : new Request.Create(effectiveOp, request.path(), request.data(), request.acl(), request.flags(), 0);
     }
 
-    private static boolean isTtl(long millis) {
-        return millis > 0 && millis <= Txn.LONGEST_TTL_MILLIS;
+    private static boolean isValidTtl(long millis) {
+        return millis > 0 && millis <= Txn.MAX_TTL_MILLIS;
     }
 
-    private static ErrorCode refusal(String path, Znode parent, Caller caller, WriteContext context) {
+    private static ErrorCode validate(String path, Znode parent, Caller caller, WriteContext context) {
         if (!context.allows(parent, Acl.CREATE, caller)) {
             return ErrorCode.NO_AUTH;
         }
-        if (!ZnodePath.isValid(path) || QuotaValidation.isInCreating(path)) {
+        if (!ZnodePath.isValid(path) || QuotaValidation.isInvalidLimitsPath(path)) {
             return ErrorCode.BAD_ARGUMENTS;
         }
-        if (path.equals(ZnodePath.ROOT) || context.tree().findBelow(path) != null) {
+        if (path.equals(ZnodePath.ROOT) || context.tree().findChildForUpdate(path) != null) {
             return ErrorCode.NODE_EXISTS;
         }
         return parent.isEphemeral() ? ErrorCode.NO_CHILDREN_FOR_EPHEMERALS : ErrorCode.OK;

@@ -28,7 +28,7 @@ public enum CreateMode {
     }
 
     /// Whether `op` accepts this mode.
-    boolean belongsTo(OpCode op) {
+    boolean isValidFor(OpCode op) {
         return switch (this) {
             case PERSISTENT, EPHEMERAL, PERSISTENT_SEQUENTIAL, EPHEMERAL_SEQUENTIAL -> op != OpCode.CREATE_TTL;
             case CONTAINER -> op != OpCode.CREATE_TTL && op != OpCode.CREATE_IF_NOT_EXISTS;

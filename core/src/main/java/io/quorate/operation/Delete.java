@@ -20,18 +20,18 @@ final class Delete {
         if (path.indexOf('/') < 0 || path.indexOf('\0') >= 0 || ZnodePath.isReserved(path)) {
             return new Txn.Failed(ErrorCode.BAD_ARGUMENTS);
         }
-        Znode parent = context.tree().findToChange(ZnodePath.parent(path));
+        Znode parent = context.tree().findForUpdate(ZnodePath.parent(path));
         if (parent == null) {
             return new Txn.Failed(ErrorCode.NO_NODE);
         }
         if (!context.allows(parent, Acl.DELETE, caller)) {
             return new Txn.Failed(ErrorCode.NO_AUTH);
         }
-        Znode znode = context.tree().findBelow(path);
+        Znode znode = context.tree().findChildForUpdate(path);
         if (znode == null) {
             return new Txn.Failed(ErrorCode.NO_NODE);
         }
-        if (!Operations.isExpected(request.version(), znode.version())) {
+        if (!Operations.versionMatches(request.version(), znode.version())) {
             return new Txn.Failed(ErrorCode.BAD_VERSION);
         }
         return znode.childCount() > 0 ? new Txn.Failed(ErrorCode.NOT_EMPTY) : new Txn.Delete(OpCode.DELETE, path);

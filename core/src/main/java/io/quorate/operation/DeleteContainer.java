@@ -22,12 +22,12 @@ final class DeleteContainer {
         if (znode.childCount() > 0) {
             return new Txn.Failed(ErrorCode.NOT_EMPTY);
         }
-        return isDisposable(znode, context.timeMillis())
+        return isDeletable(znode, context.timeMillis())
                 ? new Txn.Delete(OpCode.DELETE_CONTAINER, path)
                 : new Txn.Failed(ErrorCode.BAD_VERSION);
     }
 
-    private static boolean isDisposable(Znode znode, long timeMillis) {
+    private static boolean isDeletable(Znode znode, long timeMillis) {
         if (znode.isContainer()) {
             return true;
         }

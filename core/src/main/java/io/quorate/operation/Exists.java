@@ -12,21 +12,23 @@ import io.quorate.watch.Watches;
 final class Exists {
     private Exists() {}
 
-    static Answer read(Request.Watchable request, Caller caller, ReadContext context) {
+    static OperationResult read(Request.Watchable request, Caller caller, ReadContext context) {
         String path = request.path();
         if (path == null) {
-            return Answer.failed(ErrorCode.MARSHALLING_ERROR);
+            return OperationResult.failed(ErrorCode.MARSHALLING_ERROR);
         }
         if (path.indexOf('\0') >= 0) {
-            return Answer.failed(ErrorCode.BAD_ARGUMENTS);
+            return OperationResult.failed(ErrorCode.BAD_ARGUMENTS);
         }
         Znode znode = context.find(path);
         if (znode != null && !context.allows(znode, Acl.READ, caller)) {
-            return Answer.failed(ErrorCode.NO_AUTH);
+            return OperationResult.failed(ErrorCode.NO_AUTH);
         }
         if (request.watch()) {
             context.watches().add(caller.watcher(), path, Watches.Kind.DATA);
         }
-        return znode == null ? Answer.failed(ErrorCode.NO_NODE) : Answer.of(new Response.StatOnly(znode.stat()));
+        return znode == null
+                ? OperationResult.failed(ErrorCode.NO_NODE)
+                : OperationResult.of(new Response.StatOnly(znode.stat()));
     }
 }

@@ -28,23 +28,23 @@ enum Feature {
     private final int number;
 
     /// Whether the feature works with any leader, including ZooKeeper.
-    private final boolean own;
+    private final boolean worksWithAnyLeader;
 
-    Feature(int number, boolean own) {
+    Feature(int number, boolean worksWithAnyLeader) {
         this.number = number;
-        this.own = own;
+        this.worksWithAnyLeader = worksWithAnyLeader;
     }
 
-    /// @param leaderTakesAll whether the leader supports the extension operations
+    /// @param leaderHasExtensions whether the leader supports the extension operations
     /// @param extendedTypes whether TTL znodes are enabled
-    static Set<Feature> shown(boolean leaderTakesAll, boolean extendedTypes) {
-        Set<Feature> shown = EnumSet.noneOf(Feature.class);
+    static Set<Feature> advertised(boolean leaderHasExtensions, boolean extendedTypes) {
+        Set<Feature> advertised = EnumSet.noneOf(Feature.class);
         for (Feature feature : values()) {
-            if ((feature.own || leaderTakesAll) && (extendedTypes || feature != CREATE_WITH_TTL)) {
-                shown.add(feature);
+            if ((feature.worksWithAnyLeader || leaderHasExtensions) && (extendedTypes || feature != CREATE_WITH_TTL)) {
+                advertised.add(feature);
             }
         }
-        return shown;
+        return advertised;
     }
 
     /// Encodes `features` as a bit set, with the most significant bit of each byte first.

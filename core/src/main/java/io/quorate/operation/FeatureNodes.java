@@ -18,14 +18,14 @@ import org.jspecify.annotations.Nullable;
 ///
 /// If the tree has a real `/keeper` znode, that subtree hides all virtual znodes.
 public final class FeatureNodes {
-    private static final String TOP = "/keeper";
+    private static final String KEEPER_PATH = "/keeper";
 
     /// The oldest clients read only this version. With 2, they use filteredList and multiRead, and no other
     /// extension.
     private static final byte[] API_VERSION = "2".getBytes(US_ASCII);
 
     /// The stat of `/keeper`, with a cversion for its three children.
-    private static final StoredStat TOP_STAT = new StoredStat(0, 0, 0, 0, 0, 3, 0, 0, 0);
+    private static final StoredStat KEEPER_STAT = new StoredStat(0, 0, 0, 0, 0, 3, 0, 0, 0);
 
     /// No virtual znodes.
     public static final FeatureNodes NONE = new FeatureNodes(null);
@@ -33,42 +33,47 @@ public final class FeatureNodes {
     /// All features enabled, with the default request size.
     public static final FeatureNodes ALL = of(true, true, ReadSettings.USUAL_REQUEST_BYTES);
 
-    private final @Nullable Tree shown;
+    private final @Nullable Tree virtualTree;
 
-    private FeatureNodes(@Nullable Tree shown) {
-        this.shown = shown;
+    private FeatureNodes(@Nullable Tree virtualTree) {
+        this.virtualTree = virtualTree;
     }
 
-    /// @param leaderTakesAll whether the leader supports the extension operations; if not, only features
+    /// @param leaderHasExtensions whether the leader supports the extension operations; if not, only features
     ///     that work with any leader are advertised
     /// @param extendedTypes whether TTL znodes are enabled
     /// @param requestBytes the maximum size of a client request
-    public static FeatureNodes of(boolean leaderTakesAll, boolean extendedTypes, int requestBytes) {
-        return new FeatureNodes(tree(Feature.shown(leaderTakesAll, extendedTypes), requestBytes));
+    public static FeatureNodes of(boolean leaderHasExtensions, boolean extendedTypes, int requestBytes) {
+        return new FeatureNodes(tree(Feature.advertised(leaderHasExtensions, extendedTypes), requestBytes));
     }
 
     private static Tree tree(Set<Feature> features, int requestBytes) {
         byte[] empty = {};
         return new TreeBuilder()
-                .with("", empty, StoredStat.ZERO)
-                .with(TOP, empty, TOP_STAT)
-                .with(TOP + "/api_version", API_VERSION, StoredStat.ZERO)
-                .with(TOP + "/feature_flags", Feature.flags(features), StoredStat.ZERO)
-                .with(TOP + "/max_request_size", String.valueOf(requestBytes).getBytes(US_ASCII), StoredStat.ZERO)
+                .addReadOnly("", empty, StoredStat.ZERO)
+                .addReadOnly(KEEPER_PATH, empty, KEEPER_STAT)
+                .addReadOnly(KEEPER_PATH + "/api_version", API_VERSION, StoredStat.ZERO)
+                .addReadOnly(KEEPER_PATH + "/feature_flags", Feature.flags(features), StoredStat.ZERO)
+                .addReadOnly(
+                        KEEPER_PATH + "/max_request_size",
+                        String.valueOf(requestBytes).getBytes(US_ASCII),
+                        StoredStat.ZERO)
                 .build(Zxid.ZERO);
     }
 
     /// Returns the virtual znode at `path`, or null. Call this only if `tree` has no znode at `path`.
     @Nullable
     Znode find(String path, Tree tree) {
-        return shown != null && isBelowTop(path) && tree.find(TOP) == null ? shown.find(path) : null;
+        return virtualTree != null && isKeeperPath(path) && tree.find(KEEPER_PATH) == null
+                ? virtualTree.find(path)
+                : null;
     }
 
     /// Whether a write targets a virtual znode, so that the leader must reject it. A real `/keeper`, created
     /// earlier or under a leader without extensions, stays writable.
-    static boolean areMeantBy(Request write, WriteContext context) {
+    static boolean areTargetOf(Request write, WriteContext context) {
         String path = context.writes().extensions() ? path(write) : null;
-        return path != null && isBelowTop(path) && context.tree().find(TOP) == null;
+        return path != null && isKeeperPath(path) && context.tree().find(KEEPER_PATH) == null;
     }
 
     /// Returns the path that a write targets, or null if it does not have exactly one.
@@ -93,7 +98,8 @@ public final class FeatureNodes {
         return path == null ? null : ZnodePath.parent(path);
     }
 
-    private static boolean isBelowTop(String path) {
-        return path.startsWith(TOP) && (path.length() == TOP.length() || path.charAt(TOP.length()) == '/');
+    private static boolean isKeeperPath(String path) {
+        return path.startsWith(KEEPER_PATH)
+                && (path.length() == KEEPER_PATH.length() || path.charAt(KEEPER_PATH.length()) == '/');
     }
 }

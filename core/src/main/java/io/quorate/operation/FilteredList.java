@@ -6,7 +6,7 @@ import io.quorate.model.OpCode;
 import io.quorate.model.Stat;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
-import io.quorate.protocol.client.Weight;
+import io.quorate.protocol.client.ResponseSize;
 import io.quorate.tree.Znode;
 import io.quorate.watch.Watches;
 import java.util.ArrayList;
@@ -23,32 +23,33 @@ final class FilteredList {
 
     private FilteredList() {}
 
-    static Answer read(Request.FilteredList request, Caller caller, ReadContext context) {
+    static OperationResult read(Request.FilteredList request, Caller caller, ReadContext context) {
         String path = request.path();
         if (path == null) {
-            return Answer.failed(ErrorCode.MARSHALLING_ERROR);
+            return OperationResult.failed(ErrorCode.MARSHALLING_ERROR);
         }
         if (request.filter() > EPHEMERAL) {
-            return Answer.failed(ErrorCode.BAD_ARGUMENTS);
+            return OperationResult.failed(ErrorCode.BAD_ARGUMENTS);
         }
         Znode parent = context.find(path);
         if (parent == null) {
-            return Answer.failed(ErrorCode.NO_NODE);
+            return OperationResult.failed(ErrorCode.NO_NODE);
         }
-        if (!context.allows(parent, Acl.READ, caller) || !mayTell(request, parent, caller, context)) {
-            return Answer.failed(ErrorCode.NO_AUTH);
+        if (!context.allows(parent, Acl.READ, caller) || !mayReadChildren(request, parent, caller, context)) {
+            return OperationResult.failed(ErrorCode.NO_AUTH);
         }
         Response response = response(request, parent, context.limits());
         if (response == null) {
-            return Answer.failed(ErrorCode.BAD_ARGUMENTS);
+            return OperationResult.failed(ErrorCode.BAD_ARGUMENTS);
         }
         if (request.watch()) {
             context.watches().add(caller.watcher(), path, Watches.Kind.CHILD);
         }
-        return Answer.of(response);
+        return OperationResult.of(response);
     }
 
-    private static boolean mayTell(Request.FilteredList request, Znode parent, Caller caller, ReadContext context) {
+    private static boolean mayReadChildren(
+            Request.FilteredList request, Znode parent, Caller caller, ReadContext context) {
         if (request.filter() != ALL || request.withStats() || request.withData()) {
             for (Znode child : parent.childZnodes()) {
                 if (!context.allows(child, Acl.READ, caller)) {
@@ -67,7 +68,7 @@ final class FilteredList {
         long bytes = 0;
         for (Znode child : parent.childZnodes()) {
             if (request.filter() == ALL || (request.filter() == PERSISTENT) != child.isEphemeral()) {
-                String name = child.ownName();
+                String name = child.nameString();
                 byte[] value = request.withData() ? child.data() : null;
                 names.add(name);
                 if (request.withStats()) {
@@ -76,7 +77,7 @@ final class FilteredList {
                 if (request.withData()) {
                     data.add(value);
                 }
-                bytes += Weight.ofChild(name, request.withStats(), value);
+                bytes += ResponseSize.ofChild(name, request.withStats(), value);
                 if (!limits.allowsBytes(bytes)) {
                     return null;
                 }

@@ -12,20 +12,20 @@ import java.util.List;
 final class GetAcl {
     private GetAcl() {}
 
-    static Answer read(Request.PathOnly request, Caller caller, ReadContext context) {
+    static OperationResult read(Request.PathOnly request, Caller caller, ReadContext context) {
         String path = request.path();
         if (path == null) {
-            return Answer.failed(ErrorCode.MARSHALLING_ERROR);
+            return OperationResult.failed(ErrorCode.MARSHALLING_ERROR);
         }
         Znode znode = context.find(path);
         if (znode == null) {
-            return Answer.failed(ErrorCode.NO_NODE);
+            return OperationResult.failed(ErrorCode.NO_NODE);
         }
         if (!context.allows(znode, Acl.READ | Acl.ADMIN, caller)) {
-            return Answer.failed(ErrorCode.NO_AUTH);
+            return OperationResult.failed(ErrorCode.NO_AUTH);
         }
         List<Acl> acl =
                 context.allows(znode, Acl.ADMIN, caller) ? znode.acl() : DigestScheme.withoutHashes(znode.acl());
-        return Answer.of(new Response.AclAndStat(acl, znode.stat()));
+        return OperationResult.of(new Response.AclAndStat(acl, znode.stat()));
     }
 }

@@ -14,20 +14,20 @@ import java.util.Deque;
 final class GetAllChildrenNumber {
     private GetAllChildrenNumber() {}
 
-    static Answer read(Request.PathOnly request, Caller caller, ReadContext context) {
+    static OperationResult read(Request.PathOnly request, Caller caller, ReadContext context) {
         String path = request.path();
         if (path == null) {
-            return Answer.failed(ErrorCode.MARSHALLING_ERROR);
+            return OperationResult.failed(ErrorCode.MARSHALLING_ERROR);
         }
         Znode znode = context.find(path);
         if (znode == null) {
-            return Answer.failed(ErrorCode.NO_NODE);
+            return OperationResult.failed(ErrorCode.NO_NODE);
         }
         if (!context.allows(znode, Acl.READ, caller)) {
-            return Answer.failed(ErrorCode.NO_AUTH);
+            return OperationResult.failed(ErrorCode.NO_AUTH);
         }
-        int count = path.isEmpty() || path.equals(ZnodePath.ROOT) ? countAll(context.tree()) : countBelow(znode);
-        return Answer.of(new Response.Count(count));
+        int count = path.isEmpty() || path.equals(ZnodePath.ROOT) ? countAll(context.tree()) : countDescendants(znode);
+        return OperationResult.of(new Response.Count(count));
     }
 
     /// Subtracts the root, which {@link Tree#znodeCount} counts twice.
@@ -35,17 +35,17 @@ final class GetAllChildrenNumber {
         return tree.znodeCount() - 2;
     }
 
-    private static int countBelow(Znode top) {
+    private static int countDescendants(Znode top) {
         int count = 0;
-        Deque<Znode> left = new ArrayDeque<>();
-        left.push(top);
-        while (!left.isEmpty()) {
-            Znode znode = left.pop();
+        Deque<Znode> pending = new ArrayDeque<>();
+        pending.push(top);
+        while (!pending.isEmpty()) {
+            Znode znode = pending.pop();
             count += znode.childCount();
             for (String name : znode.childNames()) {
                 Znode child = znode.child(name);
                 if (child != null && child.childCount() > 0) {
-                    left.push(child);
+                    pending.push(child);
                 }
             }
         }

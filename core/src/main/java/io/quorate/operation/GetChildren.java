@@ -13,24 +13,24 @@ import java.util.List;
 final class GetChildren {
     private GetChildren() {}
 
-    static Answer read(Request.Watchable request, Caller caller, ReadContext context) {
+    static OperationResult read(Request.Watchable request, Caller caller, ReadContext context) {
         String path = request.path();
         if (path == null) {
-            return Answer.failed(ErrorCode.MARSHALLING_ERROR);
+            return OperationResult.failed(ErrorCode.MARSHALLING_ERROR);
         }
         Znode znode = context.find(path);
         if (znode == null) {
-            ChildrenPage page = ChildrenPage.at(path);
-            return page == null ? Answer.failed(ErrorCode.NO_NODE) : page.read(request, caller, context);
+            ChildrenPage page = ChildrenPage.parse(path);
+            return page == null ? OperationResult.failed(ErrorCode.NO_NODE) : page.read(request, caller, context);
         }
         if (!context.allows(znode, Acl.READ, caller)) {
-            return Answer.failed(ErrorCode.NO_AUTH);
+            return OperationResult.failed(ErrorCode.NO_AUTH);
         }
         if (request.watch()) {
             context.watches().add(caller.watcher(), path, Watches.Kind.CHILD);
         }
         List<String> names = znode.childNameList();
-        return Answer.of(
+        return OperationResult.of(
                 request.op() == OpCode.GET_CHILDREN2
                         ? new Response.NamesAndStat(names, znode.stat())
                         : new Response.Names(names));

@@ -11,21 +11,21 @@ import io.quorate.watch.Watches;
 final class GetData {
     private GetData() {}
 
-    static Answer read(Request.Watchable request, Caller caller, ReadContext context) {
+    static OperationResult read(Request.Watchable request, Caller caller, ReadContext context) {
         String path = request.path();
         if (path == null) {
-            return Answer.failed(ErrorCode.MARSHALLING_ERROR);
+            return OperationResult.failed(ErrorCode.MARSHALLING_ERROR);
         }
         Znode znode = context.find(path);
         if (znode == null) {
-            return Answer.failed(ErrorCode.NO_NODE);
+            return OperationResult.failed(ErrorCode.NO_NODE);
         }
         if (!context.allows(znode, Acl.READ, caller)) {
-            return Answer.failed(ErrorCode.NO_AUTH);
+            return OperationResult.failed(ErrorCode.NO_AUTH);
         }
         if (request.watch()) {
             context.watches().add(caller.watcher(), path, Watches.Kind.DATA);
         }
-        return Answer.of(new Response.Data(znode.data(), znode.stat()));
+        return OperationResult.of(new Response.Data(znode.data(), znode.stat()));
     }
 }

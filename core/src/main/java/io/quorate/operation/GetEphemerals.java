@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class GetEphemerals {
     private GetEphemerals() {}
 
-    static Answer read(Request.PathOnly request, Caller caller, ReadContext context) {
+    static OperationResult read(Request.PathOnly request, Caller caller, ReadContext context) {
         String prefix = prefix(request.path());
         List<String> paths = new ArrayList<>();
         Iterator<Map.Entry<String, Boolean>> owned =
@@ -27,16 +27,16 @@ final class GetEphemerals {
             }
             paths.add(path);
         }
-        return Answer.of(new Response.Names(List.copyOf(paths)));
+        return OperationResult.of(new Response.Names(List.copyOf(paths)));
     }
 
-    private static String prefix(@Nullable String asked) {
-        if (asked == null) {
+    private static String prefix(@Nullable String requested) {
+        if (requested == null) {
             return ZnodePath.ROOT;
         }
         // As in ZooKeeper, a prefix of only spaces and control characters matches all. Others are used
         // untrimmed.
-        String trimmed = asked.trim();
-        return trimmed.isEmpty() || trimmed.equals(ZnodePath.ROOT) ? ZnodePath.ROOT : asked;
+        String trimmed = requested.trim();
+        return trimmed.isEmpty() || trimmed.equals(ZnodePath.ROOT) ? ZnodePath.ROOT : requested;
     }
 }

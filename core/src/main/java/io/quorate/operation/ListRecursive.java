@@ -5,7 +5,7 @@ import io.quorate.model.ErrorCode;
 import io.quorate.model.ZnodePath;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
-import io.quorate.protocol.client.Weight;
+import io.quorate.protocol.client.ResponseSize;
 import io.quorate.tree.Znode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -19,46 +19,48 @@ import org.jspecify.annotations.Nullable;
 final class ListRecursive {
     private ListRecursive() {}
 
-    static Answer read(Request.ListRecursive request, Caller caller, ReadContext context) {
+    static OperationResult read(Request.ListRecursive request, Caller caller, ReadContext context) {
         String path = request.path();
         if (path == null) {
-            return Answer.failed(ErrorCode.MARSHALLING_ERROR);
+            return OperationResult.failed(ErrorCode.MARSHALLING_ERROR);
         }
         Znode top = context.find(path);
         if (top == null) {
-            return Answer.failed(ErrorCode.NO_NODE);
+            return OperationResult.failed(ErrorCode.NO_NODE);
         }
         if (!context.allows(top, Acl.READ, caller)) {
-            return Answer.failed(ErrorCode.NO_AUTH);
+            return OperationResult.failed(ErrorCode.NO_AUTH);
         }
-        List<String> paths = list(new Found(path.isEmpty() ? ZnodePath.ROOT : path, top), request, caller, context);
-        return paths == null ? Answer.failed(ErrorCode.BAD_ARGUMENTS) : Answer.of(new Response.Names(paths));
+        List<String> paths = list(new Entry(path.isEmpty() ? ZnodePath.ROOT : path, top), request, caller, context);
+        return paths == null
+                ? OperationResult.failed(ErrorCode.BAD_ARGUMENTS)
+                : OperationResult.of(new Response.Names(paths));
     }
 
-    private record Found(String path, Znode znode) {}
+    private record Entry(String path, Znode znode) {}
 
     /// @return null if the reply would exceed the size limit
     private static @Nullable List<String> list(
-            Found top, Request.ListRecursive request, Caller caller, ReadContext context) {
+            Entry top, Request.ListRecursive request, Caller caller, ReadContext context) {
         long limit = Integer.toUnsignedLong(request.limit());
         List<String> paths = new ArrayList<>();
         long bytes = 0;
-        Deque<Found> left = new ArrayDeque<>(List.of(top));
-        while (!left.isEmpty()) {
-            Found parent = left.remove();
+        Deque<Entry> pending = new ArrayDeque<>(List.of(top));
+        while (!pending.isEmpty()) {
+            Entry parent = pending.remove();
             for (Znode child : parent.znode.childZnodes()) {
                 if (paths.size() >= limit) {
                     return paths;
                 }
                 if (context.allows(child, Acl.READ, caller)) {
-                    String path = ZnodePath.child(parent.path, child.ownName());
+                    String path = ZnodePath.child(parent.path, child.nameString());
                     paths.add(path);
-                    bytes += Weight.ofChild(path, false, null);
+                    bytes += ResponseSize.ofChild(path, false, null);
                     if (!context.limits().allowsBytes(bytes)) {
                         return null;
                     }
                     if (child.childCount() > 0) {
-                        left.add(new Found(path, child));
+                        pending.add(new Entry(path, child));
                     }
                 }
             }

@@ -21,7 +21,7 @@ final class Multi {
     private Multi() {}
 
     static Txn prepare(Request.Multi request, Caller caller, WriteContext context) {
-        if (request.op() != OpCode.MULTI || !request.operations().stream().allMatch(Multi::mayBeMember)) {
+        if (request.op() != OpCode.MULTI || !request.operations().stream().allMatch(Multi::isValidMember)) {
             return new Txn.Failed(ErrorCode.MARSHALLING_ERROR);
         }
         // A provisional zxid: the real one differs at the start of an epoch, but no check depends on it.
@@ -34,7 +34,8 @@ final class Multi {
         for (Request operation : request.operations()) {
             Txn txn = failed
                     ? new Txn.Failed(ErrorCode.RUNTIME_INCONSISTENCY)
-                    : ZooKeeperLimits.spare(prepareMember(operation, caller, context.on(tree)), context);
+                    : ZooKeeperLimits.rejectIfHarmful(
+                            prepareMember(operation, caller, context.withTree(tree)), context);
             failed = txn instanceof Txn.Failed;
             members.add(txn);
             if (!failed) {
@@ -44,7 +45,7 @@ final class Multi {
         }
         Txn.Multi multi = new Txn.Multi(parts(members, failed));
         if (!failed) {
-            context.tree().foresee(header, multi, applied);
+            context.tree().cacheOutcome(header, multi, applied);
         }
         return multi;
     }
@@ -61,7 +62,7 @@ final class Multi {
         return List.copyOf(txns);
     }
 
-    private static boolean mayBeMember(Request operation) {
+    private static boolean isValidMember(Request operation) {
         // A null path makes the whole multi invalid, even if an earlier operation fails.
         return switch (operation) {
             case Request.Create create -> create.path() != null;
@@ -77,7 +78,7 @@ final class Multi {
     }
 
     private static Txn prepareMember(Request operation, Caller caller, WriteContext context) {
-        if (FeatureNodes.areMeantBy(operation, context)) {
+        if (FeatureNodes.areTargetOf(operation, context)) {
             return new Txn.Failed(ErrorCode.BAD_ARGUMENTS);
         }
         return switch (operation) {
@@ -87,35 +88,35 @@ final class Multi {
             case Request.TryRemove remove -> TryRemove.prepare(remove, caller, context);
             case Request.Create create
             when create.op() == OpCode.CREATE_IF_NOT_EXISTS -> CreateIfNotExists.prepare(create, caller, context);
-            case Request.Create create -> Create.prepare(Create.asMember(create), caller, context);
+            case Request.Create create -> Create.prepare(Create.forMulti(create), caller, context);
             default -> Operations.prepareOne(operation, caller, context);
         };
     }
 
-    static Response answer(Request request, TxnResult result) {
+    static Response reply(Request request, TxnResult result) {
         List<Request> operations = request instanceof Request.Multi multi ? multi.operations() : List.of();
         List<Response.Result> results = new ArrayList<>(operations.size());
         boolean extended =
                 operations.stream().anyMatch(operation -> operation.op().isExtension());
-        if (extended && answerExtended(operations, result.parts(), results)) {
+        if (extended && addExtendedResults(operations, result.parts(), results)) {
             return new Response.Multi(List.copyOf(results));
         }
         results.clear();
         for (TxnResult part : result.parts()) {
-            results.add(answerMember(part));
+            results.add(memberResult(part));
         }
         return new Response.Multi(List.copyOf(results));
     }
 
     /// Adds one result per operation to `results`. Returns false if `parts` does not match `operations`, which
     /// can happen if a client reuses an xid.
-    private static boolean answerExtended(
+    private static boolean addExtendedResults(
             List<Request> operations, List<TxnResult> parts, List<Response.Result> results) {
-        Iterator<TxnResult> left = parts.iterator();
+        Iterator<TxnResult> remaining = parts.iterator();
         for (Request operation : operations) {
-            TxnResult part = left.hasNext() ? left.next() : null;
+            TxnResult part = remaining.hasNext() ? remaining.next() : null;
             while (part != null && operation.op() == OpCode.REMOVE_RECURSIVE && part.type() == OpCode.DELETE) {
-                part = left.hasNext() ? left.next() : null;
+                part = remaining.hasNext() ? remaining.next() : null;
             }
             if (part == null) {
                 return false;
@@ -124,21 +125,21 @@ final class Multi {
                     operation.op().isExtension() && !isFailed(part)
                             ? new Response.Result(
                                     operation.op(), ErrorCode.OK, Operations.extensionBody(operation, part))
-                            : answerMember(part));
+                            : memberResult(part));
         }
-        return !left.hasNext();
+        return !remaining.hasNext();
     }
 
     /// In a failed multi, the operations before the failed one are also reported as errors, with code OK.
-    private static Response.Result answerMember(TxnResult part) {
+    private static Response.Result memberResult(TxnResult part) {
         if (isFailed(part)) {
             return Response.Result.failed(part.error());
         }
-        OpCode word = switch (part.type()) {
+        OpCode headerOp = switch (part.type()) {
             case CREATE_CONTAINER, CREATE_TTL -> OpCode.CREATE2;
             default -> part.type();
         };
-        return new Response.Result(word, ErrorCode.OK, Operations.body(part));
+        return new Response.Result(headerOp, ErrorCode.OK, Operations.body(part));
     }
 
     private static boolean isFailed(TxnResult part) {

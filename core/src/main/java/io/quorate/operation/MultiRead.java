@@ -4,7 +4,7 @@ import io.quorate.model.ErrorCode;
 import io.quorate.model.OpCode;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
-import io.quorate.protocol.client.Weight;
+import io.quorate.protocol.client.ResponseSize;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,31 +17,31 @@ import java.util.List;
 final class MultiRead {
     private MultiRead() {}
 
-    static Answer read(Request.Multi request, Caller caller, ReadContext context) {
+    static OperationResult read(Request.Multi request, Caller caller, ReadContext context) {
         if (!context.limits().allowsOps(request.operations().size())) {
-            return Answer.failed(ErrorCode.BAD_ARGUMENTS);
+            return OperationResult.failed(ErrorCode.BAD_ARGUMENTS);
         }
         List<Response.Result> results = new ArrayList<>(request.operations().size());
         long bytes = 0;
-        if (!request.operations().stream().allMatch(operation -> mayBeMember(operation, caller))) {
-            return Answer.failed(ErrorCode.MARSHALLING_ERROR);
+        if (!request.operations().stream().allMatch(operation -> isValidMember(operation, caller))) {
+            return OperationResult.failed(ErrorCode.MARSHALLING_ERROR);
         }
         for (Request operation : request.operations()) {
-            Answer answer = Operations.read(member(operation, caller), caller, context);
+            OperationResult answer = Operations.read(member(operation, caller), caller, context);
             results.add(
                     answer.error() == ErrorCode.OK || caller.knowsFeatures()
                             ? new Response.Result(operation.op(), answer.error(), answer.response())
                             : Response.Result.failed(answer.error()));
-            bytes += Weight.of(results.getLast());
+            bytes += ResponseSize.of(results.getLast());
             if (!context.limits().allowsBytes(bytes)) {
-                return Answer.failed(ErrorCode.BAD_ARGUMENTS);
+                return OperationResult.failed(ErrorCode.BAD_ARGUMENTS);
             }
         }
         List<Response.Result> all = List.copyOf(results);
-        return Answer.of(caller.knowsFeatures() ? new Response.MultiRead(all) : new Response.Multi(all));
+        return OperationResult.of(caller.knowsFeatures() ? new Response.MultiRead(all) : new Response.Multi(all));
     }
 
-    private static boolean mayBeMember(Request operation, Caller caller) {
+    private static boolean isValidMember(Request operation, Caller caller) {
         return switch (operation) {
             case Request.Watchable(OpCode op, String path, boolean ignored) ->
                 path != null && (caller.knowsFeatures() || op == OpCode.GET_DATA || op == OpCode.GET_CHILDREN);

@@ -14,7 +14,7 @@ final class NoOp {
     }
 
     /// Wraps a check in a multi, because a check cannot be a txn of its own. Returns other txns unchanged.
-    static Txn alone(Txn member) {
+    static Txn standalone(Txn member) {
         return member instanceof Txn.Check ? new Txn.Multi(List.of(member)) : member;
     }
 }

@@ -21,19 +21,19 @@ public final class Operations {
     /// A txn that would be too large for some server to read, such as a multi with long ACLs, fails with
     /// MARSHALLING_ERROR.
     public static Txn prepare(Request request, Caller caller, WriteContext context) {
-        Txn txn = ZooKeeperLimits.spare(prepareOne(request, caller, context), context);
-        return context.hasRoomFor(txn) ? txn : new Txn.Failed(ErrorCode.MARSHALLING_ERROR);
+        Txn txn = ZooKeeperLimits.rejectIfHarmful(prepareOne(request, caller, context), context);
+        return context.fitsSizeLimit(txn) ? txn : new Txn.Failed(ErrorCode.MARSHALLING_ERROR);
     }
 
     static Txn prepareOne(Request request, Caller caller, WriteContext context) {
-        if (FeatureNodes.areMeantBy(request, context)) {
+        if (FeatureNodes.areTargetOf(request, context)) {
             return new Txn.Failed(ErrorCode.BAD_ARGUMENTS);
         }
         return switch (request) {
             case Request.Create create
             when create.op() == OpCode.CREATE_IF_NOT_EXISTS ->
-                NoOp.alone(CreateIfNotExists.prepare(create, caller, context));
-            case Request.TryRemove remove -> NoOp.alone(TryRemove.prepare(remove, caller, context));
+                NoOp.standalone(CreateIfNotExists.prepare(create, caller, context));
+            case Request.TryRemove remove -> NoOp.standalone(TryRemove.prepare(remove, caller, context));
             case Request.RemoveRecursive remove -> RemoveRecursive.prepare(remove, caller, context);
             case Request.Create create -> Create.prepare(create, caller, context);
             case Request.Delete delete -> Delete.prepare(delete, caller, context);
@@ -63,7 +63,7 @@ public final class Operations {
             case Request.Multi multi ->
                 multi.operations().stream()
                         .anyMatch(operation -> operation instanceof Request.Create create
-                                && Create.isEphemeral(Create.asMember(create)));
+                                && Create.isEphemeral(Create.forMulti(create)));
             default -> false;
         };
     }
@@ -72,7 +72,7 @@ public final class Operations {
 
     /// Executes a read. Any watch is registered in the same step, so it cannot miss a later change. A request
     /// that is not a read fails with UNIMPLEMENTED.
-    public static Answer read(Request request, Caller caller, ReadContext context) {
+    public static OperationResult read(Request request, Caller caller, ReadContext context) {
         return switch (request) {
             case Request.Watchable watchable -> readWatchable(watchable, caller, context);
             case Request.PathOnly pathOnly -> readPathOnly(pathOnly, caller, context);
@@ -84,42 +84,42 @@ public final class Operations {
             case Request.CheckStat check -> CheckStat.read(check, caller, context);
             case Request.Multi multi when multi.op() == OpCode.MULTI_READ -> MultiRead.read(multi, caller, context);
             case Request.Bare(OpCode op) when op == OpCode.WHO_AM_I -> WhoAmI.read(caller, context);
-            case Request.Bare(OpCode op) when op == OpCode.PING -> Answer.empty();
-            case Request.Unserved unserved -> Answer.failed(unserved.error());
-            case Request.Write ignored -> Answer.failed(ErrorCode.UNIMPLEMENTED);
-            case Request.Reconfig ignored -> Answer.failed(ErrorCode.UNIMPLEMENTED);
-            case Request.Check ignored -> Answer.failed(ErrorCode.UNIMPLEMENTED);
-            case Request.Bare ignored -> Answer.failed(ErrorCode.UNIMPLEMENTED);
-            case Request.Auth ignored -> Answer.failed(ErrorCode.UNIMPLEMENTED);
-            case Request.Sasl ignored -> Answer.failed(ErrorCode.UNIMPLEMENTED);
+            case Request.Bare(OpCode op) when op == OpCode.PING -> OperationResult.empty();
+            case Request.Unserved unserved -> OperationResult.failed(unserved.error());
+            case Request.Write ignored -> OperationResult.failed(ErrorCode.UNIMPLEMENTED);
+            case Request.Reconfig ignored -> OperationResult.failed(ErrorCode.UNIMPLEMENTED);
+            case Request.Check ignored -> OperationResult.failed(ErrorCode.UNIMPLEMENTED);
+            case Request.Bare ignored -> OperationResult.failed(ErrorCode.UNIMPLEMENTED);
+            case Request.Auth ignored -> OperationResult.failed(ErrorCode.UNIMPLEMENTED);
+            case Request.Sasl ignored -> OperationResult.failed(ErrorCode.UNIMPLEMENTED);
         };
     }
 
-    private static Answer readWatchable(Request.Watchable request, Caller caller, ReadContext context) {
+    private static OperationResult readWatchable(Request.Watchable request, Caller caller, ReadContext context) {
         return switch (request.op()) {
             case EXISTS -> Exists.read(request, caller, context);
             case GET_DATA -> GetData.read(request, caller, context);
             case GET_CHILDREN, GET_CHILDREN2 -> GetChildren.read(request, caller, context);
-            default -> Answer.failed(ErrorCode.UNIMPLEMENTED);
+            default -> OperationResult.failed(ErrorCode.UNIMPLEMENTED);
         };
     }
 
-    private static Answer readPathOnly(Request.PathOnly request, Caller caller, ReadContext context) {
+    private static OperationResult readPathOnly(Request.PathOnly request, Caller caller, ReadContext context) {
         return switch (request.op()) {
             case GET_ACL -> GetAcl.read(request, caller, context);
             case GET_EPHEMERALS -> GetEphemerals.read(request, caller, context);
             case GET_ALL_CHILDREN_NUMBER -> GetAllChildrenNumber.read(request, caller, context);
-            case SYNC -> Answer.of(new Response.Path(request.path()));
-            default -> Answer.failed(ErrorCode.UNIMPLEMENTED);
+            case SYNC -> OperationResult.of(new Response.Path(request.path()));
+            default -> OperationResult.failed(ErrorCode.UNIMPLEMENTED);
         };
     }
 
-    private static Answer readSelection(Request.WatchSelection request, Caller caller, ReadContext context) {
+    private static OperationResult readSelection(Request.WatchSelection request, Caller caller, ReadContext context) {
         return switch (request.op()) {
             case ADD_WATCH -> AddWatch.read(request, caller, context);
             case CHECK_WATCHES -> CheckWatches.read(request, caller, context);
             case REMOVE_WATCHES -> RemoveWatches.read(request, caller, context);
-            default -> Answer.failed(ErrorCode.UNIMPLEMENTED);
+            default -> OperationResult.failed(ErrorCode.UNIMPLEMENTED);
         };
     }
 
@@ -127,23 +127,23 @@ public final class Operations {
 
     /// Builds the reply to a write after its txn was applied. It depends only on `result`, except for sync,
     /// which echoes its path, and for extension operations, which have no txn type of their own.
-    public static Answer answer(Request request, TxnResult result) {
+    public static OperationResult reply(Request request, TxnResult result) {
         if (request.op().isExtension()) {
             return result.error() == ErrorCode.OK
-                    ? Answer.of(extensionBody(request, result))
-                    : Answer.failed(result.error());
+                    ? OperationResult.of(extensionBody(request, result))
+                    : OperationResult.failed(result.error());
         }
         if (result.type() == OpCode.MULTI) {
             // A failed multi is a successful request; the errors are in its results.
-            return Answer.of(Multi.answer(request, result));
+            return OperationResult.of(Multi.reply(request, result));
         }
         if (result.error() != ErrorCode.OK) {
-            return Answer.failed(result.error());
+            return OperationResult.failed(result.error());
         }
         if (request instanceof Request.PathOnly(OpCode op, String path) && op == OpCode.SYNC) {
-            return Answer.of(new Response.Path(path));
+            return OperationResult.of(new Response.Path(path));
         }
-        return Answer.of(body(result));
+        return OperationResult.of(body(result));
     }
 
     /// Returns the reply body for one successful operation.
@@ -151,8 +151,8 @@ public final class Operations {
         return switch (result.type()) {
             case CREATE -> new Response.Path(result.path());
             case CREATE2, CREATE_CONTAINER, CREATE_TTL ->
-                new Response.Created(known(result.path(), result), known(result.stat(), result));
-            case SET_DATA, SET_ACL -> new Response.StatOnly(known(result.stat(), result));
+                new Response.Created(require(result.path(), result), require(result.stat(), result));
+            case SET_DATA, SET_ACL -> new Response.StatOnly(require(result.stat(), result));
             default -> new Response.Empty();
         };
     }
@@ -167,9 +167,9 @@ public final class Operations {
         };
     }
 
-    private static <T> T known(@Nullable T value, TxnResult result) {
+    private static <T> T require(@Nullable T value, TxnResult result) {
         if (value == null) {
-            throw Invariant.broken("the result of a successful txn is incomplete: %s", result);
+            throw Invariant.violation("the result of a successful txn is incomplete: %s", result);
         }
         return value;
     }
@@ -182,7 +182,7 @@ public final class Operations {
     }
 
     /// Whether the version that a conditional write expects matches `current`. -1 matches any version.
-    static boolean isExpected(int expected, int current) {
+    static boolean versionMatches(int expected, int current) {
         return expected == -1 || expected == current;
     }
 }

@@ -16,13 +16,13 @@ final class QuotaCheck {
 
     private QuotaCheck() {}
 
-    static ErrorCode creation(String path, byte @Nullable [] data, WriteContext context) {
+    static ErrorCode checkCreate(String path, byte @Nullable [] data, WriteContext context) {
         return check(path, 1, length(data), context);
     }
 
     /// A write that keeps the data length always passes. One that shortens the data is rejected if the usage
     /// would still exceed the limit.
-    static ErrorCode change(String path, int bytesBefore, byte @Nullable [] data, WriteContext context) {
+    static ErrorCode checkSetData(String path, int bytesBefore, byte @Nullable [] data, WriteContext context) {
         return check(path, 0, length(data) - bytesBefore, context);
     }
 
@@ -30,33 +30,33 @@ final class QuotaCheck {
         return data == null ? 0 : data.length;
     }
 
-    private static ErrorCode check(String path, int moreCount, long moreBytes, WriteContext context) {
-        boolean refused = isRefused(context.tree().quotaOf(path), moreCount, moreBytes, context)
+    private static ErrorCode check(String path, int countDelta, long bytesDelta, WriteContext context) {
+        boolean rejected = isRejected(context.tree().quotaOf(path), countDelta, bytesDelta, context)
                 && (context.before() == context.tree()
-                        || isRefused(context.before().quotaOf(path), moreCount, moreBytes, context));
-        if (!refused) {
+                        || isRejected(context.before().quotaOf(path), countDelta, bytesDelta, context));
+        if (!rejected) {
             return ErrorCode.OK;
         }
-        context.remarks().quotaRefuses(path);
+        context.warnings().quotaRejected(path);
         return ErrorCode.QUOTA_EXCEEDED;
     }
 
-    private static boolean isRefused(@Nullable Quota quota, int moreCount, long moreBytes, WriteContext context) {
+    private static boolean isRejected(@Nullable Quota quota, int countDelta, long bytesDelta, WriteContext context) {
         if (quota == null) {
             return false;
         }
         QuotaText limits = quota.limits();
-        boolean refused = moreCount != 0
-                && isBeyond(
+        boolean rejected = countDelta != 0
+                && checkLimit(
                         new Dimension("count", "Count", limits.count(), limits.countHardLimit()),
-                        quota.usage().count() + moreCount,
+                        quota.usage().count() + countDelta,
                         quota,
                         context);
-        return refused
-                || (moreBytes != 0
-                        && isBeyond(
+        return rejected
+                || (bytesDelta != 0
+                        && checkLimit(
                                 new Dimension("bytes", "Byte", limits.bytes(), limits.byteHardLimit()),
-                                quota.usage().bytes() + moreBytes,
+                                quota.usage().bytes() + bytesDelta,
                                 quota,
                                 context));
     }
@@ -66,15 +66,21 @@ final class QuotaCheck {
     private record Dimension(String name, String limitName, long soft, long hard) {}
 
     /// Warns if `newUsage` exceeds the limit, and returns whether the write must be rejected.
-    private static boolean isBeyond(Dimension of, long wanted, Quota quota, WriteContext context) {
-        boolean hard = of.hard > NONE;
-        long limit = hard ? of.hard : of.soft;
-        if (limit <= NONE || wanted <= limit) {
+    private static boolean checkLimit(Dimension dimension, long newUsage, Quota quota, WriteContext context) {
+        boolean hard = dimension.hard > NONE;
+        long limit = hard ? dimension.hard : dimension.soft;
+        if (limit <= NONE || newUsage <= limit) {
             return false;
         }
-        context.remarks()
+        context.warnings()
                 .quotaExceeded("Quota exceeded: %s [current %s=%d, %s%sLimit=%d]"
-                        .formatted(quota.prefix(), of.name, wanted, hard ? "hard" : "soft", of.limitName, limit));
+                        .formatted(
+                                quota.prefix(),
+                                dimension.name,
+                                newUsage,
+                                hard ? "hard" : "soft",
+                                dimension.limitName,
+                                limit));
         return hard && context.writes().enforceQuota();
     }
 }

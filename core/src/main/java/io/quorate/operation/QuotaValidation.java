@@ -15,14 +15,14 @@ final class QuotaValidation {
 
     /// Whether creating `path` must be rejected. This includes quotas for paths that start with
     /// `/zookeeper_limits`: ZooKeeper up to 3.9.6 reads them at startup as limits without a subtree, and exits.
-    static boolean isInCreating(String path) {
-        return areLimitsOfNothing(path) || (path.startsWith(QUOTAS + LIMITS) && path.endsWith(LIMITS));
+    static boolean isInvalidLimitsPath(String path) {
+        return isLimitsWithoutSubtree(path) || (path.startsWith(QUOTAS + LIMITS) && path.endsWith(LIMITS));
     }
 
     /// Whether `path` is a limits znode with an empty subtree path. ZooKeeper gets that path by cutting the
     /// length of `/zookeeper/quota` off the parent's path, and skips names of only spaces. It exits when such a
     /// znode is deleted.
-    static boolean areLimitsOfNothing(String path) {
+    static boolean isLimitsWithoutSubtree(String path) {
         return path.endsWith(LIMITS)
                 && path.startsWith(SYSTEM)
                 && path.substring(0, path.length() - LIMITS.length())
@@ -32,6 +32,6 @@ final class QuotaValidation {
     }
 
     static boolean isMalformed(String path, byte @Nullable [] data) {
-        return Quota.isPartOfOne(path) && !QuotaText.isValid(data);
+        return Quota.isQuotaZnode(path) && !QuotaText.isValid(data);
     }
 }

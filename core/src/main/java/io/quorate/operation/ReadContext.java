@@ -45,7 +45,7 @@ public record ReadContext(
                 new RecentChanges(0, tree.zxid()),
                 settings,
                 FeatureNodes.NONE,
-                WriteContext.USUAL_MAX_TXN_BYTES);
+                WriteContext.DEFAULT_MAX_TXN_BYTES);
     }
 
     int pageBytes() {
@@ -60,7 +60,7 @@ public record ReadContext(
     }
 
     /// Whether `request` is a getData on one of the {@link FeatureNodes}.
-    public boolean tellsFeatures(Request request) {
+    public boolean readsFeatureNode(Request request) {
         return request instanceof Request.Watchable(OpCode op, String path, boolean ignored)
                 && op == OpCode.GET_DATA
                 && path != null

@@ -29,20 +29,20 @@ final class RemoveRecursive {
     private final WriteContext context;
     private final Caller caller;
     private final long limit;
-    private final Deque<Found> left = new ArrayDeque<>();
-    private final List<String> found = new ArrayList<>();
+    private final Deque<Entry> pending = new ArrayDeque<>();
+    private final List<String> paths = new ArrayList<>();
     private long count;
-    private int room;
-    private boolean granted = true;
+    private int remainingBytes;
+    private boolean permitted = true;
 
     /// A znode to delete.
-    private record Found(String path, Znode znode) {}
+    private record Entry(String path, Znode znode) {}
 
     private RemoveRecursive(Request.RemoveRecursive request, Caller caller, WriteContext context) {
         this.context = context;
         this.caller = caller;
         limit = Integer.toUnsignedLong(request.limit());
-        room = context.maxTxnBytes() - TxnSize.of(new Txn.Multi(List.of())) - VERSION_BYTES;
+        remainingBytes = context.maxTxnBytes() - TxnSize.of(new Txn.Multi(List.of())) - VERSION_BYTES;
     }
 
     static Txn prepare(Request.RemoveRecursive request, Caller caller, WriteContext context) {
@@ -62,14 +62,14 @@ final class RemoveRecursive {
     }
 
     private Txn remove(String path, @Nullable Znode top) {
-        if (top != null && !collect(new Found(path, top))) {
+        if (top != null && !collect(new Entry(path, top))) {
             return new Txn.Failed(ErrorCode.NOT_EMPTY);
         }
-        if (!granted) {
+        if (!permitted) {
             return new Txn.Failed(ErrorCode.NO_AUTH);
         }
-        List<Txn> txns = new ArrayList<>(found.size() + 1);
-        found.reversed().forEach(gone -> txns.add(new Txn.Delete(OpCode.DELETE, gone)));
+        List<Txn> txns = new ArrayList<>(paths.size() + 1);
+        paths.reversed().forEach(deleted -> txns.add(new Txn.Delete(OpCode.DELETE, deleted)));
         txns.add(NoOp.at(path));
         return new Txn.Multi(List.copyOf(txns));
     }
@@ -77,16 +77,16 @@ final class RemoveRecursive {
     /// Collects the subtree depth first: each znode before its children, and siblings in descending order.
     ///
     /// @return whether the subtree is within the caller's limit and fits into a txn
-    private boolean collect(Found top) {
+    private boolean collect(Entry top) {
         count = 1;
         // The top path is needed twice: for its delete and for the final check.
-        if (count > limit || !hasRoomFor(top.path) || !hasRoomFor(top.path)) {
+        if (count > limit || !reserve(top.path) || !reserve(top.path)) {
             return false;
         }
-        left.push(top);
-        while (!left.isEmpty()) {
-            Found next = left.pop();
-            found.add(next.path);
+        pending.push(top);
+        while (!pending.isEmpty()) {
+            Entry next = pending.pop();
+            paths.add(next.path);
             if (next.znode.childCount() > 0 && !descend(next)) {
                 return false;
             }
@@ -94,24 +94,24 @@ final class RemoveRecursive {
         return true;
     }
 
-    private boolean descend(Found parent) {
+    private boolean descend(Entry parent) {
         count += parent.znode.childCount();
         if (count > limit) {
             return false;
         }
-        granted &= context.allows(parent.znode, Acl.DELETE, caller);
+        permitted &= context.allows(parent.znode, Acl.DELETE, caller);
         for (Znode child : parent.znode.childZnodes()) {
-            String path = ZnodePath.child(parent.path, child.ownName());
-            if (!hasRoomFor(path)) {
+            String path = ZnodePath.child(parent.path, child.nameString());
+            if (!reserve(path)) {
                 return false;
             }
-            left.push(new Found(path, child));
+            pending.push(new Entry(path, child));
         }
         return true;
     }
 
-    private boolean hasRoomFor(String path) {
-        room -= MEMBER_BYTES + TxnSize.of(path);
-        return room >= 0;
+    private boolean reserve(String path) {
+        remainingBytes -= MEMBER_BYTES + TxnSize.of(path);
+        return remainingBytes >= 0;
     }
 }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public final class RequestSize {
     /// The most that a txn adds to its request: header, digest and a longer name. ZooKeeper accepts at least
     /// this much beyond the maximum request size (`jute.maxbuffer.extrasize`).
-    private static final int ENVELOPE_BYTES = 1024;
+    private static final int OVERHEAD_BYTES = 1024;
 
     /// The sequence number that each operation of a multi may add to its path.
     private static final int MEMBER_BYTES = 10;
@@ -26,50 +26,52 @@ public final class RequestSize {
 
     /// Whether a leader whose limit is `limitBytes` can handle `request`.
     public static boolean isWithin(int limitBytes, Request request) {
-        if (ENVELOPE_BYTES + bound(request) <= limitBytes) {
+        if (OVERHEAD_BYTES + upperBound(request) <= limitBytes) {
             return true;
         }
         JuteWriter out = new JuteWriter();
         ClientCodec.writeRequest(0, request, out);
         int members =
                 request instanceof Request.Multi multi ? multi.operations().size() : 0;
-        return (long) ENVELOPE_BYTES + (long) members * MEMBER_BYTES + out.toByteArray().length <= limitBytes;
+        return (long) OVERHEAD_BYTES + (long) members * MEMBER_BYTES + out.toByteArray().length <= limitBytes;
     }
 
     /// Returns an upper bound for the size, much faster than encoding. It suffices for almost all requests.
-    public static long bound(Request request) {
+    public static long upperBound(Request request) {
         return FIELDS_BYTES
-                + bound(request.path())
+                + upperBound(request.path())
                 + switch (request) {
-                    case Request.Create create -> bound(create.data()) + bound(create.acl());
-                    case Request.SetData setData -> bound(setData.data());
-                    case Request.SetAcl setAcl -> bound(setAcl.acl());
+                    case Request.Create create -> upperBound(create.data()) + upperBound(create.acl());
+                    case Request.SetData setData -> upperBound(setData.data());
+                    case Request.SetAcl setAcl -> upperBound(setAcl.acl());
                     case Request.Multi multi ->
                         multi.operations().stream()
-                                .mapToLong(RequestSize::bound)
+                                .mapToLong(RequestSize::upperBound)
                                 .sum();
                     case Request.Reconfig reconfig ->
-                        bound(reconfig.joining()) + bound(reconfig.leaving()) + bound(reconfig.newMembers());
+                        upperBound(reconfig.joining())
+                                + upperBound(reconfig.leaving())
+                                + upperBound(reconfig.newMembers());
                     default -> 0;
                 };
     }
 
-    private static long bound(@Nullable String text) {
+    private static long upperBound(@Nullable String text) {
         return text == null ? 0 : (long) text.length() * MAX_BYTES_PER_CHAR;
     }
 
-    private static long bound(byte @Nullable [] data) {
+    private static long upperBound(byte @Nullable [] data) {
         return data == null ? 0 : data.length;
     }
 
-    private static long bound(@Nullable List<@Nullable Acl> acl) {
+    private static long upperBound(@Nullable List<@Nullable Acl> acl) {
         long bytes = 0;
         if (acl != null) {
             for (Acl entry : acl) {
                 bytes += FIELDS_BYTES;
                 if (entry != null) {
-                    bytes += bound(entry.identity().scheme())
-                            + bound(entry.identity().id());
+                    bytes += upperBound(entry.identity().scheme())
+                            + upperBound(entry.identity().id());
                 }
             }
         }

@@ -21,7 +21,7 @@ final class SetAcl {
         if (acl == null) {
             return new Txn.Failed(ErrorCode.INVALID_ACL);
         }
-        Znode znode = context.tree().findToChange(path);
+        Znode znode = context.tree().findForUpdate(path);
         if (znode == null) {
             return new Txn.Failed(ErrorCode.NO_NODE);
         }
@@ -29,7 +29,7 @@ final class SetAcl {
             return new Txn.Failed(ErrorCode.NO_AUTH);
         }
         int version = znode.storedStat().aversion();
-        return Operations.isExpected(request.version(), version)
+        return Operations.versionMatches(request.version(), version)
                 ? new Txn.SetAcl(path, acl, Operations.nextVersion(version))
                 : new Txn.Failed(ErrorCode.BAD_VERSION);
     }

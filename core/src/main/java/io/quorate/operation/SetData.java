@@ -14,7 +14,7 @@ final class SetData {
 
     static Txn prepare(Request.SetData request, Caller caller, WriteContext context) {
         String path = request.path();
-        Znode znode = path == null ? null : context.tree().findToChange(path);
+        Znode znode = path == null ? null : context.tree().findForUpdate(path);
         // The path of an existing znode needs no validation.
         if (path == null || (znode == null && !ZnodePath.isValid(path))) {
             return new Txn.Failed(ErrorCode.BAD_ARGUMENTS);
@@ -28,12 +28,12 @@ final class SetData {
         if (QuotaValidation.isMalformed(path, request.data())) {
             return new Txn.Failed(ErrorCode.BAD_ARGUMENTS);
         }
-        ErrorCode quota = QuotaCheck.change(path, znode.dataLength(), request.data(), context);
+        ErrorCode quota = QuotaCheck.checkSetData(path, znode.dataLength(), request.data(), context);
         if (quota != ErrorCode.OK) {
             return new Txn.Failed(quota);
         }
         int version = znode.version();
-        return Operations.isExpected(request.version(), version)
+        return Operations.versionMatches(request.version(), version)
                 ? new Txn.SetData(OpCode.SET_DATA, path, request.data(), Operations.nextVersion(version))
                 : new Txn.Failed(ErrorCode.BAD_VERSION);
     }

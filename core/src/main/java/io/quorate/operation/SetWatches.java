@@ -26,7 +26,7 @@ final class SetWatches {
     private final Caller caller;
     private final long watcher;
     private final ReadContext context;
-    private final List<ServerMessage.Notification> catchUp = new ArrayList<>();
+    private final List<ServerMessage.Notification> missedEvents = new ArrayList<>();
 
     private SetWatches(Request.SetWatches request, Caller caller, ReadContext context) {
         this.request = request;
@@ -35,109 +35,109 @@ final class SetWatches {
         this.context = context;
     }
 
-    static Answer read(Request.SetWatches request, Caller caller, ReadContext context) {
-        return new SetWatches(request, caller, context).set();
+    static OperationResult read(Request.SetWatches request, Caller caller, ReadContext context) {
+        return new SetWatches(request, caller, context).restoreAll();
     }
 
-    private Answer set() {
-        request.data().forEach(this::setData);
-        request.exist().forEach(this::setExist);
-        request.child().forEach(this::setChild);
-        setPersistent(context.watches());
+    private OperationResult restoreAll() {
+        request.data().forEach(this::restoreDataWatch);
+        request.exist().forEach(this::restoreExistWatch);
+        request.child().forEach(this::restoreChildWatch);
+        addPersistentWatches(context.watches());
         RecentChanges recent = context.recent();
-        if (recent.areKept() && recent.reachBackTo(request.relativeZxid())) {
-            tellAgain(recent.after(request.relativeZxid()));
-        } else if (recent.areKept()) {
-            request.persistent().forEach(path -> lookAt(path, true));
-            request.persistentRecursive().forEach(path -> lookAt(path, false));
+        if (recent.isEnabled() && recent.hasAllAfter(request.relativeZxid())) {
+            replay(recent.after(request.relativeZxid()));
+        } else if (recent.isEnabled()) {
+            request.persistent().forEach(path -> inferMissedEvents(path, true));
+            request.persistentRecursive().forEach(path -> inferMissedEvents(path, false));
         }
-        return new Answer(ErrorCode.OK, new Response.Empty(), List.copyOf(catchUp));
+        return new OperationResult(ErrorCode.OK, new Response.Empty(), List.copyOf(missedEvents));
     }
 
-    private void setData(String path) {
+    private void restoreDataWatch(String path) {
         Znode znode = context.find(path);
         if (znode == null) {
-            sayDeleted(path);
-        } else if (isNews(znode.stat().mzxid())) {
-            say(EventType.DATA_CHANGED, path, znode);
+            addDeletedEvent(path);
+        } else if (mayHaveMissed(znode.stat().mzxid())) {
+            addEvent(EventType.DATA_CHANGED, path, znode);
         } else {
             context.watches().add(watcher, path, Kind.DATA);
         }
     }
 
-    private void setExist(String path) {
+    private void restoreExistWatch(String path) {
         Znode znode = context.find(path);
         if (znode != null) {
-            say(EventType.CREATED, path, znode);
+            addEvent(EventType.CREATED, path, znode);
         } else {
             context.watches().add(watcher, path, Kind.DATA);
         }
     }
 
-    private void setChild(String path) {
+    private void restoreChildWatch(String path) {
         Znode znode = context.find(path);
         if (znode == null) {
-            sayDeleted(path);
-        } else if (isNews(znode.stat().pzxid())) {
-            say(EventType.CHILDREN_CHANGED, path, znode);
+            addDeletedEvent(path);
+        } else if (mayHaveMissed(znode.stat().pzxid())) {
+            addEvent(EventType.CHILDREN_CHANGED, path, znode);
         } else {
             context.watches().add(watcher, path, Kind.CHILD);
         }
     }
 
-    private void setPersistent(Watches watches) {
+    private void addPersistentWatches(Watches watches) {
         request.persistent().forEach(path -> watches.add(watcher, path, Kind.PERSISTENT));
         request.persistentRecursive().forEach(path -> watches.add(watcher, path, Kind.PERSISTENT_RECURSIVE));
     }
 
     /// Replays the missed changes against the client's persistent watches.
-    private void tellAgain(List<Change> missed) {
-        Watches wereHere = context.watches().another();
-        setPersistent(wereHere);
+    private void replay(List<Change> missed) {
+        Watches persistentOnly = context.watches().emptyCopy();
+        addPersistentWatches(persistentOnly);
         for (Change change : missed) {
-            Announcement.announce(change, wereHere, (ignored, type, path, acl) -> {
+            WatchTrigger.fire(change, persistentOnly, (ignored, type, path, acl) -> {
                 if (context.settings().allows(acl, Acl.READ, caller.identities())) {
-                    catchUp.add(new ServerMessage.Notification(type, path, Zxid.UNKNOWN));
+                    missedEvents.add(new ServerMessage.Notification(type, path, Zxid.UNKNOWN));
                 }
             });
         }
     }
 
     /// Whether the client may have missed a change at `zxid`.
-    private boolean isNews(long zxid) {
-        return zxid > request.relativeZxid() || context.recent().areRewrittenAfter(request.relativeZxid());
+    private boolean mayHaveMissed(long zxid) {
+        return zxid > request.relativeZxid() || context.recent().wasRestoredAfter(request.relativeZxid());
     }
 
     /// Infers the missed events of a persistent watch from the znode's current stat.
-    private void lookAt(String path, boolean withChildren) {
+    private void inferMissedEvents(String path, boolean withChildren) {
         Znode znode = context.find(path);
         if (znode == null) {
-            sayDeleted(path);
+            addDeletedEvent(path);
             return;
         }
         long seen = request.relativeZxid();
-        boolean rewritten = context.recent().areRewrittenAfter(seen);
+        boolean restored = context.recent().wasRestoredAfter(seen);
         if (znode.stat().czxid() > seen) {
-            say(EventType.CREATED, path, znode);
-        } else if (isNews(znode.stat().mzxid())) {
-            say(EventType.DATA_CHANGED, path, znode);
+            addEvent(EventType.CREATED, path, znode);
+        } else if (mayHaveMissed(znode.stat().mzxid())) {
+            addEvent(EventType.DATA_CHANGED, path, znode);
         }
         if (withChildren
-                && (rewritten
+                && (restored
                         || znode.stat().pzxid() > Math.max(seen, znode.stat().czxid()))) {
-            say(EventType.CHILDREN_CHANGED, path, znode);
+            addEvent(EventType.CHILDREN_CHANGED, path, znode);
         }
     }
 
     /// As with any event, a client without read permission is not notified, and its one-shot watch is consumed.
-    private void say(EventType type, String path, Znode znode) {
+    private void addEvent(EventType type, String path, Znode znode) {
         if (context.allows(znode, Acl.READ, caller)) {
-            catchUp.add(new ServerMessage.Notification(type, path, Zxid.UNKNOWN));
+            missedEvents.add(new ServerMessage.Notification(type, path, Zxid.UNKNOWN));
         }
     }
 
     /// Needs no permission, since the ACL was deleted with the znode.
-    private void sayDeleted(String path) {
-        catchUp.add(new ServerMessage.Notification(EventType.DELETED, path, Zxid.UNKNOWN));
+    private void addDeletedEvent(String path) {
+        missedEvents.add(new ServerMessage.Notification(EventType.DELETED, path, Zxid.UNKNOWN));
     }
 }

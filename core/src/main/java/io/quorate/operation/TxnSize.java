@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// Computes the size of a txn in the log and in proposals. An oversized txn must never be proposed: it stops
 /// any server that cannot read it, and the whole ensemble once a quorum has logged it.
 final class TxnSize {
-    private static final int ENVELOPE_BYTES = 64;
+    private static final int OVERHEAD_BYTES = 64;
     private static final int MEMBER_BYTES = 64;
     private static final int MAX_BYTES_PER_CHAR = 3;
     private static final TxnHeader HEADER = new TxnHeader(SessionId.NONE, 0, Zxid.ZERO, 0);
@@ -21,7 +21,7 @@ final class TxnSize {
     private TxnSize() {}
 
     static boolean isWithin(int limitBytes, Txn txn) {
-        return ENVELOPE_BYTES + bound(txn) <= limitBytes || of(txn) <= limitBytes;
+        return OVERHEAD_BYTES + upperBound(txn) <= limitBytes || of(txn) <= limitBytes;
     }
 
     /// Returns the exact size of `txn` by encoding it.
@@ -42,16 +42,17 @@ final class TxnSize {
 
     /// Returns an upper bound for the size of the body, much faster than encoding. It suffices for almost all
     /// txns.
-    private static long bound(Txn txn) {
+    private static long upperBound(Txn txn) {
         return MEMBER_BYTES
                 + switch (txn) {
-                    case Txn.Create create -> bound(create.path()) + bound(create.data()) + bound(create.acl());
-                    case Txn.Delete delete -> bound(delete.path());
-                    case Txn.SetData setData -> bound(setData.path()) + bound(setData.data());
-                    case Txn.SetAcl setAcl -> bound(setAcl.path()) + bound(setAcl.acl());
-                    case Txn.Check check -> bound(check.path());
+                    case Txn.Create create ->
+                        upperBound(create.path()) + upperBound(create.data()) + upperBound(create.acl());
+                    case Txn.Delete delete -> upperBound(delete.path());
+                    case Txn.SetData setData -> upperBound(setData.path()) + upperBound(setData.data());
+                    case Txn.SetAcl setAcl -> upperBound(setAcl.path()) + upperBound(setAcl.acl());
+                    case Txn.Check check -> upperBound(check.path());
                     case Txn.Multi multi ->
-                        multi.txns().stream().mapToLong(TxnSize::bound).sum();
+                        multi.txns().stream().mapToLong(TxnSize::upperBound).sum();
                     // Its size was already limited when it was prepared.
                     case Txn.CloseSession ignored -> 0;
                     case Txn.CreateSession ignored -> 0;
@@ -59,20 +60,20 @@ final class TxnSize {
                 };
     }
 
-    private static long bound(String text) {
+    private static long upperBound(String text) {
         return (long) text.length() * MAX_BYTES_PER_CHAR;
     }
 
-    private static long bound(byte @Nullable [] data) {
+    private static long upperBound(byte @Nullable [] data) {
         return data == null ? 0 : data.length;
     }
 
-    private static long bound(List<Acl> acl) {
+    private static long upperBound(List<Acl> acl) {
         long bytes = 0;
         for (Acl entry : acl) {
             bytes += MEMBER_BYTES
-                    + bound(entry.identity().scheme())
-                    + bound(entry.identity().id());
+                    + upperBound(entry.identity().scheme())
+                    + upperBound(entry.identity().id());
         }
         return bytes;
     }

@@ -9,11 +9,11 @@ import java.util.List;
 final class WhoAmI {
     private WhoAmI() {}
 
-    static Answer read(Caller caller, ReadContext context) {
+    static OperationResult read(Caller caller, ReadContext context) {
         List<Identity> shown = new ArrayList<>(caller.identities().size());
         for (Identity identity : caller.identities()) {
             shown.add(new Identity(identity.scheme(), context.settings().userName(identity)));
         }
-        return Answer.of(new Response.Identities(List.copyOf(shown)));
+        return OperationResult.of(new Response.Identities(List.copyOf(shown)));
     }
 }

@@ -10,20 +10,20 @@ import io.quorate.tree.Znode;
 /// @param tree the state after all proposed txns, applied or not
 /// @param timeMillis the wall-clock time, since 1970
 /// @param maxTxnBytes the largest txn that every server can read from its log and its peers
-/// @param sparesZooKeepers whether a member may be a ZooKeeper server, so that {@link ZooKeeperLimits} apply
-/// @param remarks receives warnings for the operator
+/// @param protectsZooKeepers whether a member may be a ZooKeeper server, so that {@link ZooKeeperLimits} apply
+/// @param warnings receives warnings for the operator
 /// @param before inside a multi, the state before its first operation; otherwise the same as `tree`
 public record WriteContext(
         Tree tree,
         long timeMillis,
         AuthSettings settings,
         int maxTxnBytes,
-        boolean sparesZooKeepers,
+        boolean protectsZooKeepers,
         WriteSettings writes,
-        WriteWarnings remarks,
+        WriteWarnings warnings,
         Tree before) {
     /// The limit with the default `jute.maxbuffer`: twice 1,048,575.
-    public static final int USUAL_MAX_TXN_BYTES = 2_097_150;
+    public static final int DEFAULT_MAX_TXN_BYTES = 2_097_150;
 
     /// Creates a context with default write settings that discards warnings.
     public WriteContext(Tree tree, long timeMillis, AuthSettings settings) {
@@ -32,8 +32,8 @@ public record WriteContext(
 
     /// Creates a context with the default maximum txn size.
     public WriteContext(
-            Tree tree, long timeMillis, AuthSettings settings, WriteSettings writes, WriteWarnings remarks) {
-        this(tree, timeMillis, settings, USUAL_MAX_TXN_BYTES, writes, remarks);
+            Tree tree, long timeMillis, AuthSettings settings, WriteSettings writes, WriteWarnings warnings) {
+        this(tree, timeMillis, settings, DEFAULT_MAX_TXN_BYTES, writes, warnings);
     }
 
     /// Creates a context for an ensemble of only Quorate servers.
@@ -43,8 +43,8 @@ public record WriteContext(
             AuthSettings settings,
             int maxTxnBytes,
             WriteSettings writes,
-            WriteWarnings remarks) {
-        this(tree, timeMillis, settings, maxTxnBytes, false, writes, remarks);
+            WriteWarnings warnings) {
+        this(tree, timeMillis, settings, maxTxnBytes, false, writes, warnings);
     }
 
     /// Creates a context for a single write, or for the first operation of a multi.
@@ -53,14 +53,14 @@ public record WriteContext(
             long timeMillis,
             AuthSettings settings,
             int maxTxnBytes,
-            boolean sparesZooKeepers,
+            boolean protectsZooKeepers,
             WriteSettings writes,
-            WriteWarnings remarks) {
-        this(tree, timeMillis, settings, maxTxnBytes, sparesZooKeepers, writes, remarks, tree);
+            WriteWarnings warnings) {
+        this(tree, timeMillis, settings, maxTxnBytes, protectsZooKeepers, writes, warnings, tree);
     }
 
     /// Whether all servers can read `txn`.
-    public boolean hasRoomFor(Txn txn) {
+    public boolean fitsSizeLimit(Txn txn) {
         return TxnSize.isWithin(maxTxnBytes, txn);
     }
 
@@ -69,7 +69,7 @@ public record WriteContext(
     }
 
     /// Returns a copy with another tree, for the next operation of a multi.
-    WriteContext on(Tree other) {
-        return new WriteContext(other, timeMillis, settings, maxTxnBytes, sparesZooKeepers, writes, remarks, before);
+    WriteContext withTree(Tree other) {
+        return new WriteContext(other, timeMillis, settings, maxTxnBytes, protectsZooKeepers, writes, warnings, before);
     }
 }

@@ -3,16 +3,16 @@ package io.quorate.operation;
 /// Receives warnings for the operator about writes, whether or not the writes succeed.
 @FunctionalInterface
 public interface WriteWarnings {
-    /// @param sentence names the quota, the usage after the write, and the limit
-    void quotaExceeded(String sentence);
+    /// @param message names the quota, the usage after the write, and the limit
+    void quotaExceeded(String message);
 
     /// A write to `path` was rejected because of a quota.
-    default void quotaRefuses(String path) {}
+    default void quotaRejected(String path) {}
 
     /// A write was rejected because it would crash a member that may be a ZooKeeper server.
     ///
-    /// @param sentence describes the write and why it is harmful
-    default void harmsZooKeeper(String sentence) {}
+    /// @param message describes the write and why it is harmful
+    default void rejectedForZooKeeper(String message) {}
 
     /// Returns an instance that discards all warnings.
     static WriteWarnings none() {

@@ -15,29 +15,31 @@ public final class ZooKeeperLimits {
     private ZooKeeperLimits() {}
 
     /// Returns `txn`, or a failed txn if it would crash a ZooKeeper member.
-    static Txn spare(Txn txn, WriteContext context) {
-        String harm = context.sparesZooKeepers() ? harmOf(txn, context.writes().zooKeeperLevels()) : "";
+    static Txn rejectIfHarmful(Txn txn, WriteContext context) {
+        String harm = context.protectsZooKeepers()
+                ? describeHarm(txn, context.writes().zooKeeperLevels())
+                : "";
         if (harm.isEmpty()) {
             return txn;
         }
-        context.remarks().harmsZooKeeper(harm);
+        context.warnings().rejectedForZooKeeper(harm);
         return new Txn.Failed(ErrorCode.BAD_ARGUMENTS);
     }
 
     /// Describes how `txn` would crash ZooKeeper; empty if it is harmless.
-    private static String harmOf(Txn txn, int levels) {
+    private static String describeHarm(Txn txn, int levels) {
         return switch (txn) {
             case Txn.Create create ->
                 isDeeper(create.path(), levels)
                         ? "a znode more than " + levels + " levels deep, which overflows the stack of a ZooKeeper"
                         : "";
             case Txn.Delete delete ->
-                QuotaValidation.areLimitsOfNothing(delete.path())
+                QuotaValidation.isLimitsWithoutSubtree(delete.path())
                         ? "the deletion of " + delete.path() + ", which stops a ZooKeeper"
                         : "";
             case Txn.Multi multi ->
                 multi.txns().stream()
-                        .map(part -> harmOf(part, levels))
+                        .map(part -> describeHarm(part, levels))
                         .filter(harm -> !harm.isEmpty())
                         .findFirst()
                         .orElse("");
@@ -51,8 +53,8 @@ public final class ZooKeeperLimits {
     }
 
     /// Whether ZooKeeper crashes when it deletes this quota znode or, before 3.9.7, when it loads it.
-    public static boolean areLimitsOfNothing(String path) {
-        return QuotaValidation.isInCreating(path);
+    public static boolean isInvalidLimitsPath(String path) {
+        return QuotaValidation.isInvalidLimitsPath(path);
     }
 
     /// Whether this is a malformed quota znode that crashes ZooKeeper before 3.9.7.

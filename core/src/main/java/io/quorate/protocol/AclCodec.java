@@ -36,7 +36,7 @@ public final class AclCodec {
 
     /// Reads an ACL from a client request. Returns null for a null vector. An entry that lacks its scheme or id
     /// is returned as null, except that `auth` needs no id, and some clients send none.
-    public static @Nullable List<@Nullable Acl> readAsked(JuteReader in) {
+    public static @Nullable List<@Nullable Acl> readRequested(JuteReader in) {
         int count = in.readCount(MIN_ACL_BYTES);
         if (count < 0) {
             return null;
@@ -46,12 +46,12 @@ public final class AclCodec {
             int permissions = in.readInt();
             String scheme = in.readString();
             String id = in.readString();
-            acl[i] = asked(permissions, scheme, id);
+            acl[i] = requestedEntry(permissions, scheme, id);
         }
         return Collections.unmodifiableList(Arrays.asList(acl));
     }
 
-    private static @Nullable Acl asked(int permissions, @Nullable String scheme, @Nullable String id) {
+    private static @Nullable Acl requestedEntry(int permissions, @Nullable String scheme, @Nullable String id) {
         if (scheme == null || (id == null && !scheme.equals(Identity.AUTH))) {
             return null;
         }

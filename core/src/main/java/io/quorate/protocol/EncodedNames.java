@@ -34,15 +34,15 @@ public final class EncodedNames extends AbstractList<String> {
 
     @Override
     public String get(int index) {
-        List<String> known = strings;
-        if (known == null) {
-            known = decoded();
-            strings = known;
+        List<String> cached = strings;
+        if (cached == null) {
+            cached = decode();
+            strings = cached;
         }
-        return known.get(index);
+        return cached.get(index);
     }
 
-    private List<String> decoded() {
+    private List<String> decode() {
         JuteReader in = new JuteReader(bytes);
         List<String> names = new ArrayList<>(size);
         for (int i = 0; i < size; i++) {

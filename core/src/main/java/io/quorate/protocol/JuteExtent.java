@@ -8,7 +8,7 @@ public final class JuteExtent {
     private final int end;
     private final int maxBufferBytes;
     private long position;
-    private boolean known = true;
+    private boolean sizeKnown = true;
 
     /// @param maxBufferBytes the maximum accepted length of a buffer or string
     public JuteExtent(byte[] bytes, int offset, int length, int maxBufferBytes) {
@@ -28,13 +28,13 @@ public final class JuteExtent {
     ///
     /// @return its length, 0 if it is null, -1 if the length has not arrived yet
     /// @throws MalformedException if the length is out of range
-    public int skipBuffer(String what) {
+    public int skipBuffer(String field) {
         int length = peek();
-        if (!known) {
+        if (!sizeKnown) {
             return -1;
         }
         if (length < -1 || length > maxBufferBytes) {
-            throw new MalformedException(what + " at byte " + (position - start) + " declares " + length
+            throw new MalformedException(field + " at byte " + (position - start) + " declares " + length
                     + " bytes; expected -1 to " + maxBufferBytes);
         }
         position += Integer.BYTES + Math.max(length, 0);
@@ -45,13 +45,13 @@ public final class JuteExtent {
     ///
     /// @return the count, or 0 if the vector is null or the count has not arrived yet
     /// @throws MalformedException if that many elements would exceed the maximum buffer size
-    public int skipCount(int minBytesPerElement, String what) {
+    public int skipCount(int minBytesPerElement, String field) {
         int count = peek();
-        if (!known) {
+        if (!sizeKnown) {
             return 0;
         }
         if (count < -1 || count > maxBufferBytes / minBytesPerElement) {
-            throw new MalformedException(what + " at byte " + (position - start) + " declares " + count
+            throw new MalformedException(field + " at byte " + (position - start) + " declares " + count
                     + " elements; expected -1 to " + maxBufferBytes / minBytesPerElement);
         }
         position += Integer.BYTES;
@@ -59,8 +59,8 @@ public final class JuteExtent {
     }
 
     /// Whether all lengths and counts skipped so far were available.
-    public boolean known() {
-        return known;
+    public boolean isSizeKnown() {
+        return sizeKnown;
     }
 
     /// Returns the total size of the skipped fields, even if not all their bytes have arrived, or -1 if it is
@@ -71,11 +71,11 @@ public final class JuteExtent {
         if (position - start > Integer.MAX_VALUE - 8) {
             throw new MalformedException("record of " + (position - start) + " bytes; expected less than 2 GiB");
         }
-        return known ? (int) (position - start) : -1;
+        return sizeKnown ? (int) (position - start) : -1;
     }
 
     private int peek() {
-        known = known && position + Integer.BYTES <= end;
-        return known ? JuteReader.intAt(bytes, (int) position) : 0;
+        sizeKnown = sizeKnown && position + Integer.BYTES <= end;
+        return sizeKnown ? JuteReader.intAt(bytes, (int) position) : 0;
     }
 }

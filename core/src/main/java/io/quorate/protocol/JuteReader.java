@@ -43,18 +43,18 @@ public final class JuteReader {
     }
 
     public byte readByte() {
-        need(1, "byte");
+        requireRemaining(1, "byte");
         return bytes[position++];
     }
 
     /// Any byte but 0 is true.
     public boolean readBoolean() {
-        need(1, "boolean");
+        requireRemaining(1, "boolean");
         return bytes[position++] != 0;
     }
 
     public int readInt() {
-        need(Integer.BYTES, "int");
+        requireRemaining(Integer.BYTES, "int");
         int value = intAt(position);
         position += Integer.BYTES;
         return value;
@@ -62,12 +62,12 @@ public final class JuteReader {
 
     /// Returns the next int without consuming it.
     public int peekInt() {
-        need(Integer.BYTES, "int");
+        requireRemaining(Integer.BYTES, "int");
         return intAt(position);
     }
 
     public long readLong() {
-        need(Long.BYTES, "long");
+        requireRemaining(Long.BYTES, "long");
         long value = ((long) intAt(position) << 32) | (intAt(position + 4) & 0xFFFF_FFFFL);
         position += Long.BYTES;
         return value;
@@ -119,12 +119,12 @@ public final class JuteReader {
         return value;
     }
 
-    /// @param what the name of the field, for the error message
-    public String readNonNullString(String what) {
+    /// @param field the name of the field, for the error message
+    public String readNonNullString(String field) {
         int at = position();
         String value = readString();
         if (value == null) {
-            throw new MalformedException(what + " at byte " + at + " is null; expected a string");
+            throw new MalformedException(field + " at byte " + at + " is null; expected a string");
         }
         return value;
     }
@@ -146,20 +146,20 @@ public final class JuteReader {
         return count;
     }
 
-    private int readLength(String what) {
+    private int readLength(String field) {
         int at = position();
         int length = readInt();
         if (length < -1 || length > remaining()) {
-            throw new MalformedException(what + " at byte " + at + " declares " + length + " bytes; expected -1 to "
+            throw new MalformedException(field + " at byte " + at + " declares " + length + " bytes; expected -1 to "
                     + remaining() + ", the number of remaining bytes");
         }
         return length;
     }
 
-    private void need(int count, String what) {
+    private void requireRemaining(int count, String field) {
         if (end - position < count) {
             throw new MalformedException(
-                    what + " at byte " + position() + " needs " + count + " bytes; only " + remaining() + " are left");
+                    field + " at byte " + position() + " needs " + count + " bytes; only " + remaining() + " are left");
         }
     }
 

@@ -15,24 +15,24 @@ public final class JuteWriter {
     /// Receives the output that does not fit into the array.
     public interface Overflow {
         /// Receives the next bytes of the output. The writer may overwrite them after this call returns.
-        void take(byte[] bytes, int from, int length);
+        void write(byte[] bytes, int from, int length);
     }
 
     private static final int DEFAULT_CAPACITY = 128;
 
     /// After the first overflow, arrays longer than this are passed on without copying.
-    private static final int COPIED_BYTES = 512;
+    private static final int OVERFLOW_COPY_THRESHOLD = 512;
 
     private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
-    private final int most;
+    private final int maxCapacity;
     private final @Nullable Overflow overflow;
     private byte[] bytes;
     private int size;
 
     /// Arrays longer than this go straight to the overflow.
-    private int copied;
+    private int copyThreshold;
 
     public JuteWriter() {
         this(DEFAULT_CAPACITY);
@@ -42,17 +42,17 @@ public final class JuteWriter {
         this(initialCapacity, Integer.MAX_VALUE, null);
     }
 
-    /// @param most the maximum size of the array; at least the size of a long
+    /// @param maxCapacity the maximum size of the array; at least the size of a long
     /// @param overflow may be null
-    public JuteWriter(int initialCapacity, int most, @Nullable Overflow overflow) {
+    public JuteWriter(int initialCapacity, int maxCapacity, @Nullable Overflow overflow) {
         this.bytes = new byte[initialCapacity];
-        this.most = most;
-        this.copied = most;
+        this.maxCapacity = maxCapacity;
+        this.copyThreshold = maxCapacity;
         this.overflow = overflow;
     }
 
     public void writeByte(int value) {
-        grow(1);
+        ensureCapacity(1);
         bytes[size++] = (byte) value;
     }
 
@@ -61,13 +61,13 @@ public final class JuteWriter {
     }
 
     public void writeInt(int value) {
-        grow(Integer.BYTES);
+        ensureCapacity(Integer.BYTES);
         putInt(size, value);
         size += Integer.BYTES;
     }
 
     public void writeLong(long value) {
-        grow(Long.BYTES);
+        ensureCapacity(Long.BYTES);
         LONG.set(bytes, size, value);
         size += Long.BYTES;
     }
@@ -93,12 +93,12 @@ public final class JuteWriter {
     }
 
     public void writeBytes(byte[] value, int from, int length) {
-        if (length > copied && overflow != null) {
-            empty(overflow);
-            overflow.take(value, from, length);
+        if (length > copyThreshold && overflow != null) {
+            flushTo(overflow);
+            overflow.write(value, from, length);
             return;
         }
-        grow(length);
+        ensureCapacity(length);
         System.arraycopy(value, from, bytes, size, length);
         size += length;
     }
@@ -139,26 +139,26 @@ public final class JuteWriter {
 
     public void reset() {
         size = 0;
-        copied = most;
+        copyThreshold = maxCapacity;
     }
 
-    private void grow(int more) {
-        if (bytes.length - size < more) {
-            if (overflow != null && more > most - size) {
-                empty(overflow);
+    private void ensureCapacity(int extraBytes) {
+        if (bytes.length - size < extraBytes) {
+            if (overflow != null && extraBytes > maxCapacity - size) {
+                flushTo(overflow);
             }
-            int needed = Math.addExact(size, more);
+            int needed = Math.addExact(size, extraBytes);
             if (needed > bytes.length) {
-                long doubled = Math.min(Math.min(2L * bytes.length, most), Integer.MAX_VALUE - 8);
+                long doubled = Math.min(Math.min(2L * bytes.length, maxCapacity), Integer.MAX_VALUE - 8);
                 bytes = Arrays.copyOf(bytes, Math.max(needed, (int) doubled));
             }
         }
     }
 
-    private void empty(Overflow target) {
-        target.take(bytes, 0, size);
+    private void flushTo(Overflow target) {
+        target.write(bytes, 0, size);
         size = 0;
-        copied = COPIED_BYTES;
+        copyThreshold = OVERFLOW_COPY_THRESHOLD;
     }
 
     private void putInt(int index, int value) {

@@ -25,33 +25,33 @@ import org.jspecify.annotations.Nullable;
 public sealed interface Effect {
     // ---- clients
 
-    record Say(ConnectionId connection, ServerMessage message) implements Effect {}
+    record SendToClient(ConnectionId connection, ServerMessage message) implements Effect {}
 
     /// Close the connection after all earlier messages have been written.
     ///
     /// @param detail more information for the log; empty if `reason` is enough
-    record HangUp(ConnectionId connection, HangUpReason reason, String detail) implements Effect {}
+    record CloseConnection(ConnectionId connection, DisconnectReason reason, String detail) implements Effect {}
 
     /// Evaluate a client's SASL token and respond with {@link Event.SaslEvaluated}. The first token on a
     /// connection starts the exchange.
-    record Negotiate(ConnectionId connection, int xid, byte[] token) implements Effect {}
+    record EvaluateSaslToken(ConnectionId connection, int xid, byte[] token) implements Effect {}
 
     /// Release the state of a SASL exchange, because the client has disconnected.
-    record EndNegotiation(ConnectionId connection) implements Effect {}
+    record EndSaslExchange(ConnectionId connection) implements Effect {}
 
     // ---- the election port
 
     /// Send this server's state and vote to `to`, connecting if necessary. Replaces an earlier unsent notification.
-    record Notify(ServerId to, ElectionNotification notification) implements Effect {}
+    record SendNotification(ServerId to, ElectionNotification notification) implements Effect {}
 
     // ---- the quorum port
 
     /// Connect to the quorum port of `leader`, retrying for up to `timeoutMillis`. The result is
     /// {@link Event.LeaderConnected} or {@link Event.LinkLost}.
-    record DialLeader(LinkId link, ServerId leader, long timeoutMillis) implements Effect {}
+    record ConnectToLeader(LinkId link, ServerId leader, long timeoutMillis) implements Effect {}
 
     /// Like {@link ConnectToLeader}, but connects to the observer master port of the follower `master`.
-    record DialObserverMaster(LinkId link, ServerId master, long timeoutMillis) implements Effect {}
+    record ConnectToObserverMaster(LinkId link, ServerId master, long timeoutMillis) implements Effect {}
 
     /// Open or close this follower's observer master port.
     record AcceptObservers(boolean open) implements Effect {}
@@ -59,13 +59,13 @@ public sealed interface Effect {
     /// Open or close this server's quorum port.
     record AcceptLearners(boolean open) implements Effect {}
 
-    record Send(LinkId link, PeerMessage message) implements Effect {}
+    record SendToPeer(LinkId link, PeerMessage message) implements Effect {}
 
     /// Stream the tree on the link, in order with the other messages. The SNAP packet has already been sent.
     ///
     /// @param alreadyReceived the part that the learner has from an interrupted transfer. It is skipped if the
     /// stream starts with it; otherwise the link is closed
-    record SendSnapshot(LinkId link, Tree tree, SnapshotPart held) implements Effect {
+    record SendSnapshot(LinkId link, Tree tree, SnapshotPart alreadyReceived) implements Effect {
         public SendSnapshot(LinkId link, Tree tree) {
             this(link, tree, SnapshotPart.NONE);
         }
@@ -75,60 +75,60 @@ public sealed interface Effect {
     /// txn `upTo`. The result is {@link Event.LogPositionFound} or {@link Event.LogUnavailable}.
     ///
     /// @param maxBytes the search fails if the txns to send are larger than this
-    record SurveyLog(LinkId link, Zxid learners, Zxid upTo, long mostBytes) implements Effect {}
+    record SearchLog(LinkId link, Zxid learnerZxid, Zxid upTo, long maxBytes) implements Effect {}
 
     /// Stream the txns after `from` up to `upTo` from the log files, each followed by its COMMIT, in order with
     /// the other messages. The result is {@link Event.LogSent} or {@link Event.LogUnavailable}.
     record SendLog(LinkId link, Zxid from, Zxid upTo) implements Effect {}
 
-    record DropLink(LinkId link) implements Effect {}
+    record CloseLink(LinkId link) implements Effect {}
 
     // ---- storage
 
     /// A disk operation. Commands run one at a time, and their completion is reported only when they are durable.
-    sealed interface StorageOrder extends Effect {}
+    sealed interface StorageCommand extends Effect {}
 
-    record Append(LoggedTxn txn) implements StorageOrder {}
+    record Append(LoggedTxn txn) implements StorageCommand {}
 
-    record SaveEpochs(long acceptedEpoch, long currentEpoch) implements StorageOrder {}
+    record SaveEpochs(long acceptedEpoch, long currentEpoch) implements StorageCommand {}
 
     /// Truncate the log after `zxid`, discard newer snapshots, and reload the state.
-    record TruncateLog(Zxid zxid) implements StorageOrder {}
+    record TruncateLog(Zxid zxid) implements StorageCommand {}
 
     /// Persist the configurations, and use their peer addresses from now on. There is no completion event: a
     /// later command never becomes durable before this one.
-    record SaveConfigurations(Configurations configurations) implements StorageOrder {}
+    record SaveConfigurations(Configurations configurations) implements StorageCommand {}
 
     /// Persist the maximum txn size of each server, so that the limit also applies while that server is down. 0
     /// means that the server reports no limit. There is no completion event.
-    record SaveReaders(Map<ServerId, Integer> bytes) implements StorageOrder {
-        public SaveReaders {
+    record SavePeerTxnLimits(Map<ServerId, Integer> bytes) implements StorageCommand {
+        public SavePeerTxnLimits {
             bytes = Map.copyOf(bytes);
         }
     }
 
     /// Replace all data on disk with `tree`.
-    record InstallSnapshot(Tree tree) implements StorageOrder {}
+    record InstallSnapshot(Tree tree) implements StorageCommand {}
 
     /// Replace all data on disk with `tree` for an operator's restore. The old files are moved aside, not deleted.
-    record ReplaceState(Tree tree) implements StorageOrder {}
+    record ReplaceState(Tree tree) implements StorageCommand {}
 
     /// Write a snapshot in the background and roll the log. All txns in `tree` are committed.
-    record TakeSnapshot(Tree tree) implements StorageOrder {}
+    record TakeSnapshot(Tree tree) implements StorageCommand {}
 
     // ---- reports for logs and metrics
 
     sealed interface Report extends Effect {}
 
     /// Describes a step of an election for operators, such as a changed vote and its reason.
-    record ElectionNews(Sentence sentence) implements Report {}
+    record ElectionProgress(Sentence sentence) implements Report {}
 
     record StateChanged(ServerState state, String detail) implements Report {}
 
     /// A new configuration is active.
     record Reconfigured(EnsembleConfig config) implements Report {}
 
-    record Synchronised(ServerId learner, String how, Zxid zxid) implements Report {}
+    record LearnerSynchronized(ServerId learner, String description, Zxid zxid) implements Report {}
 
     record SessionExpired(SessionId session, int timeoutMillis) implements Report {}
 
@@ -138,22 +138,22 @@ public sealed interface Effect {
     /// A write was rejected because its txn would exceed the size limit of a server.
     ///
     /// @param limitedBy the server with the lowest limit
-    record TxnTooLarge(SessionId session, int limitBytes, ServerId reader) implements Report {}
+    record TxnTooLarge(SessionId session, int limitBytes, ServerId limitedBy) implements Report {}
 
     /// The leader is trying to delete an empty container or an expired TTL znode.
-    record Cleaning(String path) implements Report {}
+    record DeletingContainer(String path) implements Report {}
 
     /// A write exceeds a quota. This report does not imply that the write is rejected.
-    record QuotaExceeded(String sentence) implements Report {}
+    record QuotaExceeded(String message) implements Report {}
 
     /// A write to `path` is rejected because it exceeds a quota.
-    record QuotaRefused(String path) implements Report {}
+    record QuotaRejected(String path) implements Report {}
 
     /// The outcome of a client request, for the audit log.
     ///
     /// @param users the display names of the client's identities
     /// @param result the txn's result, or null if the request created no txn
-    record Answered(
+    record RequestCompleted(
             SessionId session,
             List<String> users,
             String address,
@@ -163,14 +163,14 @@ public sealed interface Effect {
             implements Report {}
 
     /// Closing a session has deleted its ephemeral znodes. Every server reports this for its audit log.
-    record EphemeralsGone(SessionId session, List<String> paths) implements Report {}
+    record EphemeralsDeleted(SessionId session, List<String> paths) implements Report {}
 
     /// The final outcome of an operator's restore.
     ///
     /// @param zxid the zxid assigned to the restored state
     /// @param failure why the restore failed; empty on success
-    record Restored(Zxid zxid, String objection) implements Report {}
+    record Restored(Zxid zxid, String failure) implements Report {}
 
     /// A problem that needs an operator's attention.
-    record Warning(String sentence) implements Report {}
+    record Warning(String message) implements Report {}
 }

@@ -23,7 +23,7 @@ public sealed interface Event {
     }
 
     /// An event on a link between a learner and its leader. The current role handles it.
-    sealed interface OfLink extends Event {
+    sealed interface LinkEvent extends Event {
         LinkId link();
     }
 
@@ -40,13 +40,13 @@ public sealed interface Event {
     ///
     /// @param address the client's IP address, without the port
     /// @param subject the subject of the client's verified certificate, or null if it has none
-    /// @param own whether the server opened the connection itself, for a user of the web console
+    /// @param internal whether the server opened the connection itself, for a user of the web console
     record ClientHandshake(
             ConnectionId connection,
             ConnectRequest request,
             String address,
             @Nullable String subject,
-            boolean own) implements FromClient {
+            boolean internal) implements FromClient {
         public ClientHandshake(
                 ConnectionId connection, ConnectRequest request, String address, @Nullable String subject) {
             this(connection, request, address, subject, false);
@@ -60,10 +60,10 @@ public sealed interface Event {
     record ClientRequest(ConnectionId connection, int xid, Request request) implements FromClient {}
 
     /// The result of {@link Effect.EvaluateSaslToken}, with the same xid.
-    record Negotiated(ConnectionId connection, int xid, Negotiation outcome) implements ForEveryRole {}
+    record SaslEvaluated(ConnectionId connection, int xid, SaslOutcome outcome) implements ForEveryRole {}
 
     /// A connection was closed after its connect request. Nothing more can be sent on it.
-    record ClientGone(ConnectionId connection) implements FromClient {}
+    record ClientDisconnected(ConnectionId connection) implements FromClient {}
 
     // ---- the election port
 
@@ -74,43 +74,43 @@ public sealed interface Event {
 
     /// The oracle of a two-server ensemble was asked whether this server may lead alone. `readAtNanos` uses the
     /// clock of {@link Tick}. The oracle is polled continuously, and old results expire.
-    record OracleSpoke(boolean mayGoOnAlone, long askedAtNanos) implements ForEveryRole {}
+    record OracleRead(boolean mayLeadAlone, long readAtNanos) implements ForEveryRole {}
 
     // ---- the quorum port, as a learner
 
     /// The connection requested by {@link Effect.ConnectToLeader} is established.
-    record LeaderDialled(LinkId link) implements OfLink, ForLearner {}
+    record LeaderConnected(LinkId link) implements LinkEvent, ForLearner {}
 
-    record FromLeader(LinkId link, PeerMessage.FromLeader message) implements OfLink, ForLearner {}
+    record FromLeader(LinkId link, PeerMessage.FromLeader message) implements LinkEvent, ForLearner {}
 
     /// The snapshot after a SNAP packet has arrived. Another thread has decoded it into a tree at the packet's zxid.
-    record SnapshotReceived(LinkId link, Tree tree) implements OfLink, ForLearner {}
+    record SnapshotReceived(LinkId link, Tree tree) implements LinkEvent, ForLearner {}
 
     // ---- the quorum port, as the leader
 
-    record LearnerArrived(LinkId link) implements OfLink {}
+    record LearnerConnected(LinkId link) implements LinkEvent {}
 
-    record FromLearner(LinkId link, PeerMessage.FromLearner message) implements OfLink {}
+    record FromLearner(LinkId link, PeerMessage.FromLearner message) implements LinkEvent {}
 
     /// The result of reading the log files for a learner.
-    sealed interface OfLog extends OfLink {}
+    sealed interface LogReadEvent extends LinkEvent {}
 
     /// The learner's last zxid is at least `before` and lower than `next`, which are consecutive txns of this
     /// server. The log files contain all txns from `next` on.
-    record LogSurveyed(LinkId link, Zxid before, Zxid next) implements OfLog {}
+    record LogPositionFound(LinkId link, Zxid before, Zxid next) implements LogReadEvent {}
 
     /// The log files cannot supply all txns that the learner is missing.
-    record LogUnproven(LinkId link, String why) implements OfLog {}
+    record LogUnavailable(LinkId link, String reason) implements LogReadEvent {}
 
     /// All txns requested by {@link Effect.SendLog} have been written to the link.
-    record LogSent(LinkId link) implements OfLog {}
+    record LogSent(LinkId link) implements LogReadEvent {}
 
     /// The link was closed, failed, or could not be established. Sent to leaders and to learners.
-    record LinkLost(LinkId link) implements OfLink {}
+    record LinkLost(LinkId link) implements LinkEvent {}
 
     /// Part of a large message was received or sent, so the peer is alive although no message is complete yet.
     /// Sent periodically during a transfer, to leaders and to learners.
-    record BytesMoved(LinkId link) implements OfLink {}
+    record TransferProgress(LinkId link) implements LinkEvent {}
 
     // ---- storage completions, in the order of their commands
 
@@ -143,5 +143,5 @@ public sealed interface Event {
     record SessionTerminated(SessionId session) implements ForEveryRole {}
 
     /// An operator asks to replace the ensemble's state with `tree`. The result is {@link Effect.Restored}.
-    record RestoreWanted(Tree tree) implements ForEveryRole {}
+    record RestoreRequested(Tree tree) implements ForEveryRole {}
 }

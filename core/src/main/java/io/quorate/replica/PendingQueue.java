@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// keep its capacity for the lifetime of the connection.
 public final class PendingQueue<E> extends AbstractQueue<E> {
     /// An empty queue releases its deque if the deque has held more elements than this.
-    static final int KEPT = 64;
+    static final int MAX_IDLE_CAPACITY = 64;
 
     private @Nullable E first;
 
@@ -20,47 +20,47 @@ public final class PendingQueue<E> extends AbstractQueue<E> {
     private @Nullable ArrayDeque<E> others;
 
     /// The largest size of `others` since it was allocated.
-    private int most;
+    private int peakSize;
 
     @Override
     public boolean offer(E element) {
         if (first == null) {
             first = element;
         } else {
-            ArrayDeque<E> behind = others();
-            behind.add(element);
-            most = Math.max(most, behind.size());
+            ArrayDeque<E> rest = others();
+            rest.add(element);
+            peakSize = Math.max(peakSize, rest.size());
         }
         return true;
     }
 
     public void addFirst(E element) {
         if (first != null) {
-            ArrayDeque<E> behind = others();
-            behind.addFirst(first);
-            most = Math.max(most, behind.size());
+            ArrayDeque<E> rest = others();
+            rest.addFirst(first);
+            peakSize = Math.max(peakSize, rest.size());
         }
         first = element;
     }
 
     private ArrayDeque<E> others() {
-        ArrayDeque<E> known = others;
-        if (known == null) {
-            known = new ArrayDeque<>(1);
-            others = known;
+        ArrayDeque<E> deque = others;
+        if (deque == null) {
+            deque = new ArrayDeque<>(1);
+            others = deque;
         }
-        return known;
+        return deque;
     }
 
     @Override
     public @Nullable E poll() {
-        E taken = first;
+        E head = first;
         first = others == null ? null : others.poll();
-        if (first == null && most > KEPT) {
+        if (first == null && peakSize > MAX_IDLE_CAPACITY) {
             others = null;
-            most = 0;
+            peakSize = 0;
         }
-        return taken;
+        return head;
     }
 
     @Override

@@ -20,9 +20,9 @@ public record Recovered(
         long currentEpoch,
         boolean mayVote,
         Replayed replayed,
-        Map<ServerId, Integer> readers) {
+        Map<ServerId, Integer> peerTxnLimits) {
     public Recovered {
-        readers = Map.copyOf(readers);
+        peerTxnLimits = Map.copyOf(peerTxnLimits);
     }
 
     /// @param bytes the total size of the replayed txns

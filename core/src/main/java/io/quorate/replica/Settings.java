@@ -3,7 +3,6 @@ package io.quorate.replica;
 import io.quorate.auth.AuthSettings;
 import io.quorate.model.ServerId;
 import io.quorate.operation.WriteSettings;
-import io.quorate.zab.election.TxnLimits;
 
 /// The immutable settings of a replica.
 ///
@@ -63,7 +62,7 @@ public record Settings(
                 snapshots,
                 recentTxns,
                 MIN_TXN_CACHE_BYTES,
-                TxnLimits.everywhere(maxTxnBytes),
+                TxnLimits.uniform(maxTxnBytes),
                 service,
                 auth,
                 writes,
@@ -74,6 +73,6 @@ public record Settings(
 
     /// The maximum size of a txn that this server proposes. The limits of other servers may be lower.
     public int maxTxnBytes() {
-        return txns.proposedBytes();
+        return txns.maxProposalBytes();
     }
 }

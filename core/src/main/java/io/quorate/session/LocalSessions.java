@@ -16,14 +16,14 @@ public final class LocalSessions {
     private final int tickMillis;
     private final SessionTracker tracker;
     private final Map<SessionId, Integer> timeouts = new LinkedHashMap<>();
-    private long patientUntilMillis = Long.MIN_VALUE;
+    private long graceUntilMillis = Long.MIN_VALUE;
 
     public LocalSessions(int tickMillis) {
         this.tickMillis = tickMillis;
         tracker = new SessionTracker(tickMillis);
     }
 
-    public void begin(SessionId session, int timeoutMillis, long nowMillis) {
+    public void add(SessionId session, int timeoutMillis, long nowMillis) {
         tracker.add(session, timeoutMillis, nowMillis);
         timeouts.put(session, timeoutMillis);
     }
@@ -40,7 +40,7 @@ public final class LocalSessions {
     }
 
     /// Restarts the timeouts of all sessions.
-    public void renewAll(long nowMillis) {
+    public void touchAll(long nowMillis) {
         timeouts.forEach((session, timeoutMillis) -> tracker.touch(session, timeoutMillis, nowMillis));
     }
 
@@ -50,19 +50,19 @@ public final class LocalSessions {
     public int upgrade(SessionId session) {
         Integer timeoutMillis = timeouts.get(session);
         if (timeoutMillis == null) {
-            throw Invariant.broken("session %s is not local", session);
+            throw Invariant.violation("session %s is not local", session);
         }
-        end(session);
+        remove(session);
         return timeoutMillis;
     }
 
-    public void end(SessionId session) {
+    public void remove(SessionId session) {
         tracker.remove(session);
         timeouts.remove(session);
     }
 
-    public void endAll() {
-        List.copyOf(timeouts.keySet()).forEach(this::end);
+    public void clear() {
+        List.copyOf(timeouts.keySet()).forEach(this::remove);
     }
 
     /// Removes and returns the expired sessions. If this call is a whole tick late, the server was paused and
@@ -72,18 +72,18 @@ public final class LocalSessions {
             return List.of();
         }
         long dueMillis = tracker.nextExpiryMillis();
-        if (nowMillis >= dueMillis + tickMillis && patientUntilMillis <= dueMillis) {
-            patientUntilMillis = nowMillis + tickMillis;
+        if (nowMillis >= dueMillis + tickMillis && graceUntilMillis <= dueMillis) {
+            graceUntilMillis = nowMillis + tickMillis;
             return List.of();
         }
         List<SessionId> expired = tracker.expire(nowMillis);
-        expired.forEach(this::end);
+        expired.forEach(this::remove);
         return expired;
     }
 
     /// The time at which {@link #expire} must next be called, or {@link SessionTracker#NEVER}.
     public long nextExpiryMillis() {
-        return Math.max(tracker.nextExpiryMillis(), patientUntilMillis);
+        return Math.max(tracker.nextExpiryMillis(), graceUntilMillis);
     }
 
     /// The sessions by expiry time, assuming that none is touched.

@@ -26,16 +26,16 @@ public final class SessionTracker {
     public static final long NEVER = Long.MAX_VALUE;
 
     /// Each expiry costs a txn and closes a connection, so a larger batch would delay live clients.
-    static final int MOST_AT_ONCE = 100;
+    static final int MAX_EXPIRY_BATCH = 100;
 
-    private static final class Tracked {
+    private static final class TrackedSession {
         private long bucket = NEVER;
         private long owner = NO_OWNER;
         private boolean closing;
     }
 
     private final long tickMillis;
-    private final Map<SessionId, Tracked> sessions = new LinkedHashMap<>();
+    private final Map<SessionId, TrackedSession> sessions = new LinkedHashMap<>();
     private final TreeMap<Long, Set<SessionId>> buckets = new TreeMap<>();
 
     public SessionTracker(int tickMillis) {
@@ -45,7 +45,7 @@ public final class SessionTracker {
 
     /// Starts tracking a session. If it is already tracked, this has the effect of {@link #touch}.
     public void add(SessionId session, int timeoutMillis, long nowMillis) {
-        sessions.computeIfAbsent(session, ignored -> new Tracked());
+        sessions.computeIfAbsent(session, ignored -> new TrackedSession());
         touch(session, timeoutMillis, nowMillis);
     }
 
@@ -53,7 +53,7 @@ public final class SessionTracker {
     ///
     /// @return whether the session is alive; a closing or unknown session is not changed
     public boolean touch(SessionId session, int timeoutMillis, long nowMillis) {
-        Tracked tracked = sessions.get(session);
+        TrackedSession tracked = sessions.get(session);
         if (tracked == null || tracked.closing) {
             return false;
         }
@@ -70,7 +70,7 @@ public final class SessionTracker {
         return (Math.floorDiv(instantMillis, tickMillis) + 1) * tickMillis;
     }
 
-    private void leaveBucket(SessionId session, Tracked tracked) {
+    private void leaveBucket(SessionId session, TrackedSession tracked) {
         Set<SessionId> bucket = buckets.get(tracked.bucket);
         if (bucket != null) {
             bucket.remove(session);
@@ -87,13 +87,13 @@ public final class SessionTracker {
 
     /// Whether the session is tracked and not closing.
     public boolean isAlive(SessionId session) {
-        Tracked tracked = sessions.get(session);
+        TrackedSession tracked = sessions.get(session);
         return tracked != null && !tracked.closing;
     }
 
     /// Marks a session whose closeSession txn is in flight. It can no longer be touched or expire.
     public void setClosing(SessionId session) {
-        Tracked tracked = sessions.get(session);
+        TrackedSession tracked = sessions.get(session);
         if (tracked != null) {
             tracked.closing = true;
             leaveBucket(session, tracked);
@@ -102,7 +102,7 @@ public final class SessionTracker {
 
     /// Stops tracking a closed session.
     public void remove(SessionId session) {
-        Tracked tracked = sessions.remove(session);
+        TrackedSession tracked = sessions.remove(session);
         if (tracked != null) {
             leaveBucket(session, tracked);
         }
@@ -111,29 +111,29 @@ public final class SessionTracker {
     /// The server to which the session's client is connected, as set by {@link #setOwner}, or {@link
     /// #NO_OWNER}.
     public long owner(SessionId session) {
-        Tracked tracked = sessions.get(session);
+        TrackedSession tracked = sessions.get(session);
         return tracked == null ? NO_OWNER : tracked.owner;
     }
 
     /// Does nothing for a session that is not tracked.
     public void setOwner(SessionId session, long owner) {
-        Tracked tracked = sessions.get(session);
+        TrackedSession tracked = sessions.get(session);
         if (tracked != null) {
             tracked.owner = owner;
         }
     }
 
     /// Returns the expired sessions, oldest bucket first, and marks them as closing. Returns at most {@link
-    /// #MOST_AT_ONCE}; the rest are due immediately, but survive if they are touched before the next call.
+    /// #MAX_EXPIRY_BATCH}; the rest are due immediately, but survive if they are touched before the next call.
     public List<SessionId> expire(long nowMillis) {
         List<SessionId> expired = new ArrayList<>();
         Map.@Nullable Entry<Long, Set<SessionId>> first = buckets.firstEntry();
-        while (first != null && first.getKey() <= nowMillis && expired.size() < MOST_AT_ONCE) {
+        while (first != null && first.getKey() <= nowMillis && expired.size() < MAX_EXPIRY_BATCH) {
             Iterator<SessionId> bucket = first.getValue().iterator();
-            while (bucket.hasNext() && expired.size() < MOST_AT_ONCE) {
+            while (bucket.hasNext() && expired.size() < MAX_EXPIRY_BATCH) {
                 SessionId session = bucket.next();
                 bucket.remove();
-                close(session);
+                markExpired(session);
                 expired.add(session);
             }
             if (first.getValue().isEmpty()) {
@@ -144,8 +144,8 @@ public final class SessionTracker {
         return expired;
     }
 
-    private void close(SessionId session) {
-        Tracked tracked = sessions.get(session);
+    private void markExpired(SessionId session) {
+        TrackedSession tracked = sessions.get(session);
         if (tracked != null) {
             tracked.closing = true;
             tracked.bucket = NEVER;

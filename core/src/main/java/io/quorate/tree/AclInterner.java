@@ -11,14 +11,14 @@ import java.util.List;
 /// @param latest the most recently added ACL; most znodes have the same ACL as the previous one
 /// @param bytes the estimated size of all lists added to `byHash`
 record AclInterner(OrderedMap<Integer, List<Acl>> byHash, List<Acl> latest, long bytes) {
-    private static final int MOST_LISTS = 4096;
+    private static final int MAX_LISTS = 4096;
     private static final long MAX_BYTES = 4L << 20;
 
     /// The overhead of one ACL entry, excluding the characters of its id.
     private static final int ENTRY_BYTES = 128;
 
     /// Contains only {@link Acl#OPEN}, so that znodes with that ACL can be {@linkplain Znode#packed packed}.
-    static final AclInterner FRESH =
+    static final AclInterner INITIAL =
             new AclInterner(OrderedMap.<Integer, List<Acl>>empty().with(Acl.OPEN.hashCode(), Acl.OPEN), Acl.OPEN, 0);
 
     /// Returns the cached list that equals `acl`, or else an immutable copy of `acl`.
@@ -44,7 +44,7 @@ record AclInterner(OrderedMap<Integer, List<Acl>> byHash, List<Acl> latest, long
         for (Acl entry : acl) {
             added += ENTRY_BYTES + entry.identity().id().length();
         }
-        AclInterner kept = byHash.size() < MOST_LISTS && bytes + added <= MAX_BYTES ? this : FRESH;
+        AclInterner kept = byHash.size() < MAX_LISTS && bytes + added <= MAX_BYTES ? this : INITIAL;
         return new AclInterner(kept.byHash.with(hash, acl), acl, kept.bytes + added);
     }
 }

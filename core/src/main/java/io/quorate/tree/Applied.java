@@ -11,7 +11,7 @@ import java.util.List;
 /// @param changes the changes that may fire watches, in order
 public record Applied(Tree tree, TxnResult result, List<Change> changes) {
     /// Combines the outcomes of the members of `multi`, which were applied in order.
-    static Applied together(Txn.Multi multi, List<Applied> members) {
+    static Applied combine(Txn.Multi multi, List<Applied> members) {
         List<TxnResult> results = new ArrayList<>(multi.txns().size());
         List<Change> changes = new ArrayList<>(multi.txns().size());
         for (Applied member : members) {

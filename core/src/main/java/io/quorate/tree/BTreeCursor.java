@@ -4,74 +4,74 @@ import java.util.NoSuchElementException;
 
 /// A position in a B-tree: at an entry, or at the end.
 final class BTreeCursor {
-    private final CopyOnWriteBTree<?> all;
+    private final CopyOnWriteBTree<?> tree;
     private final int stride;
 
     /// For each level, the current page; the next field holds the entry index within it.
     private final Object[][] pages;
 
-    private final int[] at;
+    private final int[] indexes;
 
-    BTreeCursor(CopyOnWriteBTree<?> all) {
-        this.all = all;
-        stride = all.leafStride();
-        pages = new Object[all.height + 1][];
-        at = new int[all.height + 1];
-        pages[all.height] = all.root;
-        descend(all.height);
+    BTreeCursor(CopyOnWriteBTree<?> tree) {
+        this.tree = tree;
+        stride = tree.leafStride();
+        pages = new Object[tree.height + 1][];
+        indexes = new int[tree.height + 1];
+        pages[tree.height] = tree.root;
+        descend(tree.height);
     }
 
     private void descend(int from) {
         for (int level = from; level > 0; level--) {
-            pages[level - 1] = CopyOnWriteBTree.below(pages[level], at[level]);
-            at[level - 1] = 0;
+            pages[level - 1] = CopyOnWriteBTree.childPage(pages[level], indexes[level]);
+            indexes[level - 1] = 0;
         }
     }
 
     /// Moves to the first entry that is not less than `probe`.
     void seek(Object probe) {
-        for (int level = all.height; level > 0; level--) {
-            at[level] = all.covering(pages[level], probe);
-            pages[level - 1] = CopyOnWriteBTree.below(pages[level], at[level]);
+        for (int level = tree.height; level > 0; level--) {
+            indexes[level] = tree.childIndex(pages[level], probe);
+            pages[level - 1] = CopyOnWriteBTree.childPage(pages[level], indexes[level]);
         }
-        int i = all.search(pages[0], stride, probe);
-        at[0] = i >= 0 ? i : -i - 1;
-        climb();
+        int i = tree.search(pages[0], stride, probe);
+        indexes[0] = i >= 0 ? i : -i - 1;
+        skipExhaustedLeaf();
     }
 
     /// Moves to the next leaf, if the current leaf is exhausted and is not the last.
-    private void climb() {
+    private void skipExhaustedLeaf() {
         int level = 0;
-        while (isUsedUp(level) && level < all.height) {
+        while (isExhausted(level) && level < tree.height) {
             level++;
-            at[level]++;
+            indexes[level]++;
         }
-        if (!isUsedUp(level)) {
+        if (!isExhausted(level)) {
             descend(level);
         }
     }
 
-    private boolean isUsedUp(int level) {
-        return at[level] >= CopyOnWriteBTree.entries(pages[level], all.stride(level));
+    private boolean isExhausted(int level) {
+        return indexes[level] >= CopyOnWriteBTree.entryCount(pages[level], tree.stride(level));
     }
 
     boolean atEnd() {
-        return isUsedUp(0);
+        return isExhausted(0);
     }
 
     Object key() {
-        return CopyOnWriteBTree.key(pages[0], stride, at[0]);
+        return CopyOnWriteBTree.key(pages[0], stride, indexes[0]);
     }
 
     Object value() {
-        return CopyOnWriteBTree.value(pages[0], stride, at[0]);
+        return CopyOnWriteBTree.value(pages[0], stride, indexes[0]);
     }
 
     void advance() {
         if (atEnd()) {
             throw new NoSuchElementException();
         }
-        at[0]++;
-        climb();
+        indexes[0]++;
+        skipExhaustedLeaf();
     }
 }

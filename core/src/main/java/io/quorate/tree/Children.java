@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
 /// Most children are stored {@linkplain Znode#packed packed} as byte arrays and unpacked on access, which saves
 /// one object each. A separator is a packed znode truncated after its name.
 final class Children extends CopyOnWriteBTree<Children> implements Iterable<Znode> {
-    static final Children NONE = new Children(new Object[ENTRIES_AT], 0, 0);
+    static final Children EMPTY = new Children(new Object[FIRST_ENTRY], 0, 0);
 
     /// Longer name lists are rebuilt for each request, since caching them would double the memory used for
     /// names.
-    private static final int MOST_KEPT_BYTES = 64 << 10;
+    private static final int MAX_CACHED_BYTES = 64 << 10;
 
     /// The cached list of all names. Lists that are read often rarely change.
     private @Nullable EncodedNames names;
@@ -36,7 +36,7 @@ final class Children extends CopyOnWriteBTree<Children> implements Iterable<Znod
 
     /// Like {@link #ofSorted}, for znodes that are already {@linkplain Znode#packed packed}.
     static Children ofSortedPacked(List<Object> packed) {
-        return NONE.loaded(packed);
+        return EMPTY.bulkLoad(packed);
     }
 
     @Override
@@ -52,23 +52,23 @@ final class Children extends CopyOnWriteBTree<Children> implements Iterable<Znod
     /// Copies the name, so that the separator does not keep a large or deleted znode in memory.
     @Override
     Object separator(Object key) {
-        return Znode.startOfPacked(key);
+        return Znode.separatorOfPacked(key);
     }
 
     @Override
     int search(Object[] page, int stride, Object probe) {
-        int entries = entries(page, stride);
+        int entries = entryCount(page, stride);
         byte[] prefixes = (byte[]) page[0];
         if (prefixes == null) {
             return search(page, stride, probe, 0, entries);
         }
         ZnodeName name = (ZnodeName) probe;
-        int order = NamePrefixes.compareStart(name, prefixes);
+        int order = NamePrefixes.comparePrefix(name, prefixes);
         if (order != 0) {
             return order < 0 ? -1 : -entries - 1;
         }
         int head = NamePrefixes.head(name, prefixes);
-        int from = NamePrefixes.firstFrom(prefixes, head);
+        int from = NamePrefixes.lowerBound(prefixes, head);
         int to = from;
         while (to < entries && NamePrefixes.at(prefixes, to) == head) {
             to++;
@@ -77,9 +77,9 @@ final class Children extends CopyOnWriteBTree<Children> implements Iterable<Znod
     }
 
     @Override
-    byte @Nullable [] guide(Object[] page, int stride) {
-        int entries = entries(page, stride);
-        if (entries < NamePrefixes.FEWEST_NAMES) {
+    byte @Nullable [] buildIndex(Object[] page, int stride) {
+        int entries = entryCount(page, stride);
+        if (entries < NamePrefixes.MIN_NAMES) {
             return null;
         }
         byte[] prefixes = NamePrefixes.of(nameAt(page, stride, 0), nameAt(page, stride, entries - 1), entries);
@@ -90,15 +90,15 @@ final class Children extends CopyOnWriteBTree<Children> implements Iterable<Znod
     }
 
     @Override
-    byte @Nullable [] guideWith(@Nullable Object before, Object[] page, int stride, int i) {
+    byte @Nullable [] indexAfterInsert(@Nullable Object before, Object[] page, int stride, int i) {
         ZnodeName name = nameAt(page, stride, i);
-        return before instanceof byte[] prefixes && NamePrefixes.compareStart(name, prefixes) == 0
+        return before instanceof byte[] prefixes && NamePrefixes.comparePrefix(name, prefixes) == 0
                 ? NamePrefixes.with(prefixes, i, name)
-                : guide(page, stride);
+                : buildIndex(page, stride);
     }
 
     @Override
-    byte @Nullable [] guideWithout(@Nullable Object before, int i) {
+    byte @Nullable [] indexAfterRemove(@Nullable Object before, int i) {
         return before instanceof byte[] prefixes ? NamePrefixes.without(prefixes, i) : null;
     }
 
@@ -108,59 +108,59 @@ final class Children extends CopyOnWriteBTree<Children> implements Iterable<Znod
 
     @Override
     Children of(Object[] otherRoot, int otherHeight, int otherSize) {
-        return otherSize == 0 ? NONE : new Children(otherRoot, otherHeight, otherSize);
+        return otherSize == 0 ? EMPTY : new Children(otherRoot, otherHeight, otherSize);
     }
 
     @Nullable
     Znode get(ZnodeName name) {
-        Object packed = lookUp(name);
+        Object packed = lookup(name);
         return packed == null ? null : Znode.unpacked(packed);
     }
 
-    Znode at(long place) {
-        return Znode.unpacked(keyAt(place));
+    Znode at(long position) {
+        return Znode.unpacked(keyAt(position));
     }
 
     /// Returns a copy with `child` inserted or replaced at `position`.
-    Children withAt(long place, Znode child) {
-        return withEntryAt(place, child.packed());
+    Children withAt(long position, Znode child) {
+        return withEntryAt(position, child.packed());
     }
 
     /// Returns a copy with `child` added. It replaces any child with the same name.
     Children with(Znode child) {
-        return withAt(placeOf(child.name()), child);
+        return withAt(positionOf(child.name()), child);
     }
 
     Children without(ZnodeName name) {
-        return withoutAt(placeOf(name));
+        return withoutAt(positionOf(name));
     }
 
     /// Returns a copy without the child at `position`, if there is one.
-    Children withoutAt(long place) {
-        return withoutEntryAt(place);
+    Children withoutAt(long position) {
+        return withoutEntryAt(position);
     }
 
     /// All names, in ascending order.
     EncodedNames names() {
-        EncodedNames known = names;
-        if (known == null) {
+        EncodedNames cached = names;
+        if (cached == null) {
             JuteWriter out = new JuteWriter();
             for (Znode child : this) {
                 ZnodeName name = child.name();
                 out.writeInt(name.length());
                 out.writeBytes(name.bytes(), name.from(), name.length());
             }
-            known = new EncodedNames(size(), out.toByteArray());
-            if (out.size() <= MOST_KEPT_BYTES) {
-                names = known;
+            cached = new EncodedNames(size(), out.toByteArray());
+            if (out.size() <= MAX_CACHED_BYTES) {
+                names = cached;
             }
         }
-        return known;
+        return cached;
     }
 
     /// Returns the names after `after`, or from the start if it is null, up to `bytes` including a four-byte
     /// length per name. The first name is returned even if it exceeds the limit.
-    List<String> namesBehind(@Nullable ZnodeName after, int bytes) {
+    List<String> namesAfter(@Nullable ZnodeName after, int bytes) {
         BTreeCursor cursor = cursor();
         if (after != null) {
             cursor.seek(after);

@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
 /// accesses directly follow each other, hence the many short loops.
 final class Lookahead {
     /// The number of interleaved lookups. More would exceed the cache misses that a CPU can have in flight.
-    private static final int GROUP = 16;
+    private static final int GROUP_SIZE = 16;
 
     /// How far {@link #indexOf} searches ahead: requests may be served out of order, and some never look up
     /// their path.
-    private static final int MOST_SKIPPED = 16;
+    private static final int MAX_SKIPPED = 16;
 
     private final String[] paths;
     private final @Nullable Znode[] found;
@@ -29,22 +29,22 @@ final class Lookahead {
     }
 
     static Lookahead of(Znode root, List<String> paths) {
-        Lookahead ahead = new Lookahead(paths.toArray(String[]::new));
-        Group group = new Group(ahead.found);
-        for (int from = 0; from < ahead.paths.length; from += GROUP) {
-            for (int i = from; i < Math.min(ahead.paths.length, from + GROUP); i++) {
-                group.add(root, ZnodeTrail.inside(ahead.paths[i]), i);
+        Lookahead result = new Lookahead(paths.toArray(String[]::new));
+        Group group = new Group(result.found);
+        for (int from = 0; from < result.paths.length; from += GROUP_SIZE) {
+            for (int i = from; i < Math.min(result.paths.length, from + GROUP_SIZE); i++) {
+                group.add(root, ZnodeTrail.toInternalPath(result.paths[i]), i);
             }
             group.finish();
         }
-        return ahead;
+        return result;
     }
 
     /// Returns the index of this exact string instance among the next expected paths, or -1.
     @SuppressWarnings("ReferenceEquality") // a second lookup is cheaper than comparing strings
     int indexOf(String path) {
         int from = next;
-        for (int i = from; i < Math.min(paths.length, from + MOST_SKIPPED); i++) {
+        for (int i = from; i < Math.min(paths.length, from + MAX_SKIPPED); i++) {
             if (paths[i] == path) {
                 next = i + 1;
                 return i;
@@ -60,7 +60,7 @@ final class Lookahead {
     }
 
     /// The state of one lookup: a page in the children of the last znode that it reached.
-    private static final class Walk {
+    private static final class Lookup {
         private final int index;
         private final byte[] path;
 
@@ -68,19 +68,19 @@ final class Lookahead {
         private int end;
 
         private ZnodeName name = ZnodeName.of("");
-        private Children children = Children.NONE;
-        private Object[] page = Children.NONE.root;
+        private Children children = Children.EMPTY;
+        private Object[] page = Children.EMPTY.root;
         private int level;
 
         private @Nullable Object prefixes;
         private int slot;
 
         /// Whether the prefixes alone prove that `slot` is the right one.
-        private boolean sure;
+        private boolean certain;
 
         private @Nullable Object candidate;
 
-        Walk(int index, byte[] path) {
+        Lookup(int index, byte[] path) {
             this.index = index;
             this.path = path;
         }
@@ -105,48 +105,48 @@ final class Lookahead {
         /// Returns the slot that most likely matches. Reads only the page's prefixes.
         private int likelySlot() {
             int stride = children.stride(level);
-            int entries = CopyOnWriteBTree.entries(page, stride);
+            int entries = CopyOnWriteBTree.entryCount(page, stride);
             int i = 0;
-            sure = false;
-            if (prefixes instanceof byte[] known) {
-                int order = NamePrefixes.compareStart(name, known);
+            certain = false;
+            if (prefixes instanceof byte[] searchIndex) {
+                int order = NamePrefixes.comparePrefix(name, searchIndex);
                 if (order == 0) {
-                    int head = NamePrefixes.head(name, known);
-                    i = NamePrefixes.firstFrom(known, head);
-                    sure = i == entries || NamePrefixes.at(known, i) != head;
+                    int head = NamePrefixes.head(name, searchIndex);
+                    i = NamePrefixes.lowerBound(searchIndex, head);
+                    certain = i == entries || NamePrefixes.at(searchIndex, i) != head;
                 } else {
                     i = order < 0 ? 0 : entries;
-                    sure = true;
+                    certain = true;
                 }
-                i = Math.max(0, level > 0 && sure ? i - 1 : Math.min(i, entries - 1));
+                i = Math.max(0, level > 0 && certain ? i - 1 : Math.min(i, entries - 1));
             }
             // In a branch page, select the slot of the child page, not that of the separator.
-            return entries == 0 ? 0 : CopyOnWriteBTree.ENTRIES_AT + stride * i + stride - 1;
+            return entries == 0 ? 0 : CopyOnWriteBTree.FIRST_ENTRY + stride * i + stride - 1;
         }
 
         /// Descends one level, using the prefetched memory. Returns false if the znode does not exist.
         private boolean step() {
             if (level > 0) {
-                page = sure && candidate instanceof Object[] below
+                page = certain && candidate instanceof Object[] below
                         ? below
-                        : CopyOnWriteBTree.below(page, children.covering(page, name));
+                        : CopyOnWriteBTree.childPage(page, children.childIndex(page, name));
                 level--;
                 return true;
             }
-            int i = isCandidate() ? slot - CopyOnWriteBTree.ENTRIES_AT : children.search(page, 1, name);
+            int i = candidateMatches() ? slot - CopyOnWriteBTree.FIRST_ENTRY : children.search(page, 1, name);
             candidate = i < 0 ? null : CopyOnWriteBTree.key(page, 1, i);
             return candidate != null;
         }
 
-        private boolean isCandidate() {
+        private boolean candidateMatches() {
             return slot > 0 && candidate != null && name.compareTo(Znode.nameOfPacked(candidate)) == 0;
         }
     }
 
     private static final class Group {
         private final @Nullable Znode[] found;
-        private final Walk[] walks = new Walk[GROUP];
-        private int open;
+        private final Lookup[] lookups = new Lookup[GROUP_SIZE];
+        private int active;
 
         /// Prevents the JIT compiler from eliminating the prefetching reads.
         @SuppressWarnings("UnusedVariable")
@@ -157,39 +157,39 @@ final class Lookahead {
         }
 
         void add(Znode root, String path, int index) {
-            goOn(new Walk(index, path.getBytes(StandardCharsets.UTF_8)), root);
+            continueAt(new Lookup(index, path.getBytes(StandardCharsets.UTF_8)), root);
         }
 
-        private void goOn(Walk walk, Znode znode) {
-            if (walk.enter(znode)) {
-                walks[open++] = walk;
-            } else if (walk.end == walk.path.length) {
-                found[walk.index] = znode;
+        private void continueAt(Lookup lookup, Znode znode) {
+            if (lookup.enter(znode)) {
+                lookups[active++] = lookup;
+            } else if (lookup.end == lookup.path.length) {
+                found[lookup.index] = znode;
             }
         }
 
         void finish() {
-            while (open > 0) {
-                fetch();
+            while (active > 0) {
+                prefetch();
                 step();
             }
         }
 
-        private void fetch() {
-            for (int i = 0; i < open; i++) {
-                walks[i].prefixes = walks[i].page[0];
+        private void prefetch() {
+            for (int i = 0; i < active; i++) {
+                lookups[i].prefixes = lookups[i].page[0];
             }
-            for (int i = 0; i < open; i++) {
-                touch(walks[i].prefixes);
+            for (int i = 0; i < active; i++) {
+                touch(lookups[i].prefixes);
             }
-            for (int i = 0; i < open; i++) {
-                walks[i].slot = walks[i].likelySlot();
+            for (int i = 0; i < active; i++) {
+                lookups[i].slot = lookups[i].likelySlot();
             }
-            for (int i = 0; i < open; i++) {
-                walks[i].candidate = walks[i].page[walks[i].slot];
+            for (int i = 0; i < active; i++) {
+                lookups[i].candidate = lookups[i].page[lookups[i].slot];
             }
-            for (int i = 0; i < open; i++) {
-                touch(walks[i].candidate);
+            for (int i = 0; i < active; i++) {
+                touch(lookups[i].candidate);
             }
         }
 
@@ -203,18 +203,18 @@ final class Lookahead {
         }
 
         private void step() {
-            int before = open;
-            open = 0;
+            int before = active;
+            active = 0;
             for (int i = 0; i < before; i++) {
-                Walk walk = walks[i];
-                boolean isAtLeaf = walk.level == 0;
-                if (!walk.step()) {
+                Lookup lookup = lookups[i];
+                boolean isAtLeaf = lookup.level == 0;
+                if (!lookup.step()) {
                     continue;
                 }
-                if (isAtLeaf && walk.candidate != null) {
-                    goOn(walk, Znode.unpacked(walk.candidate));
+                if (isAtLeaf && lookup.candidate != null) {
+                    continueAt(lookup, Znode.unpacked(lookup.candidate));
                 } else {
-                    walks[open++] = walk;
+                    lookups[active++] = lookup;
                 }
             }
         }

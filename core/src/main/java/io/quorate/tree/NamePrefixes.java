@@ -15,10 +15,10 @@ import java.util.Arrays;
 /// ```
 final class NamePrefixes {
     /// Pages with fewer names are searched just as fast without an index.
-    static final int FEWEST_NAMES = 5;
+    static final int MIN_NAMES = 5;
 
     /// If names share a longer prefix, the search compares the names themselves.
-    private static final int LONGEST_START = 100;
+    private static final int MAX_PREFIX_BYTES = 100;
 
     private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
 
@@ -27,10 +27,10 @@ final class NamePrefixes {
     /// Allocates an index for `names` names from `first` to `last`. The caller must {@link #set} each of them.
     static byte[] of(ZnodeName first, ZnodeName last, int names) {
         int common = Arrays.mismatch(first.bytes(), first.from(), first.to(), last.bytes(), last.from(), last.to());
-        int start = Math.min(common < 0 ? first.length() : common, LONGEST_START);
-        byte[] prefixes = new byte[1 + start + Integer.BYTES * names];
-        prefixes[0] = (byte) start;
-        System.arraycopy(first.bytes(), first.from(), prefixes, 1, start);
+        int prefixLength = Math.min(common < 0 ? first.length() : common, MAX_PREFIX_BYTES);
+        byte[] prefixes = new byte[1 + prefixLength + Integer.BYTES * names];
+        prefixes[0] = (byte) prefixLength;
+        System.arraycopy(first.bytes(), first.from(), prefixes, 1, prefixLength);
         return prefixes;
     }
 
@@ -55,18 +55,18 @@ final class NamePrefixes {
     }
 
     /// Returns 0 if `name` starts with the common prefix; otherwise how it compares with all names in the page.
-    static int compareStart(ZnodeName name, byte[] prefixes) {
-        int start = prefixes[0];
-        int to = Math.min(name.to(), name.from() + start);
-        return Arrays.compareUnsigned(name.bytes(), name.from(), to, prefixes, 1, 1 + start);
+    static int comparePrefix(ZnodeName name, byte[] prefixes) {
+        int prefixLength = prefixes[0];
+        int to = Math.min(name.to(), name.from() + prefixLength);
+        return Arrays.compareUnsigned(name.bytes(), name.from(), to, prefixes, 1, 1 + prefixLength);
     }
 
     /// Returns the four bytes of `name` after the common prefix.
     static int head(ZnodeName name, byte[] prefixes) {
         int from = name.from() + prefixes[0];
         if (name.bytes().length - from >= Integer.BYTES) {
-            int behind = Math.max(0, Integer.BYTES - (name.to() - from));
-            return behind == Integer.BYTES ? 0 : (int) INT.get(name.bytes(), from) & (-1 << (Byte.SIZE * behind));
+            int padding = Math.max(0, Integer.BYTES - (name.to() - from));
+            return padding == Integer.BYTES ? 0 : (int) INT.get(name.bytes(), from) & (-1 << (Byte.SIZE * padding));
         }
         int head = 0;
         for (int i = from; i < from + Integer.BYTES; i++) {
@@ -80,7 +80,7 @@ final class NamePrefixes {
     }
 
     /// Returns the index of the first name whose head is not less than `head`.
-    static int firstFrom(byte[] prefixes, int head) {
+    static int lowerBound(byte[] prefixes, int head) {
         int low = 0;
         int high = (prefixes.length - offset(prefixes, 0)) / Integer.BYTES;
         while (low < high) {

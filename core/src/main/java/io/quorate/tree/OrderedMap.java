@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// all its memory with this one. Keys and values must not be null.
 public final class OrderedMap<K extends Comparable<? super K>, V> extends CopyOnWriteBTree<OrderedMap<K, V>>
         implements Iterable<Map.Entry<K, V>> {
-    private static final OrderedMap<String, Object> EMPTY = new OrderedMap<>(new Object[ENTRIES_AT], 0, 0);
+    private static final OrderedMap<String, Object> EMPTY = new OrderedMap<>(new Object[FIRST_ENTRY], 0, 0);
 
     private OrderedMap(Object[] root, int height, int size) {
         super(root, height, size);
@@ -31,7 +31,7 @@ public final class OrderedMap<K extends Comparable<? super K>, V> extends CopyOn
             pairs.add(entry.getKey());
             pairs.add(entry.getValue());
         }
-        return OrderedMap.<K, V>empty().loaded(pairs);
+        return OrderedMap.<K, V>empty().bulkLoad(pairs);
     }
 
     @Override
@@ -57,21 +57,21 @@ public final class OrderedMap<K extends Comparable<? super K>, V> extends CopyOn
 
     @SuppressWarnings("unchecked")
     public @Nullable V get(K key) {
-        return (V) lookUp(key);
+        return (V) lookup(key);
     }
 
     public boolean containsKey(K key) {
-        return lookUp(key) != null;
+        return lookup(key) != null;
     }
 
     /// Returns a copy in which `key` maps to `value`.
     public OrderedMap<K, V> with(K key, V value) {
-        return withEntryAt(placeOf(key), key, value);
+        return withEntryAt(positionOf(key), key, value);
     }
 
     /// Returns a copy without `key`.
     public OrderedMap<K, V> without(K key) {
-        return withoutEntryAt(placeOf(key));
+        return withoutEntryAt(positionOf(key));
     }
 
     @Override
@@ -139,7 +139,7 @@ public final class OrderedMap<K extends Comparable<? super K>, V> extends CopyOn
         if (!(other instanceof OrderedMap<?, ?> map) || map.size() != size()) {
             return false;
         }
-        if (shared(map.root, root)) {
+        if (isSamePage(map.root, root)) {
             return true;
         }
         Iterator<?> theirs = map.iterator();

@@ -8,22 +8,22 @@ import io.quorate.protocol.txn.Txn;
 /// can look like a TTL, and in the layout of ZooKeeper 3.5.3 so does every session id of servers 128 and above.
 /// So the type is determined once, when the znode is created or loaded, and stored with the value.
 enum OwnerType {
-    NOBODY(0),
+    NONE(0),
     SESSION(1),
     CONTAINER(2),
     TTL(3);
 
     /// Bits 63 to 40 of a TTL znode's `ephemeralOwner`: the extended type marker and feature number 0.
-    private static final long TTL_MARK = Txn.ttlOwner(0) >>> 40;
+    private static final long TTL_MARKER = Txn.ttlOwner(0) >>> 40;
 
-    private static final long TTL_BITS = (1L << 40) - 1;
+    private static final long TTL_MASK = (1L << 40) - 1;
 
     /// Returns the type of the znode that `create` creates.
     static OwnerType of(Txn.Create create) {
         return switch (create.type()) {
             case CREATE_CONTAINER -> CONTAINER;
             case CREATE_TTL -> TTL;
-            default -> create.ephemeral() ? SESSION : NOBODY;
+            default -> create.ephemeral() ? SESSION : NONE;
         };
     }
 
@@ -38,7 +38,7 @@ enum OwnerType {
     ///     TTL
     static OwnerType of(long owner, TtlForms forms, OrderedMap<SessionId, Integer> sessions) {
         if (owner == 0) {
-            return NOBODY;
+            return NONE;
         }
         if (owner == Txn.CONTAINER_OWNER) {
             return CONTAINER;
@@ -48,13 +48,13 @@ enum OwnerType {
 
     private static boolean looksLikeTtl(long owner, TtlForms forms) {
         return switch (forms) {
-            case MARKED -> owner >>> 40 == TTL_MARK && ttlMillis(owner) != 0;
+            case MARKED -> owner >>> 40 == TTL_MARKER && ttlMillis(owner) != 0;
             case MARKED_OR_NEGATIVE -> owner < 0;
         };
     }
 
     static long ttlMillis(long owner) {
-        return owner & TTL_BITS;
+        return owner & TTL_MASK;
     }
 
     private final byte code;
@@ -70,11 +70,11 @@ enum OwnerType {
 
     static OwnerType ofCode(byte code) {
         return switch (code) {
-            case 0 -> NOBODY;
+            case 0 -> NONE;
             case 1 -> SESSION;
             case 2 -> CONTAINER;
             case 3 -> TTL;
-            default -> throw Invariant.broken("unknown owner type code %s", code);
+            default -> throw Invariant.violation("unknown owner type code %s", code);
         };
     }
 }

@@ -12,7 +12,7 @@ public final class PastDigests {
     /// The interval and the maximum size are the same as in ZooKeeper.
     private static final int INTERVAL = 128;
 
-    private static final int MOST = 1024;
+    private static final int MAX_SIZE = 1024;
 
     /// No digests are recorded up to this zxid, because a fuzzy snapshot may already include later txns.
     private final Zxid since;
@@ -34,7 +34,7 @@ public final class PastDigests {
         if (zxid.counter() % INTERVAL != 0 || zxid.isAtMost(since)) {
             return this;
         }
-        OrderedMap<Zxid, TxnDigest> kept = digests.size() < MOST || digests.containsKey(zxid)
+        OrderedMap<Zxid, TxnDigest> kept = digests.size() < MAX_SIZE || digests.containsKey(zxid)
                 ? digests
                 : digests.without(digests.iterator().next().getKey());
         return new PastDigests(since, kept.with(zxid, new TxnDigest(TxnDigest.VERSION, digest)));

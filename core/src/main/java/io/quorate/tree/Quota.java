@@ -31,31 +31,31 @@ public record Quota(String prefix, QuotaText limits, QuotaText usage) {
     }
 
     /// Returns the quota's prefix if `path` is a limits znode, otherwise null.
-    static @Nullable String limitedBy(String path) {
+    static @Nullable String prefixOfLimits(String path) {
         return prefixOf(path, LIMITS);
     }
 
     /// Returns the quota's prefix if `path` is a usage znode, otherwise null.
-    static @Nullable String measuredBy(String path) {
+    static @Nullable String prefixOfUsage(String path) {
         return prefixOf(path, USAGE);
     }
 
     /// Whether `path` is a limits znode or a usage znode.
-    public static boolean isPartOfOne(String path) {
-        return limitedBy(path) != null || measuredBy(path) != null;
+    public static boolean isQuotaZnode(String path) {
+        return prefixOfLimits(path) != null || prefixOfUsage(path) != null;
     }
 
     /// The root cannot have a quota, so the prefix must not be empty.
     private static @Nullable String prefixOf(String path, String name) {
-        boolean fits = path.length() > ROOT.length() + name.length()
+        boolean matches = path.length() > ROOT.length() + name.length()
                 && path.startsWith(ROOT)
                 && path.endsWith(name)
                 && path.charAt(ROOT.length()) == '/';
-        return fits ? path.substring(ROOT.length(), path.length() - name.length()) : null;
+        return matches ? path.substring(ROOT.length(), path.length() - name.length()) : null;
     }
 
     /// Returns the longest of `prefixes` that is `path` or an ancestor of it, or null if there is none.
-    static @Nullable String longest(OrderedMap<String, Boolean> prefixes, String path) {
+    static @Nullable String longestPrefix(OrderedMap<String, Boolean> prefixes, String path) {
         if (prefixes.isEmpty()) {
             return null;
         }

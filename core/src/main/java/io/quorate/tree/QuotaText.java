@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param numbers the values by name, including unknown names
 public record QuotaText(SortedMap<String, Long> numbers) {
-    private static final Pattern BETWEEN_NUMBERS = Pattern.compile("[,;]+");
+    private static final Pattern SEPARATORS = Pattern.compile("[,;]+");
     private static final String COUNT = "count";
     private static final String BYTES = "bytes";
     private static final long MISSING = -1;
@@ -37,7 +37,7 @@ public record QuotaText(SortedMap<String, Long> numbers) {
         }
         SortedMap<String, Long> numbers = new TreeMap<>();
         for (String part : parts(data)) {
-            boolean ignored = read(part, numbers);
+            boolean ignored = parsePart(part, numbers);
         }
         return new QuotaText(Collections.unmodifiableSortedMap(numbers));
     }
@@ -45,14 +45,14 @@ public record QuotaText(SortedMap<String, Long> numbers) {
     /// Whether all ZooKeeper versions can parse `data`. Versions before 3.9.7 fail on a malformed part.
     public static boolean isValid(byte @Nullable [] data) {
         SortedMap<String, Long> numbers = new TreeMap<>();
-        return data != null && Stream.of(parts(data)).allMatch(part -> read(part, numbers));
+        return data != null && Stream.of(parts(data)).allMatch(part -> parsePart(part, numbers));
     }
 
     private static String[] parts(byte[] data) {
-        return data.length == 0 ? new String[0] : BETWEEN_NUMBERS.split(new String(data, StandardCharsets.UTF_8));
+        return data.length == 0 ? new String[0] : SEPARATORS.split(new String(data, StandardCharsets.UTF_8));
     }
 
-    private static boolean read(String part, SortedMap<String, Long> numbers) {
+    private static boolean parsePart(String part, SortedMap<String, Long> numbers) {
         String[] pair = part.split("=", 0);
         if (pair.length < 2 || pair[0].isEmpty()) {
             return false;
@@ -93,17 +93,17 @@ public record QuotaText(SortedMap<String, Long> numbers) {
         return new QuotaText(Collections.unmodifiableSortedMap(others));
     }
 
-    QuotaText plus(long moreCount, long moreBytes) {
-        return with(COUNT, count() + moreCount).with(BYTES, bytes() + moreBytes);
+    QuotaText plus(long countDelta, long bytesDelta) {
+        return with(COUNT, count() + countDelta).with(BYTES, bytes() + bytesDelta);
     }
 
     byte[] toBytes() {
         StringBuilder text = new StringBuilder("count=" + count() + ",bytes=" + bytes());
-        String before = "=;";
+        String separator = "=;";
         for (var number : numbers.entrySet()) {
             if (!number.getKey().equals(COUNT) && !number.getKey().equals(BYTES)) {
-                text.append(before).append(number.getKey()).append('=').append(number.getValue());
-                before = ";";
+                text.append(separator).append(number.getKey()).append('=').append(number.getValue());
+                separator = ";";
             }
         }
         return text.toString().getBytes(StandardCharsets.UTF_8);

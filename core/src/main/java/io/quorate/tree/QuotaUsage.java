@@ -17,32 +17,32 @@ final class QuotaUsage {
         this.edit = edit;
     }
 
-    void created(String path, Znode znode) {
-        String measured = Quota.measuredBy(path);
-        if (measured != null) {
-            recount(measured);
+    void onCreated(String path, Znode znode) {
+        String prefix = Quota.prefixOfUsage(path);
+        if (prefix != null) {
+            recount(prefix);
         }
         add(path, 1, znode.dataLength());
     }
 
-    /// @param gone the deleted znode, including any descendants
-    void deleted(String path, Znode gone) {
+    /// @param deleted the deleted znode, including any descendants
+    void onDeleted(String path, Znode deleted) {
         if (!edit.quotas().isEmpty()) {
-            Sum sum = Sum.of(gone);
+            SubtreeSize sum = SubtreeSize.of(deleted);
             add(path, -sum.count, -sum.bytes);
         }
     }
 
-    void changed(String path, long moreBytes) {
-        add(path, 0, moreBytes);
+    void onDataChanged(String path, long bytesDelta) {
+        add(path, 0, bytesDelta);
     }
 
-    private void add(String path, long moreCount, long moreBytes) {
-        String prefix = Quota.longest(edit.quotas(), path);
+    private void add(String path, long countDelta, long bytesDelta) {
+        String prefix = Quota.longestPrefix(edit.quotas(), path);
         ZnodeTrail trail = prefix == null ? null : edit.trailTo(Quota.usagePath(prefix));
         QuotaText usage = trail == null ? null : QuotaText.parse(trail.last().data());
         if (prefix != null && trail != null && usage != null) {
-            write(prefix, trail, usage.plus(moreCount, moreBytes));
+            write(prefix, trail, usage.plus(countDelta, bytesDelta));
         }
     }
 
@@ -54,7 +54,7 @@ final class QuotaUsage {
     private void recount(String prefix) {
         ZnodeTrail trail = edit.trailTo(Quota.usagePath(prefix));
         if (trail != null) {
-            Sum sum = Sum.of(ZnodeTrail.find(edit.root(), prefix));
+            SubtreeSize sum = SubtreeSize.of(ZnodeTrail.find(edit.root(), prefix));
             write(prefix, trail, QuotaText.usage(sum.count, sum.bytes));
         }
     }
@@ -64,21 +64,21 @@ final class QuotaUsage {
     }
 
     /// The number of znodes and data bytes in a subtree.
-    private record Sum(long count, long bytes) {
-        static Sum of(@Nullable Znode top) {
+    private record SubtreeSize(long count, long bytes) {
+        static SubtreeSize of(@Nullable Znode top) {
             long count = 0;
             long bytes = 0;
-            Deque<Znode> open = new ArrayDeque<>();
+            Deque<Znode> pending = new ArrayDeque<>();
             if (top != null) {
-                open.push(top);
+                pending.push(top);
             }
-            while (!open.isEmpty()) {
-                Znode znode = open.pop();
+            while (!pending.isEmpty()) {
+                Znode znode = pending.pop();
                 count++;
                 bytes += znode.dataLength();
-                znode.children().forEach(open::push);
+                znode.children().forEach(pending::push);
             }
-            return new Sum(count, bytes);
+            return new SubtreeSize(count, bytes);
         }
     }
 }

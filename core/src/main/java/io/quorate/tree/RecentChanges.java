@@ -18,30 +18,30 @@ import org.jspecify.annotations.Nullable;
 /// Changes are encoded into segments, which are evicted whole. As objects, tens of thousands of changes would
 /// be copied by every young garbage collection.
 public final class RecentChanges {
-    private static final int MOST_PIECE_BYTES = 1 << 16;
+    private static final int MAX_SEGMENT_BYTES = 1 << 16;
 
     /// Limits the share of the history that one eviction discards.
-    private static final int FEWEST_PIECES = 16;
+    private static final int MIN_SEGMENTS = 16;
 
     private final long maxBytes;
-    private final int pieceBytes;
-    private final ArrayDeque<Piece> pieces = new ArrayDeque<>();
+    private final int segmentBytes;
+    private final ArrayDeque<Segment> segments = new ArrayDeque<>();
     private long bytes;
 
     /// The last evicted segment, kept for reuse.
-    private @Nullable Piece spare;
+    private @Nullable Segment spare;
 
     /// All changes after this zxid are retained.
     private Zxid since;
 
     /// The zxid at which the tree was last replaced by a restored older state.
-    private Zxid rewrittenAt = Zxid.ZERO;
+    private Zxid restoredAt = Zxid.ZERO;
 
     /// @param maxBytes the size limit; 0 disables the history
     /// @param since the zxid after which the history starts
     public RecentChanges(long maxBytes, Zxid since) {
         this.maxBytes = maxBytes;
-        this.pieceBytes = (int) Math.min(MOST_PIECE_BYTES, maxBytes / FEWEST_PIECES);
+        this.segmentBytes = (int) Math.min(MAX_SEGMENT_BYTES, maxBytes / MIN_SEGMENTS);
         this.since = since;
     }
 
@@ -50,8 +50,8 @@ public final class RecentChanges {
     /// ```
     /// long zxid, byte type, int length of the path, path
     /// ```
-    private static final class Piece {
-        private static final int HEAD_BYTES = Long.BYTES + Byte.BYTES + Integer.BYTES;
+    private static final class Segment {
+        private static final int HEADER_BYTES = Long.BYTES + Byte.BYTES + Integer.BYTES;
 
         final ByteBuffer bytes;
 
@@ -60,7 +60,7 @@ public final class RecentChanges {
 
         long lastZxid;
 
-        Piece(int capacity) {
+        Segment(int capacity) {
             bytes = ByteBuffer.allocate(capacity);
         }
 
@@ -83,7 +83,8 @@ public final class RecentChanges {
             ByteBuffer in = bytes.duplicate().flip();
             for (int i = 0; in.hasRemaining(); i += 2) {
                 boolean wanted = in.getLong() > zxid;
-                EventType type = Invariant.present(EventType.of(in.get()), "unknown event type in the change history");
+                EventType type =
+                        Invariant.requireNonNull(EventType.of(in.get()), "unknown event type in the change history");
                 int length = in.getInt();
                 if (wanted) {
                     byte[] path = new byte[length];
@@ -97,86 +98,86 @@ public final class RecentChanges {
     }
 
     /// Clears the history, because the tree was replaced by the state at `zxid`.
-    public void restart(Zxid zxid) {
-        pieces.clear();
+    public void reset(Zxid zxid) {
+        segments.clear();
         bytes = 0;
         since = zxid;
     }
 
     /// Records that the tree was restored at `zxid`. Znodes may have reverted to much older versions.
-    public void rewrittenAt(Zxid zxid) {
-        rewrittenAt = zxid;
+    public void markRestored(Zxid zxid) {
+        restoredAt = zxid;
     }
 
     /// Whether the tree was restored after `zxid`. If so, the zxids of znodes do not show what a client has
     /// missed.
-    public boolean areRewrittenAfter(long zxid) {
-        return zxid < rewrittenAt.value();
+    public boolean wasRestoredAfter(long zxid) {
+        return zxid < restoredAt.value();
     }
 
     /// Appends the changes of the next txn.
     public void add(Zxid zxid, List<Change> changes) {
-        if (!areKept()) {
+        if (!isEnabled()) {
             since = changes.isEmpty() ? since : zxid;
             return;
         }
         for (Change change : changes) {
             byte[] path = change.path().getBytes(StandardCharsets.UTF_8);
-            pieceFor(Piece.HEAD_BYTES + path.length).add(zxid.value(), change, path);
+            segmentFor(Segment.HEADER_BYTES + path.length).add(zxid.value(), change, path);
         }
         while (bytes > maxBytes) {
-            Piece oldest = pieces.removeFirst();
+            Segment oldest = segments.removeFirst();
             bytes -= oldest.bytes.capacity();
             since = new Zxid(oldest.lastZxid);
-            if (oldest.bytes.capacity() == pieceBytes) {
+            if (oldest.bytes.capacity() == segmentBytes) {
                 oldest.clear();
                 spare = oldest;
             }
         }
     }
 
-    private Piece pieceFor(int length) {
-        Piece piece = pieces.peekLast();
-        if (piece == null || piece.bytes.remaining() < length) {
-            piece = emptyPiece(length);
-            pieces.addLast(piece);
-            bytes += piece.bytes.capacity();
+    private Segment segmentFor(int length) {
+        Segment segment = segments.peekLast();
+        if (segment == null || segment.bytes.remaining() < length) {
+            segment = emptySegment(length);
+            segments.addLast(segment);
+            bytes += segment.bytes.capacity();
         }
-        return piece;
+        return segment;
     }
 
-    private Piece emptyPiece(int length) {
-        Piece known = spare;
-        if (known == null || length > pieceBytes) {
-            return new Piece(Math.max(pieceBytes, length));
+    private Segment emptySegment(int length) {
+        Segment reusable = spare;
+        if (reusable == null || length > segmentBytes) {
+            return new Segment(Math.max(segmentBytes, length));
         }
         spare = null;
-        return known;
+        return reusable;
     }
 
     /// Whether the history is enabled.
-    public boolean areKept() {
+    public boolean isEnabled() {
         return maxBytes > 0;
     }
 
     /// Whether all changes after `zxid` are retained.
-    public boolean reachBackTo(long zxid) {
+    public boolean hasAllAfter(long zxid) {
         return zxid >= since.value();
     }
 
     /// Returns the retained changes after `zxid`, oldest first.
     public List<Change> after(long zxid) {
-        ArrayDeque<Piece> later = new ArrayDeque<>();
-        Iterator<Piece> newestFirst = pieces.descendingIterator();
+        ArrayDeque<Segment> later = new ArrayDeque<>();
+        Iterator<Segment> newestFirst = segments.descendingIterator();
         while (newestFirst.hasNext()) {
-            Piece piece = newestFirst.next();
-            if (piece.lastZxid <= zxid) {
+            Segment segment = newestFirst.next();
+            if (segment.lastZxid <= zxid) {
                 break;
             }
-            later.addFirst(piece);
+            later.addFirst(segment);
         }
         List<Change> found = new ArrayList<>();
-        later.forEach(piece -> piece.after(zxid, found));
+        later.forEach(segment -> segment.after(zxid, found));
         return found;
     }
 }

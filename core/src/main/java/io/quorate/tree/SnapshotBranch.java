@@ -20,7 +20,7 @@ final class SnapshotBranch {
     private final TtlForms forms;
 
     /// The first `depth` elements are the open znodes, starting at the root. The rest are kept for reuse.
-    private final List<Open> levels = new ArrayList<>();
+    private final List<OpenZnode> levels = new ArrayList<>();
 
     private int depth;
 
@@ -36,7 +36,7 @@ final class SnapshotBranch {
         this.forms = forms;
     }
 
-    private static final class Open {
+    private static final class OpenZnode {
         private int pathBytes;
 
         /// The {@linkplain Znode#packed packed} znode, without the children in `added`.
@@ -63,7 +63,7 @@ final class SnapshotBranch {
             throw new MalformedException(
                     "snapshot: a znode has the path \"" + image.pathText() + "\"; expected a slash and a name");
         }
-        closeUntilAbove(bytes, from, slash);
+        closeUntilAncestor(bytes, from, slash);
         reopen(image, slash);
         push(image);
     }
@@ -71,13 +71,13 @@ final class SnapshotBranch {
     private void push(EncodedZnode image) {
         List<Acl> acl = image.acl() == null ? null : edit.intern(image.acl());
         StoredStat stat = image.stat();
-        OwnerType ownership = OwnerType.of(stat.ephemeralOwner(), forms, edit.sessions());
-        Object znode = Znode.packed(image, acl, stat, ownership, scratch);
-        if (ownership == OwnerType.NOBODY && !ZnodeDigest.isExempt(image)) {
-            edit.enterPlain(
+        OwnerType ownerType = OwnerType.of(stat.ephemeralOwner(), forms, edit.sessions());
+        Object znode = Znode.packed(image, acl, stat, ownerType, scratch);
+        if (ownerType == OwnerType.NONE && !ZnodeDigest.isExempt(image)) {
+            edit.registerPlain(
                     Znode.digestOfPacked(znode), Math.max(1, image.pathChars()) + Math.max(0, image.dataLength()));
         } else {
-            edit.enter(image.pathText(), Znode.unpacked(znode));
+            edit.register(image.pathText(), Znode.unpacked(znode));
         }
         open(image, image.pathTo(), znode);
     }
@@ -90,20 +90,20 @@ final class SnapshotBranch {
         }
         System.arraycopy(image.path(), image.pathFrom(), path, 0, pathBytes);
         if (depth == levels.size()) {
-            levels.add(new Open());
+            levels.add(new OpenZnode());
         }
-        Open next = levels.get(depth++);
+        OpenZnode next = levels.get(depth++);
         next.pathBytes = pathBytes;
         next.znode = znode;
     }
 
-    private Open last() {
+    private OpenZnode last() {
         return levels.get(depth - 1);
     }
 
     /// Closes znodes until the deepest open one is the given path or an ancestor of it. The path is in `bytes`
     /// from `from` to `to` (exclusive).
-    private void closeUntilAbove(byte[] bytes, int from, int to) {
+    private void closeUntilAncestor(byte[] bytes, int from, int to) {
         int mismatch = Arrays.mismatch(path, 0, last().pathBytes, bytes, from, to);
         int common = mismatch < 0 ? to - from : mismatch;
         while (last().pathBytes > common || !isNameEnd(bytes, from + last().pathBytes, to)) {
@@ -116,13 +116,13 @@ final class SnapshotBranch {
     }
 
     private void close() {
-        Object done = closed(last());
+        Object done = withAddedChildren(last());
         depth--;
         last().added.add(done);
     }
 
     /// Returns the packed znode including its added children.
-    private Object closed(Open done) {
+    private Object withAddedChildren(OpenZnode done) {
         List<Object> added = done.added;
         if (added.isEmpty()) {
             return done.znode;
@@ -131,12 +131,12 @@ final class SnapshotBranch {
             added.sort(Comparator.comparing(Znode::nameOfPacked));
             for (int i = 1; i < added.size(); i++) {
                 if (Znode.nameOfPacked(added.get(i)).equals(Znode.nameOfPacked(added.get(i - 1)))) {
-                    throw twice(done, added.get(i));
+                    throw duplicateError(done, added.get(i));
                 }
             }
         }
         Znode znode = Znode.unpacked(done.znode);
-        Children children = znode.children().isEmpty() ? Children.ofSortedPacked(added) : merged(done, znode);
+        Children children = znode.children().isEmpty() ? Children.ofSortedPacked(added) : mergeChildren(done, znode);
         added.clear();
         return znode.withChildren(children).packed();
     }
@@ -151,18 +151,18 @@ final class SnapshotBranch {
         return true;
     }
 
-    private Children merged(Open done, Znode znode) {
+    private Children mergeChildren(OpenZnode done, Znode znode) {
         Children children = znode.children();
         for (Object child : done.added) {
             if (children.get(Znode.nameOfPacked(child)) != null) {
-                throw twice(done, child);
+                throw duplicateError(done, child);
             }
             children = children.with(Znode.unpacked(child));
         }
         return children;
     }
 
-    private MalformedException twice(Open parent, Object child) {
+    private MalformedException duplicateError(OpenZnode parent, Object child) {
         return new MalformedException("snapshot: the znode "
                 + new String(path, 0, parent.pathBytes, StandardCharsets.UTF_8) + "/" + Znode.nameOfPacked(child)
                 + " occurs twice; expected once");
@@ -172,9 +172,9 @@ final class SnapshotBranch {
     /// `slash`. A depth-first snapshot has none.
     private void reopen(EncodedZnode image, int slash) {
         while (last().pathBytes < slash - image.pathFrom()) {
-            Open above = last();
-            Znode znode = Znode.unpacked(closed(above));
-            int from = image.pathFrom() + above.pathBytes + 1;
+            OpenZnode parent = last();
+            Znode znode = Znode.unpacked(withAddedChildren(parent));
+            int from = image.pathFrom() + parent.pathBytes + 1;
             int end = from;
             while (!isNameEnd(image.path(), end, slash)) {
                 end++;
@@ -184,7 +184,7 @@ final class SnapshotBranch {
             if (child == null) {
                 throw new MalformedException("snapshot: the znode " + image.pathText() + " comes before its parent");
             }
-            above.znode = znode.withChildren(znode.children().without(name)).packed();
+            parent.znode = znode.withChildren(znode.children().without(name)).packed();
             open(image, end, child.packed());
         }
     }
@@ -199,6 +199,6 @@ final class SnapshotBranch {
         while (depth > 1) {
             close();
         }
-        edit.root(Znode.unpacked(closed(last())));
+        edit.root(Znode.unpacked(withAddedChildren(last())));
     }
 }

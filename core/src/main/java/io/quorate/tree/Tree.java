@@ -42,15 +42,15 @@ public final class Tree implements SnapshotSource {
     private @Nullable ZnodeTrail latest;
 
     /// The outcome of the next txn, if already computed. Not synchronized: a stale value is harmless.
-    private @Nullable Foresight foresight;
+    private @Nullable Precomputed precomputed;
 
     /// The prefetched znodes for upcoming reads. Not synchronized: a stale value is harmless.
     private @Nullable Lookahead lookahead;
 
-    private record Foresight(TxnHeader header, Txn txn, Applied applied) {
+    private record Precomputed(TxnHeader header, Txn txn, Applied applied) {
         /// Ignores the cxid, which does not affect the outcome.
         @SuppressWarnings("ReferenceEquality") // must be the same instance, not an equal txn
-        boolean isOf(TxnHeader other, Txn otherTxn) {
+        boolean matches(TxnHeader other, Txn otherTxn) {
             return txn == otherTxn
                     && header.session().equals(other.session())
                     && header.zxid().equals(other.zxid())
@@ -74,46 +74,47 @@ public final class Tree implements SnapshotSource {
         this.ttlsCreated = edit.ttlsCreated();
         this.ttlsDeleted = edit.ttlsDeleted();
         this.pastDigests = pastDigests;
-        this.latest = edit.known();
+        this.latest = edit.lastTrail();
     }
 
     /// Returns the state before the first txn, which contains only the system znodes.
-    public static Tree fresh() {
+    public static Tree initial() {
         byte[] empty = new byte[0];
         TreeBuilder builder = new TreeBuilder();
         builder.znode(new ZnodeImage("", empty, null, StoredStat.ZERO));
         builder.znode(new ZnodeImage("/zookeeper", empty, null, StoredStat.ZERO));
         builder.znode(new ZnodeImage("/zookeeper/quota", empty, null, StoredStat.ZERO));
-        builder.znode(new ZnodeImage(CONFIG, empty, Acl.READ_ONLY, freshConfig().stat()));
+        builder.znode(
+                new ZnodeImage(CONFIG, empty, Acl.READ_ONLY, initialConfig().stat()));
         return builder.build(Zxid.ZERO);
     }
 
-    private static ZnodeContent freshConfig() {
+    private static ZnodeContent initialConfig() {
         return new ZnodeContent(new byte[0], Acl.READ_ONLY, StoredStat.ZERO).withAversion(-1);
     }
 
     /// Applies `txn` and returns the new state. Never throws: errors are reported in the result. Replaying a
     /// txn that was already applied is harmless.
     public Applied apply(TxnHeader header, Txn txn) {
-        Foresight known = foresight;
-        foresight = null; // otherwise this tree would keep all later trees in memory
-        if (known != null && known.isOf(header, txn)) {
-            return known.applied;
+        Precomputed cached = precomputed;
+        precomputed = null; // otherwise this tree would keep all later trees in memory
+        if (cached != null && cached.matches(header, txn)) {
+            return cached.applied;
         }
         TreeEdit edit = new TreeEdit(this);
-        TxnApplier application = new TxnApplier(header, edit);
-        TxnResult result = application.apply(txn);
+        TxnApplier applier = new TxnApplier(header, edit);
+        TxnResult result = applier.apply(txn);
         // Advance the zxid only after a whole multi, because a snapshot's zxid implies that the txn is
         // complete.
         Tree after = new Tree(Zxid.max(zxid, header.zxid()), edit, pastDigests.and(header.zxid(), edit.digest()));
-        return new Applied(after, result, application.changes());
+        return new Applied(after, result, applier.changes());
     }
 
     /// Caches the outcome of `multi`, whose `members` were already applied to this tree in order with `header`,
     /// so that {@link #apply} need not repeat the work.
-    public void foresee(TxnHeader header, Txn.Multi multi, List<Applied> members) {
+    public void cacheOutcome(TxnHeader header, Txn.Multi multi, List<Applied> members) {
         if (!members.isEmpty()) {
-            foresight = new Foresight(header, multi, Applied.together(multi, members));
+            precomputed = new Precomputed(header, multi, Applied.combine(multi, members));
         }
     }
 
@@ -130,7 +131,7 @@ public final class Tree implements SnapshotSource {
         }
         if (toParent.child(path) == null) {
             // Snapshots of old ZooKeeper versions have no config znode.
-            Znode config = Znode.at(CONFIG, freshConfig());
+            Znode config = Znode.at(CONFIG, initialConfig());
             edit.insert(toParent, path, config, toParent.last().childHistory());
         }
         ZnodeTrail trail = ZnodeTrail.to(edit.root(), CONFIG);
@@ -147,7 +148,7 @@ public final class Tree implements SnapshotSource {
     }
 
     /// Returns a copy with the same znodes and sessions, but the zxid `other`.
-    public Tree as(Zxid other) {
+    public Tree withZxid(Zxid other) {
         return new Tree(other, new TreeEdit(this), PastDigests.none(other));
     }
 
@@ -166,8 +167,8 @@ public final class Tree implements SnapshotSource {
     /// The znode at `path`, or null if there is none or the path is malformed. The root is `/`.
     public @Nullable Znode find(String path) {
         Lookahead ahead = lookahead;
-        int known = ahead == null ? -1 : ahead.indexOf(path);
-        return ahead == null || known < 0 ? ZnodeTrail.find(root, ZnodeTrail.inside(path)) : ahead.at(known);
+        int cached = ahead == null ? -1 : ahead.indexOf(path);
+        return ahead == null || cached < 0 ? ZnodeTrail.find(root, ZnodeTrail.toInternalPath(path)) : ahead.at(cached);
     }
 
     /// Looks up `paths` as a batch, which is faster than single lookups in a large tree. Later calls of {@link
@@ -178,21 +179,21 @@ public final class Tree implements SnapshotSource {
 
     /// Like {@link #find}, for a znode whose content or children are about to change. Caches the trail, so that
     /// {@link #apply} need not search again.
-    public @Nullable Znode findToChange(String path) {
-        ZnodeTrail trail = ZnodeTrail.to(root, ZnodeTrail.inside(path), latest);
+    public @Nullable Znode findForUpdate(String path) {
+        ZnodeTrail trail = ZnodeTrail.to(root, ZnodeTrail.toInternalPath(path), latest);
         latest = trail;
         return trail == null ? null : trail.last();
     }
 
     /// Like {@link #find}, for a znode that is about to be created or deleted. Fastest if its parent was the
-    /// last znode passed to {@link #findToChange}.
-    public @Nullable Znode findBelow(String path) {
+    /// last znode passed to {@link #findForUpdate}.
+    public @Nullable Znode findChildForUpdate(String path) {
         ChildPath child = ChildPath.of(path);
         ZnodeTrail toParent = child == null ? null : ZnodeTrail.to(root, child.parent(), latest);
         return child == null || toParent == null ? null : toParent.child(child);
     }
 
-    /// The trail to the znode that {@link #findToChange} found last, or null.
+    /// The trail to the znode that {@link #findForUpdate} found last, or null.
     @Nullable
     ZnodeTrail latestTrail() {
         return latest;
@@ -255,7 +256,7 @@ public final class Tree implements SnapshotSource {
     /// Returns the quota that applies to `path`, whether or not the znode exists. Returns null if there is no
     /// quota or it cannot be parsed.
     public @Nullable Quota quotaOf(String path) {
-        String prefix = Quota.longest(quotas, path);
+        String prefix = Quota.longestPrefix(quotas, path);
         if (prefix == null) {
             return null;
         }
@@ -319,12 +320,12 @@ public final class Tree implements SnapshotSource {
         return digest;
     }
 
-    int countedZnodes() {
+    int exactZnodeCount() {
         return znodeCount;
     }
 
     /// Whether both trees have the same zxid, sessions and znodes, including data, ACLs and stats.
-    public boolean sameAs(Tree other) {
+    public boolean contentEquals(Tree other) {
         return zxid.equals(other.zxid) && sessions.equals(other.sessions) && sameZnodes(other);
     }
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class TreeBuilder implements SnapshotSink {
     private final TreeEdit edit = new TreeEdit();
     private final SnapshotBranch branch;
-    private @Nullable DigestAt promise;
+    private @Nullable DigestAt recordedDigest;
 
     public TreeBuilder() {
         this(TtlForms.MARKED);
@@ -27,7 +27,7 @@ public final class TreeBuilder implements SnapshotSink {
 
     @Override
     public void session(SessionId session, int timeoutMillis) {
-        edit.session(session, timeoutMillis);
+        edit.addSession(session, timeoutMillis);
     }
 
     @Override
@@ -41,19 +41,19 @@ public final class TreeBuilder implements SnapshotSink {
     }
 
     /// Adds a read-only znode.
-    public TreeBuilder with(String path, byte[] data, StoredStat stat) {
+    public TreeBuilder addReadOnly(String path, byte[] data, StoredStat stat) {
         znode(new ZnodeImage(path, data, Acl.READ_ONLY, stat));
         return this;
     }
 
     @Override
     public void digest(Zxid zxid, TxnDigest digest) {
-        promise = new DigestAt(zxid, digest);
+        recordedDigest = new DigestAt(zxid, digest);
     }
 
     /// The digest recorded in the snapshot, or null. Its zxid may be later than the snapshot's.
-    public @Nullable DigestAt promise() {
-        return promise;
+    public @Nullable DigestAt recordedDigest() {
+        return recordedDigest;
     }
 
     /// Builds the tree, with `zxid` as its last applied zxid.
@@ -62,7 +62,7 @@ public final class TreeBuilder implements SnapshotSink {
     public Tree build(Zxid zxid) {
         branch.finish();
         new QuotaUsage(edit).recountAll();
-        Zxid exact = promise == null ? zxid : Zxid.max(zxid, promise.zxid());
+        Zxid exact = recordedDigest == null ? zxid : Zxid.max(zxid, recordedDigest.zxid());
         return new Tree(zxid, edit, PastDigests.none(exact));
     }
 }

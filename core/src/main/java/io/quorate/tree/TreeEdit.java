@@ -18,7 +18,7 @@ final class TreeEdit {
     private OrderedMap<String, Boolean> containers = OrderedMap.empty();
     private OrderedMap<String, Boolean> ttls = OrderedMap.empty();
     private OrderedMap<String, Boolean> quotas = OrderedMap.empty();
-    private AclInterner acls = AclInterner.FRESH;
+    private AclInterner acls = AclInterner.INITIAL;
     private long digest;
     private int znodeCount;
     private int ephemeralCount;
@@ -27,7 +27,7 @@ final class TreeEdit {
     private long ttlsDeleted;
 
     /// A cached trail, which may belong to a different root.
-    private @Nullable ZnodeTrail known;
+    private @Nullable ZnodeTrail lastTrail;
 
     /// Starts an empty edit. The caller sets the root at the end.
     TreeEdit() {
@@ -43,12 +43,12 @@ final class TreeEdit {
         quotas = tree.quotas();
         acls = tree.acls();
         digest = tree.treeDigest();
-        znodeCount = tree.countedZnodes();
+        znodeCount = tree.exactZnodeCount();
         ephemeralCount = tree.ephemeralCount();
         dataSize = tree.approximateDataSize();
         ttlsCreated = tree.ttlsCreated();
         ttlsDeleted = tree.ttlsDeleted();
-        known = tree.latestTrail();
+        lastTrail = tree.latestTrail();
     }
 
     Znode root() {
@@ -58,18 +58,18 @@ final class TreeEdit {
     /// Returns the trail to the znode at `path` in the current draft, or null if there is none.
     @Nullable
     ZnodeTrail trailTo(String path) {
-        return ZnodeTrail.to(root, path, known);
+        return ZnodeTrail.to(root, path, lastTrail);
     }
 
-    private void follow(ZnodeTrail trail) {
-        known = trail;
+    private void advanceTo(ZnodeTrail trail) {
+        lastTrail = trail;
         root = trail.root();
     }
 
     /// The trail to the most recently changed znode, or null.
     @Nullable
-    ZnodeTrail known() {
-        return known;
+    ZnodeTrail lastTrail() {
+        return lastTrail;
     }
 
     /// Sets the root. The caller must already have counted its znodes.
@@ -91,7 +91,7 @@ final class TreeEdit {
     }
 
     /// Removes and returns the ephemeral paths of `session` from the index. Does not delete the znodes.
-    OrderedMap<String, Boolean> disown(SessionId session) {
+    OrderedMap<String, Boolean> removeEphemeralIndex(SessionId session) {
         OrderedMap<String, Boolean> owned = ephemeralsOf(session);
         ephemerals = ephemerals.without(session);
         return owned;
@@ -143,11 +143,11 @@ final class TreeEdit {
         return interned;
     }
 
-    void session(SessionId session, int timeoutMillis) {
+    void addSession(SessionId session, int timeoutMillis) {
         sessions = sessions.with(session, timeoutMillis);
     }
 
-    void dropSession(SessionId session) {
+    void removeSession(SessionId session) {
         sessions = sessions.without(session);
     }
 
@@ -157,14 +157,14 @@ final class TreeEdit {
         Znode after = before.withContent(path, content);
         digest += after.digest() - before.digest();
         dataSize += after.dataLength() - before.dataLength();
-        follow(trail.with(after));
+        advanceTo(trail.with(after));
         return after;
     }
 
     /// Adds a childless znode to the last znode of `toParent`, and sets the parent's `history`.
     void insert(ZnodeTrail toParent, ChildPath path, Znode child, ChildHistory history) {
-        replaceChildren(toParent, path, toParent.last().children().withAt(toParent.placeOf(path), child), history);
-        enter(path.full(), child);
+        replaceChildren(toParent, path, toParent.last().children().withAt(toParent.positionOf(path), child), history);
+        register(path.full(), child);
         if (child.isTtl()) {
             ttlsCreated++;
         }
@@ -172,9 +172,9 @@ final class TreeEdit {
 
     /// Removes `child`, if not null, from the last znode of `toParent`, and sets the parent's `history`.
     void remove(ZnodeTrail toParent, ChildPath path, @Nullable Znode child, ChildHistory history) {
-        replaceChildren(toParent, path, toParent.last().children().withoutAt(toParent.placeOf(path)), history);
+        replaceChildren(toParent, path, toParent.last().children().withoutAt(toParent.positionOf(path)), history);
         if (child != null) {
-            leaveAll(path.full(), child);
+            unregisterSubtree(path.full(), child);
         }
     }
 
@@ -182,11 +182,11 @@ final class TreeEdit {
         Znode before = toParent.last();
         Znode after = before.withChildren(children, history, path.parent());
         digest += after.digest() - before.digest();
-        follow(toParent.with(after));
+        advanceTo(toParent.with(after));
     }
 
     /// Adds a new znode at `path` to the digest, counters and indexes.
-    void enter(String path, Znode znode) {
+    void register(String path, Znode znode) {
         digest += znode.digest();
         dataSize += sizeOf(path, znode);
         znodeCount++;
@@ -199,20 +199,20 @@ final class TreeEdit {
         } else if (znode.isTtl()) {
             ttls = ttls.with(path, true);
         }
-        String limited = Quota.limitedBy(path);
-        if (limited != null) {
-            quotas = quotas.with(limited, true);
+        String quotaPrefix = Quota.prefixOfLimits(path);
+        if (quotaPrefix != null) {
+            quotas = quotas.with(quotaPrefix, true);
         }
     }
 
-    /// Like {@link #enter}, for a persistent znode that is not part of a quota and so needs no index entry.
-    void enterPlain(long znodeDigest, int sizeBytes) {
+    /// Like {@link #register}, for a persistent znode that is not part of a quota and so needs no index entry.
+    void registerPlain(long znodeDigest, int sizeBytes) {
         digest += znodeDigest;
         dataSize += sizeBytes;
         znodeCount++;
     }
 
-    private void leave(String path, Znode znode) {
+    private void unregister(String path, Znode znode) {
         digest -= znode.digest();
         dataSize -= sizeOf(path, znode);
         znodeCount--;
@@ -227,22 +227,22 @@ final class TreeEdit {
             ttls = ttls.without(path);
             ttlsDeleted++;
         }
-        String limited = Quota.limitedBy(path);
-        if (limited != null) {
-            quotas = quotas.without(limited);
+        String quotaPrefix = Quota.prefixOfLimits(path);
+        if (quotaPrefix != null) {
+            quotas = quotas.without(quotaPrefix);
         }
     }
 
     /// A deleted znode has children only when a log is replayed over a fuzzy snapshot. The snapshot then
     /// contains a newer znode with the same path, and later txns recreate its children.
-    private void leaveAll(String path, Znode znode) {
-        Deque<Map.Entry<String, Znode>> open = new ArrayDeque<>();
-        open.push(Map.entry(path, znode));
-        while (!open.isEmpty()) {
-            Map.Entry<String, Znode> next = open.pop();
-            leave(next.getKey(), next.getValue());
+    private void unregisterSubtree(String path, Znode znode) {
+        Deque<Map.Entry<String, Znode>> pending = new ArrayDeque<>();
+        pending.push(Map.entry(path, znode));
+        while (!pending.isEmpty()) {
+            Map.Entry<String, Znode> next = pending.pop();
+            unregister(next.getKey(), next.getValue());
             for (Znode child : next.getValue().children()) {
-                open.push(Map.entry(next.getKey() + "/" + child.name(), child));
+                pending.push(Map.entry(next.getKey() + "/" + child.name(), child));
             }
         }
     }

@@ -43,7 +43,7 @@ final class TxnApplier {
             case Txn.Delete delete -> new TxnResult(delete.type(), delete(delete.path()), null, null, List.of());
             case Txn.SetData setData -> setData(setData);
             case Txn.SetAcl setAcl -> setAcl(setAcl);
-            case Txn.Check check -> TxnResult.done(check.type());
+            case Txn.Check check -> TxnResult.ok(check.type());
             case Txn.Multi multi -> multi(multi);
             case Txn.CreateSession createSession -> createSession(createSession);
             case Txn.CloseSession closeSession -> closeSession(closeSession);
@@ -59,18 +59,18 @@ final class TxnApplier {
         }
         List<Acl> acl = edit.intern(create.acl());
         if (toParent.child(path) != null) {
-            return alreadyThere(create, path, acl);
+            return repairExisting(create, path, acl);
         }
-        StoredStat stat = createdNow(Txn.ownerOf(create, header.session()));
+        StoredStat stat = initialStat(Txn.ownerOf(create, header.session()));
         Znode znode = Znode.at(path.full(), new ZnodeContent(create.data(), acl, stat), OwnerType.of(create));
         edit.insert(toParent, path, znode, afterCreation(toParent.last(), create.parentCversion()));
-        quotas.created(path.full(), znode);
+        quotas.onCreated(path.full(), znode);
         changes.add(
                 new Change(EventType.CREATED, path.full(), acl, toParent.last().acl()));
         return new TxnResult(create.type(), ErrorCode.OK, path.full(), znode.stat(), List.of());
     }
 
-    private StoredStat createdNow(long owner) {
+    private StoredStat initialStat(long owner) {
         long zxid = header.zxid().value();
         long time = header.timeMillis();
         return new StoredStat(zxid, zxid, time, time, 0, 0, 0, owner, zxid);
@@ -79,13 +79,13 @@ final class TxnApplier {
     /// Keeps the existing znode, which may be a newer one with the same path. Repairs its ACL and its parent's
     /// stat, which may be outdated in a fuzzy snapshot. As in ZooKeeper, only a plain create repairs the
     /// parent; otherwise the digests would differ.
-    private TxnResult alreadyThere(Txn.Create create, ChildPath path, List<Acl> acl) {
+    private TxnResult repairExisting(Txn.Create create, ChildPath path, List<Acl> acl) {
         if (create.type() == OpCode.CREATE) {
-            change(
+            update(
                     path.parent(),
                     parent -> parent.content().withChildHistory(afterCreation(parent, create.parentCversion())));
         }
-        change(path.full(), znode -> znode.content().withAcl(acl));
+        update(path.full(), znode -> znode.content().withAcl(acl));
         return TxnResult.failed(create.type(), ErrorCode.NODE_EXISTS);
     }
 
@@ -93,10 +93,10 @@ final class TxnApplier {
     private ChildHistory afterCreation(Znode parent, int cversion) {
         ChildHistory before = parent.childHistory();
         int counter = cversion == -1 ? before.cversion() + 1 : cversion;
-        return counter > before.cversion() ? changedNow(before, counter) : before;
+        return counter > before.cversion() ? withPzxid(before, counter) : before;
     }
 
-    private ChildHistory changedNow(ChildHistory before, int cversion) {
+    private ChildHistory withPzxid(ChildHistory before, int cversion) {
         return new ChildHistory(cversion, Math.max(before.pzxid(), header.zxid().value()));
     }
 
@@ -110,17 +110,17 @@ final class TxnApplier {
         Znode znode = toParent.child(path);
         ChildHistory before = parent.childHistory();
         // Update the parent's pzxid even if the znode is missing: a fuzzy snapshot may have an older parent.
-        edit.remove(toParent, path, znode, changedNow(before, before.cversion()));
+        edit.remove(toParent, path, znode, withPzxid(before, before.cversion()));
         if (znode == null) {
             return ErrorCode.NO_NODE;
         }
-        quotas.deleted(fullPath, znode);
+        quotas.onDeleted(fullPath, znode);
         changes.add(new Change(EventType.DELETED, fullPath, znode.acl(), parent.acl()));
         return ErrorCode.OK;
     }
 
     private TxnResult setData(Txn.SetData setData) {
-        String path = ZnodeTrail.inside(setData.path());
+        String path = ZnodeTrail.toInternalPath(setData.path());
         ZnodeTrail trail = edit.trailTo(path);
         if (trail == null) {
             return TxnResult.failed(setData.type(), ErrorCode.NO_NODE);
@@ -129,40 +129,40 @@ final class TxnApplier {
         ZnodeContent content = new ZnodeContent(setData.data(), before.storedAcl(), before.storedStat())
                 .modified(header.zxid().value(), header.timeMillis(), setData.version());
         Znode after = edit.replace(trail, path, content);
-        quotas.changed(path, after.dataLength() - before.dataLength());
+        quotas.onDataChanged(path, after.dataLength() - before.dataLength());
         Znode parent = trail.parent();
         changes.add(new Change(
                 EventType.DATA_CHANGED, setData.path(), after.acl(), parent == null ? List.of() : parent.acl()));
-        return TxnResult.done(setData.type(), after.stat());
+        return TxnResult.ok(setData.type(), after.stat());
     }
 
     private TxnResult setAcl(Txn.SetAcl setAcl) {
         List<Acl> acl = edit.intern(setAcl.acl());
-        Stat stat = change(
-                ZnodeTrail.inside(setAcl.path()),
+        Stat stat = update(
+                ZnodeTrail.toInternalPath(setAcl.path()),
                 znode -> znode.content().withAcl(acl).withAversion(setAcl.version()));
-        return stat == null ? TxnResult.failed(setAcl.type(), ErrorCode.NO_NODE) : TxnResult.done(setAcl.type(), stat);
+        return stat == null ? TxnResult.failed(setAcl.type(), ErrorCode.NO_NODE) : TxnResult.ok(setAcl.type(), stat);
     }
 
-    private interface Revision {
+    private interface ContentUpdate {
         ZnodeContent of(Znode znode);
     }
 
     /// Updates the znode at `path` and returns its new stat, or null if it does not exist.
-    private @Nullable Stat change(String path, Revision revision) {
+    private @Nullable Stat update(String path, ContentUpdate contentUpdate) {
         ZnodeTrail trail = edit.trailTo(path);
         if (trail == null) {
             return null;
         }
-        return edit.replace(trail, path, revision.of(trail.last())).stat();
+        return edit.replace(trail, path, contentUpdate.of(trail.last())).stat();
     }
 
     private TxnResult multi(Txn.Multi multi) {
         boolean failed = multi.txns().stream().anyMatch(Txn.Failed.class::isInstance);
-        return TxnResult.of(multi, failed ? partsOfFailed(multi) : partsOfApplied(multi));
+        return TxnResult.of(multi, failed ? failedResults(multi) : applyMembers(multi));
     }
 
-    private List<TxnResult> partsOfApplied(Txn.Multi multi) {
+    private List<TxnResult> applyMembers(Txn.Multi multi) {
         List<TxnResult> parts = new ArrayList<>();
         for (Txn member : multi.txns()) {
             parts.add(apply(member));
@@ -171,7 +171,7 @@ final class TxnApplier {
     }
 
     /// Applies nothing. Members before the first failed one get OK, and those after it RUNTIME_INCONSISTENCY.
-    private static List<TxnResult> partsOfFailed(Txn.Multi multi) {
+    private static List<TxnResult> failedResults(Txn.Multi multi) {
         List<TxnResult> parts = new ArrayList<>();
         ErrorCode others = ErrorCode.OK;
         for (Txn member : multi.txns()) {
@@ -186,8 +186,8 @@ final class TxnApplier {
     }
 
     private TxnResult createSession(Txn.CreateSession createSession) {
-        edit.session(header.session(), createSession.timeoutMillis());
-        return TxnResult.done(createSession.type());
+        edit.addSession(header.session(), createSession.timeoutMillis());
+        return TxnResult.ok(createSession.type());
     }
 
     /// First deletes the listed znodes, regardless of their current owner: during replay, one may be a newer
@@ -195,17 +195,17 @@ final class TxnApplier {
     private TxnResult closeSession(Txn.CloseSession closeSession) {
         SessionId session = header.session();
         List<String> listed = closeSession.ephemerals() == null ? List.of() : closeSession.ephemerals();
-        Set<String> gone = new HashSet<>(listed);
+        Set<String> listedPaths = new HashSet<>(listed);
         // Drop the session's index at once. It may have 100,000 paths, and removing each costs more than the
         // delete.
-        OrderedMap<String, Boolean> owned = edit.disown(session);
+        OrderedMap<String, Boolean> owned = edit.removeEphemeralIndex(session);
         listed.forEach(this::delete);
         for (String path : owned.keys()) {
-            if (!gone.contains(path)) {
+            if (!listedPaths.contains(path)) {
                 delete(path);
             }
         }
-        edit.dropSession(session);
-        return TxnResult.done(closeSession.type());
+        edit.removeSession(session);
+        return TxnResult.ok(closeSession.type());
     }
 }

@@ -19,11 +19,11 @@ public record TxnResult(
         @Nullable String path,
         @Nullable Stat stat,
         List<TxnResult> parts) {
-    static TxnResult done(OpCode type) {
+    static TxnResult ok(OpCode type) {
         return new TxnResult(type, ErrorCode.OK, null, null, List.of());
     }
 
-    static TxnResult done(OpCode type, Stat stat) {
+    static TxnResult ok(OpCode type, Stat stat) {
         return new TxnResult(type, ErrorCode.OK, null, stat, List.of());
     }
 

@@ -15,33 +15,33 @@ import org.jspecify.annotations.Nullable;
 /// To save memory, name, stat, digest and data are packed into one array. Only large data is stored separately.
 public final class Znode {
     /// Larger data is stored separately, so that it is not copied on every read or stat change.
-    private static final int MOST_PACKED_BYTES = 1024;
+    private static final int MAX_INLINE_BYTES = 1024;
 
     private final Children children;
     private final byte[] record;
-    private final byte @Nullable [] bulk;
+    private final byte @Nullable [] largeData;
     private final @Nullable List<Acl> acl;
 
-    private Znode(Children children, ZnodeName name, OwnerType ownership, ZnodeContent content, String path) {
+    private Znode(Children children, ZnodeName name, OwnerType ownerType, ZnodeContent content, String path) {
         this.children = children;
         byte[] data = content.data();
-        this.bulk = data != null && data.length > MOST_PACKED_BYTES ? data : null;
+        this.largeData = data != null && data.length > MAX_INLINE_BYTES ? data : null;
         int digest = ZnodeDigest.of(path, content);
-        this.record = ZnodeRecord.of(name, content.stat(), ownership, digest, bulk == null ? data : null);
+        this.record = ZnodeRecord.of(name, content.stat(), ownerType, digest, largeData == null ? data : null);
         this.acl = content.acl();
     }
 
-    private Znode(Children children, byte[] record, Znode like) {
+    private Znode(Children children, byte[] record, Znode source) {
         this.children = children;
         this.record = record;
-        this.bulk = like.bulk;
-        this.acl = like.acl;
+        this.largeData = source.largeData;
+        this.acl = source.acl;
     }
 
-    private Znode(byte[] record, byte @Nullable [] bulk, @Nullable List<Acl> acl) {
-        this.children = Children.NONE;
+    private Znode(byte[] record, byte @Nullable [] largeData, @Nullable List<Acl> acl) {
+        this.children = Children.EMPTY;
         this.record = record;
-        this.bulk = bulk;
+        this.largeData = largeData;
         this.acl = acl;
     }
 
@@ -49,7 +49,7 @@ public final class Znode {
     /// has no children, no large data and the open ACL, this is only its byte array, which saves one object.
     @SuppressWarnings("ReferenceEquality") // an equal list only costs some memory
     Object packed() {
-        return acl == Acl.OPEN && bulk == null && children.isEmpty() ? record : this;
+        return acl == Acl.OPEN && largeData == null && children.isEmpty() ? record : this;
     }
 
     /// The inverse of {@link #packed}.
@@ -63,8 +63,8 @@ public final class Znode {
     }
 
     /// Returns the record of a packed znode, truncated after the name.
-    static byte[] startOfPacked(Object packed) {
-        return ZnodeRecord.upToName(recordOf(packed));
+    static byte[] separatorOfPacked(Object packed) {
+        return ZnodeRecord.truncateAfterName(recordOf(packed));
     }
 
     /// Creates a childless, {@linkplain #packed packed} znode from a snapshot.
@@ -73,18 +73,18 @@ public final class Znode {
     /// @param scratch as in {@link ZnodeDigest#of(EncodedZnode, byte[])}
     @SuppressWarnings("ReferenceEquality") // as in packed()
     static Object packed(
-            EncodedZnode image, @Nullable List<Acl> acl, StoredStat stat, OwnerType ownership, byte[] scratch) {
+            EncodedZnode image, @Nullable List<Acl> acl, StoredStat stat, OwnerType ownerType, byte[] scratch) {
         int dataBytes = image.dataLength();
-        byte[] bulk = dataBytes > MOST_PACKED_BYTES ? image.data() : null;
+        byte[] largeData = dataBytes > MAX_INLINE_BYTES ? image.data() : null;
         byte[] record = ZnodeRecord.of(
                 ZnodeName.lastOf(image.path(), image.pathFrom(), image.pathTo()),
                 stat,
-                ownership,
+                ownerType,
                 ZnodeDigest.of(image, scratch),
-                dataBytes < 0 || bulk != null ? null : image.bytes(),
-                image.dataFrom(),
-                bulk == null ? Math.max(0, dataBytes) : 0);
-        return acl == Acl.OPEN && bulk == null ? record : new Znode(record, bulk, acl);
+                dataBytes < 0 || largeData != null ? null : image.bytes(),
+                image.dataOffset(),
+                largeData == null ? Math.max(0, dataBytes) : 0);
+        return acl == Acl.OPEN && largeData == null ? record : new Znode(record, largeData, acl);
     }
 
     /// Returns the {@link #digest} of a packed znode.
@@ -102,13 +102,13 @@ public final class Znode {
     }
 
     /// Creates a childless znode whose owner type is known.
-    static Znode at(String path, ZnodeContent content, OwnerType ownership) {
-        return new Znode(Children.NONE, ZnodeName.of(ChildPath.nameIn(path)), ownership, content, path);
+    static Znode at(String path, ZnodeContent content, OwnerType ownerType) {
+        return new Znode(Children.EMPTY, ZnodeName.of(ChildPath.nameIn(path)), ownerType, content, path);
     }
 
     /// Returns a copy of this znode, which is at `path`, with different data, ACL or stat.
     Znode withContent(String path, ZnodeContent content) {
-        return new Znode(children, name(), ownership(), content, path);
+        return new Znode(children, name(), ownerType(), content, path);
     }
 
     Znode withChildren(Children others) {
@@ -117,7 +117,7 @@ public final class Znode {
 
     /// Returns a copy of this znode, which is at `path`, after a child was created or deleted.
     Znode withChildren(Children others, ChildHistory history, String path) {
-        int digest = ZnodeDigest.with(history, childHistory(), ZnodeRecord.digest(record), path);
+        int digest = ZnodeDigest.update(history, childHistory(), ZnodeRecord.digest(record), path);
         return new Znode(others, ZnodeRecord.with(history, digest, record), this);
     }
 
@@ -150,20 +150,20 @@ public final class Znode {
 
     /// The data, which may be null. The array must not be modified.
     public byte @Nullable [] data() {
-        return bulk == null ? ZnodeRecord.data(record) : bulk;
+        return largeData == null ? ZnodeRecord.data(record) : largeData;
     }
 
     /// Writes the data as a jute buffer.
     void writeData(JuteWriter out) {
-        if (bulk == null) {
+        if (largeData == null) {
             ZnodeRecord.writeData(record, out);
         } else {
-            out.writeBuffer(bulk);
+            out.writeBuffer(largeData);
         }
     }
 
     public int dataLength() {
-        return bulk == null ? ZnodeRecord.dataLength(record) : bulk.length;
+        return largeData == null ? ZnodeRecord.dataLength(record) : largeData.length;
     }
 
     public List<Acl> acl() {
@@ -199,7 +199,7 @@ public final class Znode {
     }
 
     /// The last component of the path; empty for the root.
-    public String ownName() {
+    public String nameString() {
         return name().toString();
     }
 
@@ -230,21 +230,21 @@ public final class Znode {
     /// `after` need not exist. The cost is proportional to the result.
     ///
     /// @param bytes the maximum total size on the wire; the first name is returned even if it is larger
-    public List<String> childNamesBehind(@Nullable String after, int bytes) {
-        return children.namesBehind(after == null ? null : ZnodeName.of(after), bytes);
+    public List<String> childNamesAfter(@Nullable String after, int bytes) {
+        return children.namesAfter(after == null ? null : ZnodeName.of(after), bytes);
     }
 
     private long ownerField() {
         return ZnodeRecord.owner(record);
     }
 
-    private OwnerType ownership() {
-        return ZnodeRecord.ownership(record);
+    private OwnerType ownerType() {
+        return ZnodeRecord.ownerType(record);
     }
 
     /// Whether this znode is deleted when its {@link #owner} session ends.
     public boolean isEphemeral() {
-        return ownership() == OwnerType.SESSION;
+        return ownerType() == OwnerType.SESSION;
     }
 
     /// The session that an ephemeral znode belongs to; {@link SessionId#NONE} for others.
@@ -253,11 +253,11 @@ public final class Znode {
     }
 
     public boolean isContainer() {
-        return ownership() == OwnerType.CONTAINER;
+        return ownerType() == OwnerType.CONTAINER;
     }
 
     public boolean isTtl() {
-        return ownership() == OwnerType.TTL;
+        return ownerType() == OwnerType.TTL;
     }
 
     /// The time after which an unmodified TTL znode without children is deleted; 0 if it never expires or is

@@ -22,14 +22,14 @@ final class ZnodeDigest {
     private static final int STAT_BYTES = 60;
 
     /// Data up to this size is copied into one buffer, since one CRC update is faster than three short ones.
-    private static final int MOST_COPIED_BYTES = 1024;
+    private static final int MAX_COPIED_BYTES = 1024;
 
     private static final byte[] NO_DATA = {};
 
     private static final int BYTES_TO_PZXID = 2 * Long.BYTES;
     private static final int BYTES_FROM_PZXID = STAT_BYTES - BYTES_TO_PZXID;
-    private static final int CVERSION_BEHIND_PZXID = 3 * Long.BYTES + Integer.BYTES;
-    private static final int CRC_OF_NO_DIFFERENCE = crc(new byte[BYTES_FROM_PZXID]);
+    private static final int CVERSION_OFFSET_FROM_PZXID = 3 * Long.BYTES + Integer.BYTES;
+    private static final int CRC_OF_ZEROS = crc(new byte[BYTES_FROM_PZXID]);
 
     private ZnodeDigest() {}
 
@@ -40,7 +40,7 @@ final class ZnodeDigest {
         byte[] name = path.getBytes(StandardCharsets.UTF_8);
         byte[] data = content.data() == null ? NO_DATA : content.data();
         CRC32 crc = new CRC32();
-        int copied = data.length > MOST_COPIED_BYTES ? 0 : data.length;
+        int copied = data.length > MAX_COPIED_BYTES ? 0 : data.length;
         ByteBuffer bytes =
                 ByteBuffer.allocate(name.length + copied + STAT_BYTES).put(name);
         if (copied == data.length) {
@@ -68,15 +68,15 @@ final class ZnodeDigest {
         int copied = 0;
         if (pathBytes + dataBytes + STAT_BYTES <= scratch.length) {
             System.arraycopy(znode.path(), znode.pathFrom(), scratch, 0, pathBytes);
-            System.arraycopy(znode.bytes(), znode.dataFrom(), scratch, pathBytes, dataBytes);
+            System.arraycopy(znode.bytes(), znode.dataOffset(), scratch, pathBytes, dataBytes);
             copied = pathBytes + dataBytes;
         } else {
             crc.update(znode.path(), znode.pathFrom(), pathBytes);
-            crc.update(znode.bytes(), znode.dataFrom(), dataBytes);
+            crc.update(znode.bytes(), znode.dataOffset(), dataBytes);
         }
         // In a snapshot the pzxid comes last.
         byte[] bytes = znode.bytes();
-        int stat = znode.statFrom();
+        int stat = znode.statOffset();
         int pzxid = stat + STAT_BYTES - Long.BYTES;
         System.arraycopy(bytes, stat, scratch, copied, BYTES_TO_PZXID);
         System.arraycopy(bytes, pzxid, scratch, copied + BYTES_TO_PZXID, Long.BYTES);
@@ -99,15 +99,15 @@ final class ZnodeDigest {
 
     /// Updates `digest` after only cversion and pzxid have changed, without reading the path or data. CRC-32 is
     /// linear: the checksums of two inputs of equal length differ by a value that depends only on their XOR.
-    static int with(ChildHistory history, ChildHistory before, int digest, String path) {
+    static int update(ChildHistory history, ChildHistory before, int digest, String path) {
         if (path.startsWith(EXEMPT)) {
             return 0;
         }
         byte[] difference = ByteBuffer.allocate(BYTES_FROM_PZXID)
                 .putLong(0, history.pzxid() ^ before.pzxid())
-                .putInt(CVERSION_BEHIND_PZXID, history.cversion() ^ before.cversion())
+                .putInt(CVERSION_OFFSET_FROM_PZXID, history.cversion() ^ before.cversion())
                 .array();
-        return digest ^ crc(difference) ^ CRC_OF_NO_DIFFERENCE;
+        return digest ^ crc(difference) ^ CRC_OF_ZEROS;
     }
 
     private static int crc(byte[] bytes) {

@@ -42,49 +42,49 @@ final class ZnodeRecord {
     private static final int CVERSION = 1 << 5;
     private static final int AVERSION = 1 << 6;
     private static final int INTS = VERSION | CVERSION | AVERSION;
-    private static final int NO_DATA = 1 << 7;
+    private static final int NULL_DATA = 1 << 7;
 
-    private static final int NAME_LENGTH_AT = 1;
+    private static final int NAME_LENGTH_OFFSET = 1;
 
     /// Offsets from the end of the name.
-    private static final int CTIME_AT = Long.BYTES;
+    private static final int CTIME_OFFSET = Long.BYTES;
 
-    private static final int DIGEST_AT = CTIME_AT + Long.BYTES;
+    private static final int DIGEST_OFFSET = CTIME_OFFSET + Long.BYTES;
 
-    private static final int OPTIONAL_AT = DIGEST_AT + Integer.BYTES;
+    private static final int OPTIONAL_OFFSET = DIGEST_OFFSET + Integer.BYTES;
 
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
     private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
 
     private ZnodeRecord() {}
 
-    static byte[] of(ZnodeName name, StoredStat stat, OwnerType ownership, int digest, byte @Nullable [] data) {
-        return of(name, stat, ownership, digest, data, 0, data == null ? 0 : data.length);
+    static byte[] of(ZnodeName name, StoredStat stat, OwnerType ownerType, int digest, byte @Nullable [] data) {
+        return of(name, stat, ownerType, digest, data, 0, data == null ? 0 : data.length);
     }
 
     /// Creates a record with `dataBytes` bytes of `data`, starting at `dataFrom`.
     static byte[] of(
             ZnodeName name,
             StoredStat stat,
-            OwnerType ownership,
+            OwnerType ownerType,
             int digest,
             byte @Nullable [] data,
             int dataFrom,
             int dataBytes) {
         int flags = flags(stat);
-        int nameAt = NAME_LENGTH_AT + sizeOfVarint(name.length());
+        int nameAt = NAME_LENGTH_OFFSET + sizeOfVarint(name.length());
         int statAt = nameAt + name.length();
-        int dataAt = statAt + startOf(flags, NO_DATA);
+        int dataAt = statAt + fieldOffset(flags, NULL_DATA);
         byte[] bytes = new byte[dataAt + dataBytes];
-        writeVarint(bytes, NAME_LENGTH_AT, name.length());
+        writeVarint(bytes, NAME_LENGTH_OFFSET, name.length());
         System.arraycopy(name.bytes(), name.from(), bytes, nameAt, name.length());
         write(bytes, statAt, flags, stat);
-        INT.set(bytes, statAt + DIGEST_AT, digest);
+        INT.set(bytes, statAt + DIGEST_OFFSET, digest);
         if ((flags & OWNER) != 0) {
-            bytes[statAt + startOf(flags, OWNER) + Long.BYTES] = ownership.code();
+            bytes[statAt + fieldOffset(flags, OWNER) + Long.BYTES] = ownerType.code();
         }
         if (data == null) {
-            bytes[0] |= (byte) NO_DATA;
+            bytes[0] |= (byte) NULL_DATA;
         } else {
             System.arraycopy(data, dataFrom, bytes, dataAt, dataBytes);
         }
@@ -95,18 +95,18 @@ final class ZnodeRecord {
     static byte[] with(ChildHistory history, int digest, byte[] record) {
         int at = endOfName(record);
         int flags = record[0];
-        boolean fits = (flags & PZXID) != 0
+        boolean sameLayout = (flags & PZXID) != 0
                 && (flags & CVERSION) != 0
                 && history.cversion() != 0
                 && history.pzxid() != (long) LONG.get(record, at);
-        if (!fits) {
+        if (!sameLayout) {
             ZnodeContent content = new ZnodeContent(null, null, stat(record)).withChildHistory(history);
-            return of(name(record), content.stat(), ownership(record), digest, data(record));
+            return of(name(record), content.stat(), ownerType(record), digest, data(record));
         }
         byte[] bytes = record.clone();
-        INT.set(bytes, at + DIGEST_AT, digest);
-        LONG.set(bytes, at + startOf(flags, PZXID), history.pzxid());
-        INT.set(bytes, at + startOf(flags, CVERSION), history.cversion());
+        INT.set(bytes, at + DIGEST_OFFSET, digest);
+        LONG.set(bytes, at + fieldOffset(flags, PZXID), history.pzxid());
+        INT.set(bytes, at + fieldOffset(flags, CVERSION), history.cversion());
         return bytes;
     }
 
@@ -123,7 +123,7 @@ final class ZnodeRecord {
     private static void write(byte[] bytes, int at, int flags, StoredStat stat) {
         bytes[0] = (byte) flags;
         LONG.set(bytes, at, stat.czxid());
-        LONG.set(bytes, at + CTIME_AT, stat.ctime());
+        LONG.set(bytes, at + CTIME_OFFSET, stat.ctime());
         writeLong(bytes, at, flags, MZXID, stat.mzxid());
         writeLong(bytes, at, flags, PZXID, stat.pzxid());
         writeLong(bytes, at, flags, MTIME, stat.mtime());
@@ -135,20 +135,20 @@ final class ZnodeRecord {
 
     private static void writeLong(byte[] bytes, int at, int flags, int flag, long value) {
         if ((flags & flag) != 0) {
-            LONG.set(bytes, at + startOf(flags, flag), value);
+            LONG.set(bytes, at + fieldOffset(flags, flag), value);
         }
     }
 
     private static void writeInt(byte[] bytes, int at, int flags, int flag, int value) {
         if ((flags & flag) != 0) {
-            INT.set(bytes, at + startOf(flags, flag), value);
+            INT.set(bytes, at + fieldOffset(flags, flag), value);
         }
     }
 
     static StoredStat stat(byte[] bytes) {
         int at = endOfName(bytes);
         long czxid = (long) LONG.get(bytes, at);
-        long ctime = (long) LONG.get(bytes, at + CTIME_AT);
+        long ctime = (long) LONG.get(bytes, at + CTIME_OFFSET);
         return new StoredStat(
                 czxid,
                 longOr(bytes, at, MZXID, czxid),
@@ -165,7 +165,7 @@ final class ZnodeRecord {
     static Stat stat(byte[] bytes, int dataLength, int children) {
         int at = endOfName(bytes);
         long czxid = (long) LONG.get(bytes, at);
-        long ctime = (long) LONG.get(bytes, at + CTIME_AT);
+        long ctime = (long) LONG.get(bytes, at + CTIME_OFFSET);
         return new Stat(
                 czxid,
                 longOr(bytes, at, MZXID, czxid),
@@ -174,14 +174,14 @@ final class ZnodeRecord {
                 intOrZero(bytes, at, VERSION),
                 2 * intOrZero(bytes, at, CVERSION) - children,
                 intOrZero(bytes, at, AVERSION),
-                ownership(bytes) == OwnerType.SESSION ? longOr(bytes, at, OWNER, 0) : 0,
+                ownerType(bytes) == OwnerType.SESSION ? longOr(bytes, at, OWNER, 0) : 0,
                 dataLength,
                 children,
                 longOr(bytes, at, PZXID, czxid));
     }
 
     static int digest(byte[] bytes) {
-        return (int) INT.get(bytes, endOfName(bytes) + DIGEST_AT);
+        return (int) INT.get(bytes, endOfName(bytes) + DIGEST_OFFSET);
     }
 
     static long pzxid(byte[] bytes) {
@@ -193,10 +193,10 @@ final class ZnodeRecord {
         return longOr(bytes, endOfName(bytes), OWNER, 0);
     }
 
-    static OwnerType ownership(byte[] bytes) {
+    static OwnerType ownerType(byte[] bytes) {
         return (bytes[0] & OWNER) == 0
-                ? OwnerType.NOBODY
-                : OwnerType.ofCode(bytes[endOfName(bytes) + startOf(bytes[0], OWNER) + Long.BYTES]);
+                ? OwnerType.NONE
+                : OwnerType.ofCode(bytes[endOfName(bytes) + fieldOffset(bytes[0], OWNER) + Long.BYTES]);
     }
 
     static int version(byte[] bytes) {
@@ -208,17 +208,17 @@ final class ZnodeRecord {
     }
 
     private static long longOr(byte[] bytes, int at, int flag, long otherwise) {
-        return (bytes[0] & flag) == 0 ? otherwise : (long) LONG.get(bytes, at + startOf(bytes[0], flag));
+        return (bytes[0] & flag) == 0 ? otherwise : (long) LONG.get(bytes, at + fieldOffset(bytes[0], flag));
     }
 
     private static int intOrZero(byte[] bytes, int at, int flag) {
-        return (bytes[0] & flag) == 0 ? 0 : (int) INT.get(bytes, at + startOf(bytes[0], flag));
+        return (bytes[0] & flag) == 0 ? 0 : (int) INT.get(bytes, at + fieldOffset(bytes[0], flag));
     }
 
     /// Returns the offset of the field for `flag`, relative to the end of the name. Fields are in flag order.
-    private static int startOf(int flags, int flag) {
+    private static int fieldOffset(int flags, int flag) {
         int before = flags & (flag - 1);
-        return OPTIONAL_AT
+        return OPTIONAL_OFFSET
                 + Long.BYTES * Integer.bitCount(before & LONGS)
                 + ((before & OWNER) == 0 ? 0 : Byte.BYTES)
                 + Integer.BYTES * Integer.bitCount(before & INTS);
@@ -230,18 +230,18 @@ final class ZnodeRecord {
     }
 
     /// Returns the record truncated after the name.
-    static byte[] upToName(byte[] bytes) {
+    static byte[] truncateAfterName(byte[] bytes) {
         int end = endOfName(bytes);
         return end == bytes.length ? bytes : Arrays.copyOf(bytes, end);
     }
 
     private static int endOfName(byte[] bytes) {
         int length = lengthOfName(bytes);
-        return NAME_LENGTH_AT + sizeOfVarint(length) + length;
+        return NAME_LENGTH_OFFSET + sizeOfVarint(length) + length;
     }
 
     private static int lengthOfName(byte[] bytes) {
-        int at = NAME_LENGTH_AT;
+        int at = NAME_LENGTH_OFFSET;
         int length = 0;
         int shift = 0;
         while (bytes[at] < 0) {
@@ -252,17 +252,17 @@ final class ZnodeRecord {
     }
 
     private static int startOfData(byte[] bytes) {
-        return endOfName(bytes) + startOf(bytes[0], NO_DATA);
+        return endOfName(bytes) + fieldOffset(bytes[0], NULL_DATA);
     }
 
     /// A copy of the data; null if there is none.
     static byte @Nullable [] data(byte[] bytes) {
-        return (bytes[0] & NO_DATA) != 0 ? null : Arrays.copyOfRange(bytes, startOfData(bytes), bytes.length);
+        return (bytes[0] & NULL_DATA) != 0 ? null : Arrays.copyOfRange(bytes, startOfData(bytes), bytes.length);
     }
 
     /// Writes the data as a jute buffer.
     static void writeData(byte[] bytes, JuteWriter out) {
-        if ((bytes[0] & NO_DATA) != 0) {
+        if ((bytes[0] & NULL_DATA) != 0) {
             out.writeBuffer(null);
         } else {
             int from = startOfData(bytes);

@@ -8,32 +8,32 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Paths have the snapshot format: empty for the root, otherwise a slash before each name and none at the end.
 final class ZnodeTrail {
-    private static final int USUAL_DEPTH = 8;
+    private static final int INITIAL_CAPACITY = 8;
 
     private final String path;
     private final Znode[] znodes;
 
     /// The position of each znode among its parent's children.
-    private final long[] places;
+    private final long[] positions;
 
     private final int depth;
 
     /// Caches the last child lookup. Not synchronized: a stale value is harmless.
-    private @Nullable Site latest;
+    private @Nullable ChildPosition latest;
 
-    private record Site(ChildPath path, long place) {}
+    private record ChildPosition(ChildPath path, long position) {}
 
-    private ZnodeTrail(String path, Znode[] znodes, long[] places, int depth) {
+    private ZnodeTrail(String path, Znode[] znodes, long[] positions, int depth) {
         this.path = path;
         this.znodes = znodes;
-        this.places = places;
+        this.positions = positions;
         this.depth = depth;
     }
 
     /// The trail to the znode at `path`, or null if there is none.
     static @Nullable ZnodeTrail to(Znode root, String path) {
-        Znode[] znodes = new Znode[USUAL_DEPTH];
-        long[] places = new long[USUAL_DEPTH];
+        Znode[] znodes = new Znode[INITIAL_CAPACITY];
+        long[] positions = new long[INITIAL_CAPACITY];
         znodes[0] = root;
         int depth = 0;
         byte[] bytes = path.getBytes(StandardCharsets.UTF_8);
@@ -42,19 +42,19 @@ final class ZnodeTrail {
             if (bytes[at] != '/') {
                 return null;
             }
-            long place = children.placeOf(name(bytes, at));
-            if (place < 0) {
+            long position = children.positionOf(name(bytes, at));
+            if (position < 0) {
                 return null;
             }
             depth++;
             if (depth == znodes.length) {
                 znodes = Arrays.copyOf(znodes, 2 * depth);
-                places = Arrays.copyOf(places, 2 * depth);
+                positions = Arrays.copyOf(positions, 2 * depth);
             }
-            znodes[depth] = children.at(place);
-            places[depth] = place;
+            znodes[depth] = children.at(position);
+            positions[depth] = position;
         }
-        return new ZnodeTrail(path, znodes, places, depth);
+        return new ZnodeTrail(path, znodes, positions, depth);
     }
 
     /// Returns the trail to `path`, reusing `known` if possible. `known` may lead to another znode or belong to
@@ -77,15 +77,15 @@ final class ZnodeTrail {
 
     private @Nullable ZnodeTrail toSibling(String other, ZnodeName name) {
         Children siblings = znodes[depth - 1].children();
-        long place = siblings.placeOf(name);
-        if (place < 0) {
+        long position = siblings.positionOf(name);
+        if (position < 0) {
             return null;
         }
-        long[] otherPlaces = Arrays.copyOf(places, depth + 1);
-        otherPlaces[depth] = place;
+        long[] otherPositions = Arrays.copyOf(positions, depth + 1);
+        otherPositions[depth] = position;
         Znode[] others = Arrays.copyOf(znodes, depth + 1);
-        others[depth] = siblings.at(place);
-        return new ZnodeTrail(other, others, otherPlaces, depth);
+        others[depth] = siblings.at(position);
+        return new ZnodeTrail(other, others, otherPositions, depth);
     }
 
     /// The znode at `path`, or null if there is none.
@@ -100,7 +100,7 @@ final class ZnodeTrail {
 
     /// Converts a client path to the internal format, in which the root is empty. The empty client path is
     /// invalid, and is mapped to a path that matches no znode.
-    static String inside(String path) {
+    static String toInternalPath(String path) {
         return switch (path) {
             case "/" -> "";
             case "" -> "/";
@@ -131,20 +131,20 @@ final class ZnodeTrail {
     }
 
     /// Returns the position of `path` among the children of the last znode; negative if it does not exist.
-    long placeOf(ChildPath path) {
-        Site site = latest;
-        if (site == null || !site.path.full().equals(path.full())) {
-            site = new Site(path, last().children().placeOfNext(path.name()));
-            latest = site;
+    long positionOf(ChildPath path) {
+        ChildPosition cached = latest;
+        if (cached == null || !cached.path.full().equals(path.full())) {
+            cached = new ChildPosition(path, last().children().positionOfLikelyLast(path.name()));
+            latest = cached;
         }
-        return site.place;
+        return cached.position;
     }
 
     /// Returns the child of the last znode at `path`, or null.
     @Nullable
     Znode child(ChildPath path) {
-        long place = placeOf(path);
-        return place < 0 ? null : last().children().at(place);
+        long position = positionOf(path);
+        return position < 0 ? null : last().children().at(position);
     }
 
     Znode root() {
@@ -157,8 +157,8 @@ final class ZnodeTrail {
         others[depth] = other;
         for (int i = depth; i > 0; i--) {
             Znode parent = znodes[i - 1];
-            others[i - 1] = parent.withChildren(parent.children().withAt(places[i], others[i]));
+            others[i - 1] = parent.withChildren(parent.children().withAt(positions[i], others[i]));
         }
-        return new ZnodeTrail(path, others, places, depth);
+        return new ZnodeTrail(path, others, positions, depth);
     }
 }

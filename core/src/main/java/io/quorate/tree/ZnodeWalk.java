@@ -74,7 +74,7 @@ final class ZnodeWalk implements ZnodeCursor {
             levels.pop();
         }
         pathBytes = level.pathBytes;
-        goDown(Znode.nameOfPacked(child));
+        appendName(Znode.nameOfPacked(child));
         visit(child);
         return true;
     }
@@ -86,7 +86,7 @@ final class ZnodeWalk implements ZnodeCursor {
         }
     }
 
-    private void goDown(ZnodeName name) {
+    private void appendName(ZnodeName name) {
         int end = pathBytes + 1 + name.length();
         if (end > path.length) {
             path = Arrays.copyOf(path, 2 * end);

@@ -19,13 +19,13 @@ import java.util.Arrays;
 ///
 /// Methods that modify a watched path may return a new array, which the caller must use from then on.
 final class WatchedPath {
-    private static final int GAPS_AT = Integer.BYTES;
-    private static final int PATH_LENGTH_AT = 2 * Integer.BYTES;
-    private static final int PATH_AT = 3 * Integer.BYTES;
+    private static final int GAPS_OFFSET = Integer.BYTES;
+    private static final int PATH_LENGTH_OFFSET = 2 * Integer.BYTES;
+    private static final int PATH_OFFSET = 3 * Integer.BYTES;
     private static final int MODE_BITS = 4;
 
     /// Below this number of entries, the array has no spare capacity.
-    private static final int FEW = 8;
+    private static final int MIN_ENTRIES_TO_PREALLOCATE = 8;
 
     private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
@@ -35,25 +35,25 @@ final class WatchedPath {
     /// Creates a watched path without watchers.
     static byte[] of(String path) {
         byte[] text = path.getBytes(StandardCharsets.UTF_8);
-        byte[] watchedPath = new byte[PATH_AT + text.length];
-        INT.set(watchedPath, PATH_LENGTH_AT, text.length);
-        System.arraycopy(text, 0, watchedPath, PATH_AT, text.length);
+        byte[] watchedPath = new byte[PATH_OFFSET + text.length];
+        INT.set(watchedPath, PATH_LENGTH_OFFSET, text.length);
+        System.arraycopy(text, 0, watchedPath, PATH_OFFSET, text.length);
         return watchedPath;
     }
 
     static String path(byte[] watchedPath) {
-        return new String(watchedPath, PATH_AT, pathLength(watchedPath), StandardCharsets.UTF_8);
+        return new String(watchedPath, PATH_OFFSET, pathLength(watchedPath), StandardCharsets.UTF_8);
     }
 
     static boolean haveSamePath(byte[] a, byte[] b) {
-        return Arrays.equals(a, PATH_AT, entriesAt(a), b, PATH_AT, entriesAt(b));
+        return Arrays.equals(a, PATH_OFFSET, entriesOffset(a), b, PATH_OFFSET, entriesOffset(b));
     }
 
     /// Hashes the path. The secret `seed` prevents clients from choosing paths that collide.
     static int hash(byte[] watchedPath, long seed) {
-        int end = entriesAt(watchedPath);
+        int end = entriesOffset(watchedPath);
         long hash = seed;
-        int at = PATH_AT;
+        int at = PATH_OFFSET;
         for (; at <= end - Long.BYTES; at += Long.BYTES) {
             hash = mix(hash ^ (long) LONG.get(watchedPath, at));
         }
@@ -76,23 +76,23 @@ final class WatchedPath {
     }
 
     private static int gaps(byte[] watchedPath) {
-        return (int) INT.get(watchedPath, GAPS_AT);
+        return (int) INT.get(watchedPath, GAPS_OFFSET);
     }
 
     private static int pathLength(byte[] watchedPath) {
-        return (int) INT.get(watchedPath, PATH_LENGTH_AT);
+        return (int) INT.get(watchedPath, PATH_LENGTH_OFFSET);
     }
 
-    private static int entriesAt(byte[] watchedPath) {
-        return PATH_AT + pathLength(watchedPath);
+    private static int entriesOffset(byte[] watchedPath) {
+        return PATH_OFFSET + pathLength(watchedPath);
     }
 
-    private static int entryAt(byte[] watchedPath, int index) {
-        return entriesAt(watchedPath) + Long.BYTES * index;
+    private static int entryOffset(byte[] watchedPath, int index) {
+        return entriesOffset(watchedPath) + Long.BYTES * index;
     }
 
     private static long entry(byte[] watchedPath, int index) {
-        return (long) LONG.get(watchedPath, entryAt(watchedPath, index));
+        return (long) LONG.get(watchedPath, entryOffset(watchedPath, index));
     }
 
     static long watcher(byte[] watchedPath, int index) {
@@ -127,36 +127,36 @@ final class WatchedPath {
     }
 
     /// Sets the watch modes of `watcher`. 0 removes the watcher.
-    static byte[] with(byte[] watchedPath, long watcher, int modes) {
+    static byte[] withModes(byte[] watchedPath, long watcher, int modes) {
         int index = indexOf(watchedPath, watcher);
         if (index < 0) {
-            return modes == 0 ? watchedPath : inserted(watchedPath, -index - 1, watcher, modes);
+            return modes == 0 ? watchedPath : insert(watchedPath, -index - 1, watcher, modes);
         }
         int gaps = gaps(watchedPath) + (modes == 0 ? 1 : 0) - (modes(watchedPath, index) == 0 ? 1 : 0);
         set(watchedPath, index, watcher, modes);
-        INT.set(watchedPath, GAPS_AT, gaps);
+        INT.set(watchedPath, GAPS_OFFSET, gaps);
         // Compact only when more than half are gaps, so that a removal does not shift all other entries.
-        return gaps > size(watchedPath) / 2 ? without(watchedPath, 0) : watchedPath;
+        return gaps > size(watchedPath) / 2 ? withoutModes(watchedPath, 0) : watchedPath;
     }
 
     private static void set(byte[] watchedPath, int index, long watcher, int modes) {
-        LONG.set(watchedPath, entryAt(watchedPath, index), (watcher << MODE_BITS) | modes);
+        LONG.set(watchedPath, entryOffset(watchedPath, index), (watcher << MODE_BITS) | modes);
     }
 
-    private static byte[] inserted(byte[] watchedPath, int index, long watcher, int modes) {
+    private static byte[] insert(byte[] watchedPath, int index, long watcher, int modes) {
         int size = size(watchedPath);
-        boolean full = entryAt(watchedPath, size + 1) > watchedPath.length;
-        int room = size < FEW ? size + 1 : size + size / 2;
-        byte[] roomy = full ? Arrays.copyOf(watchedPath, entryAt(watchedPath, room)) : watchedPath;
-        int at = entryAt(watchedPath, index);
-        System.arraycopy(roomy, at, roomy, at + Long.BYTES, Long.BYTES * (size - index));
-        set(roomy, index, watcher, modes);
-        INT.set(roomy, 0, size + 1);
-        return roomy;
+        boolean full = entryOffset(watchedPath, size + 1) > watchedPath.length;
+        int capacity = size < MIN_ENTRIES_TO_PREALLOCATE ? size + 1 : size + size / 2;
+        byte[] target = full ? Arrays.copyOf(watchedPath, entryOffset(watchedPath, capacity)) : watchedPath;
+        int at = entryOffset(watchedPath, index);
+        System.arraycopy(target, at, target, at + Long.BYTES, Long.BYTES * (size - index));
+        set(target, index, watcher, modes);
+        INT.set(target, 0, size + 1);
+        return target;
     }
 
     /// Clears `modes` for all watchers, and removes the watchers that have no mode left.
-    static byte[] without(byte[] watchedPath, int modes) {
+    static byte[] withoutModes(byte[] watchedPath, int modes) {
         int kept = 0;
         for (int i = 0; i < size(watchedPath); i++) {
             int rest = modes(watchedPath, i) & ~modes;
@@ -165,7 +165,7 @@ final class WatchedPath {
             }
         }
         INT.set(watchedPath, 0, kept);
-        INT.set(watchedPath, GAPS_AT, 0);
-        return Arrays.copyOf(watchedPath, entryAt(watchedPath, kept));
+        INT.set(watchedPath, GAPS_OFFSET, 0);
+        return Arrays.copyOf(watchedPath, entryOffset(watchedPath, kept));
     }
 }

@@ -6,10 +6,10 @@ import org.jspecify.annotations.Nullable;
 
 /// A hash table of watched paths. It uses open addressing with linear probing, to avoid an object per entry.
 final class WatchedPaths {
-    private static final int SMALLEST = 16;
+    private static final int INITIAL_CAPACITY = 16;
 
     private final long seed;
-    private byte[] @Nullable [] table = new byte[SMALLEST][];
+    private byte[] @Nullable [] table = new byte[INITIAL_CAPACITY][];
     private int size;
 
     /// @param seed the hash seed, which must be unknown to clients
@@ -29,56 +29,56 @@ final class WatchedPaths {
         return WatchedPath.hash(watchedPath, seed);
     }
 
-    byte @Nullable [] at(String path) {
-        return table[placeOf(WatchedPath.of(path))];
+    byte @Nullable [] get(String path) {
+        return table[slotOf(WatchedPath.of(path))];
     }
 
     /// Returns the slot that holds the same path, or the free slot where it belongs.
-    private int placeOf(byte[] watchedPath) {
-        int place = hash(watchedPath) & (table.length - 1);
-        for (byte[] there = table[place]; there != null; there = table[place]) {
-            if (WatchedPath.haveSamePath(there, watchedPath)) {
-                return place;
+    private int slotOf(byte[] watchedPath) {
+        int slot = hash(watchedPath) & (table.length - 1);
+        for (byte[] entry = table[slot]; entry != null; entry = table[slot]) {
+            if (WatchedPath.haveSamePath(entry, watchedPath)) {
+                return slot;
             }
-            place = next(place);
+            slot = next(slot);
         }
-        return place;
+        return slot;
     }
 
-    private int next(int place) {
-        return (place + 1) & (table.length - 1);
+    private int next(int slot) {
+        return (slot + 1) & (table.length - 1);
     }
 
     /// Adds or replaces the entry for a path. Removes the entry if `watchedPath` has no watchers.
     void put(byte[] watchedPath) {
-        int place = placeOf(watchedPath);
+        int slot = slotOf(watchedPath);
         if (WatchedPath.size(watchedPath) == 0) {
-            if (table[place] != null) {
+            if (table[slot] != null) {
                 size--;
-                empty(place);
+                removeAt(slot);
             }
             return;
         }
-        if (table[place] == null) {
+        if (table[slot] == null) {
             size++;
         }
-        table[place] = watchedPath;
+        table[slot] = watchedPath;
         if (size > table.length / 4 * 3) {
             grow();
         }
     }
 
     /// Frees a slot, and shifts later entries back if that moves them closer to their home slot.
-    private void empty(int emptied) {
-        int hole = emptied;
-        int place = next(hole);
-        for (byte[] watchedPath = table[place]; watchedPath != null; watchedPath = table[place]) {
-            int distance = (place - hash(watchedPath)) & (table.length - 1);
-            if (distance >= ((place - hole) & (table.length - 1))) {
+    private void removeAt(int freedSlot) {
+        int hole = freedSlot;
+        int slot = next(hole);
+        for (byte[] watchedPath = table[slot]; watchedPath != null; watchedPath = table[slot]) {
+            int distance = (slot - hash(watchedPath)) & (table.length - 1);
+            if (distance >= ((slot - hole) & (table.length - 1))) {
                 table[hole] = watchedPath;
-                hole = place;
+                hole = slot;
             }
-            place = next(place);
+            slot = next(slot);
         }
         table[hole] = null;
     }
@@ -89,19 +89,19 @@ final class WatchedPaths {
         table = new byte[2 * before.length][];
         for (byte[] watchedPath : before) {
             if (watchedPath != null) {
-                table[placeOf(watchedPath)] = watchedPath;
+                table[slotOf(watchedPath)] = watchedPath;
             }
         }
     }
 
     /// Returns any watched path with this hash that `watcher` watches, or null if there is none.
-    byte @Nullable [] watchedBy(long watcher, int hash) {
-        int place = hash & (table.length - 1);
-        for (byte[] watchedPath = table[place]; watchedPath != null; watchedPath = table[place]) {
+    byte @Nullable [] findWatchedBy(long watcher, int hash) {
+        int slot = hash & (table.length - 1);
+        for (byte[] watchedPath = table[slot]; watchedPath != null; watchedPath = table[slot]) {
             if (hash(watchedPath) == hash && WatchedPath.modesOf(watchedPath, watcher) != 0) {
                 return watchedPath;
             }
-            place = next(place);
+            slot = next(slot);
         }
         return null;
     }

@@ -16,52 +16,52 @@ final class Watcher {
     static final int IN_CHILD_TABLE = CHILD | PERSISTENT;
 
     /// Shorter lists are not worth compacting.
-    private static final int FEW = 16;
+    private static final int MIN_SIZE_TO_COMPACT = 16;
 
     private final long number;
     private int[] hashes = new int[1];
     private int size;
-    private int watched;
-    private long claimedBy;
+    private int pathCount;
+    private long lastLookup;
 
     Watcher(long number) {
         this.number = number;
     }
 
     /// Whether this watcher has no watches.
-    boolean isIdle() {
-        return watched == 0;
+    boolean isEmpty() {
+        return pathCount == 0;
     }
 
     /// Marks this watcher as notified by `lookup`. Returns false if it already was.
-    boolean claim(long lookup) {
-        boolean first = claimedBy != lookup;
-        claimedBy = lookup;
+    boolean markNotified(long lookup) {
+        boolean first = lastLookup != lookup;
+        lastLookup = lookup;
         return first;
     }
 
     /// Records the first watch of this watcher on a path. `watchedPaths` must already contain the watch.
-    void gained(int hash, WatchedPaths watchedPaths) {
-        if (size > FEW && size > 2 * watched) {
-            tidy(watchedPaths);
+    void onPathAdded(int hash, WatchedPaths watchedPaths) {
+        if (size > MIN_SIZE_TO_COMPACT && size > 2 * pathCount) {
+            compact(watchedPaths);
         }
         if (size == hashes.length) {
             hashes = Arrays.copyOf(hashes, size + size / 2 + 1);
         }
         hashes[size++] = hash;
-        watched++;
+        pathCount++;
     }
 
     /// Records that the last watch of this watcher on a path was removed.
-    void lost() {
-        watched--;
+    void onPathRemoved() {
+        pathCount--;
     }
 
-    private void tidy(WatchedPaths watchedPaths) {
+    private void compact(WatchedPaths watchedPaths) {
         hashes = Arrays.stream(hashes, 0, size)
                 .sorted()
                 .distinct()
-                .filter(hash -> watchedPaths.watchedBy(number, hash) != null)
+                .filter(hash -> watchedPaths.findWatchedBy(number, hash) != null)
                 .toArray();
         size = hashes.length;
     }

@@ -51,7 +51,7 @@ public final class Watches {
     }
 
     /// Returns a new, empty instance with the same seed.
-    public Watches another() {
+    public Watches emptyCopy() {
         return new Watches(watchedPaths.seed());
     }
 
@@ -61,24 +61,24 @@ public final class Watches {
     ///
     /// @param watcher less than 2^59
     public void add(long watcher, String path, Kind kind) {
-        byte[] known = watchedPaths.at(path);
-        byte[] watchedPath = known == null ? WatchedPath.of(path) : known;
+        byte[] existing = watchedPaths.get(path);
+        byte[] watchedPath = existing == null ? WatchedPath.of(path) : existing;
         int before = WatchedPath.modesOf(watchedPath, watcher);
         int after = before | kind.bit;
         if (after != before) {
-            watchedPaths.put(WatchedPath.with(watchedPath, watcher, after));
-            account(before, after);
+            watchedPaths.put(WatchedPath.withModes(watchedPath, watcher, after));
+            updateCounts(before, after);
             if (before == 0) {
-                Watcher who = watchers.computeIfAbsent(watcher, Watcher::new);
-                watchersWithWatches += who.isIdle() ? 1 : 0;
-                who.gained(watchedPaths.hash(watchedPath), watchedPaths);
+                Watcher state = watchers.computeIfAbsent(watcher, Watcher::new);
+                watchersWithWatches += state.isEmpty() ? 1 : 0;
+                state.onPathAdded(watchedPaths.hash(watchedPath), watchedPaths);
             }
         }
     }
 
     /// Whether `selector` is a valid watcher type: 1 children, 2 data, 3 any, 4 persistent, 5 persistent
     /// recursive.
-    public static boolean isSelector(int selector) {
+    public static boolean isValidSelector(int selector) {
         return selector >= 1 && selector <= 5;
     }
 
@@ -89,13 +89,13 @@ public final class Watches {
             case 3 -> Watcher.ALL;
             case 4 -> Watcher.PERSISTENT;
             case 5 -> Watcher.RECURSIVE;
-            default -> throw Invariant.broken("unknown watcher type %s", selector);
+            default -> throw Invariant.violation("unknown watcher type %s", selector);
         };
     }
 
     /// Whether `watcher` has a watch of the type `selector` on exactly this path.
     public boolean has(long watcher, String path, int selector) {
-        byte[] watchedPath = watchedPaths.at(path);
+        byte[] watchedPath = watchedPaths.get(path);
         return watchedPath != null && (WatchedPath.modesOf(watchedPath, watcher) & modesOf(selector)) != 0;
     }
 
@@ -103,7 +103,7 @@ public final class Watches {
     ///
     /// @return whether any watch was removed
     public boolean remove(long watcher, String path, int selector) {
-        byte[] watchedPath = watchedPaths.at(path);
+        byte[] watchedPath = watchedPaths.get(path);
         int modes = modesOf(selector);
         if (watchedPath == null || (WatchedPath.modesOf(watchedPath, watcher) & modes) == 0) {
             return false;
@@ -113,13 +113,13 @@ public final class Watches {
     }
 
     /// Removes a watcher and all its watches.
-    public void drop(long watcher) {
-        Watcher who = watchers.get(watcher);
-        if (who != null) {
-            for (int hash : who.hashes()) {
-                for (byte[] watchedPath = watchedPaths.watchedBy(watcher, hash);
+    public void removeWatcher(long watcher) {
+        Watcher state = watchers.get(watcher);
+        if (state != null) {
+            for (int hash : state.hashes()) {
+                for (byte[] watchedPath = watchedPaths.findWatchedBy(watcher, hash);
                         watchedPath != null;
-                        watchedPath = watchedPaths.watchedBy(watcher, hash)) {
+                        watchedPath = watchedPaths.findWatchedBy(watcher, hash)) {
                     clear(watchedPath, watcher, Watcher.ALL);
                 }
             }
@@ -130,29 +130,29 @@ public final class Watches {
     private void clear(byte[] watchedPath, long watcher, int modes) {
         int before = WatchedPath.modesOf(watchedPath, watcher);
         int after = before & ~modes;
-        watchedPaths.put(WatchedPath.with(watchedPath, watcher, after));
-        account(before, after);
+        watchedPaths.put(WatchedPath.withModes(watchedPath, watcher, after));
+        updateCounts(before, after);
         if (after == 0) {
-            lost(watcher);
+            onPathRemoved(watcher);
         }
     }
 
-    private void lost(long watcher) {
-        Watcher who = known(watcher);
-        who.lost();
-        watchersWithWatches -= who.isIdle() ? 1 : 0;
+    private void onPathRemoved(long watcher) {
+        Watcher state = requireWatcher(watcher);
+        state.onPathRemoved();
+        watchersWithWatches -= state.isEmpty() ? 1 : 0;
     }
 
-    private Watcher known(long watcher) {
-        return Invariant.present(watchers.get(watcher), "watcher %s has a watch but is not registered", watcher);
+    private Watcher requireWatcher(long watcher) {
+        return Invariant.requireNonNull(watchers.get(watcher), "watcher %s has a watch but is not registered", watcher);
     }
 
-    private void account(int before, int after) {
-        count += tables(after) - tables(before);
+    private void updateCounts(int before, int after) {
+        count += tableCount(after) - tableCount(before);
         recursiveCount += Integer.signum(after & Watcher.RECURSIVE) - Integer.signum(before & Watcher.RECURSIVE);
     }
 
-    private static int tables(int modes) {
+    private static int tableCount(int modes) {
         return Integer.signum(modes & Watcher.IN_DATA_TABLE) + Integer.signum(modes & Watcher.IN_CHILD_TABLE);
     }
 
@@ -189,39 +189,39 @@ public final class Watches {
     // ---- events
 
     /// Fires the watches for the creation of `path`.
-    public void created(String path, Delivery delivery) {
+    public void fireCreated(String path, Delivery delivery) {
         lookup++;
         notifyDataWatchers(EventType.CREATED, path, delivery);
         notifyParent(path, delivery);
     }
 
     /// Fires the watches for the deletion of `path`.
-    public void deleted(String path, Delivery delivery) {
+    public void fireDeleted(String path, Delivery delivery) {
         lookup++;
         notifyDataWatchers(EventType.DELETED, path, delivery);
         // Use the same lookup, so that a watcher with a data watch and a child watch is notified only once.
-        notifySpot(EventType.DELETED, path, Watcher.IN_CHILD_TABLE, delivery);
+        notifyPath(EventType.DELETED, path, Watcher.IN_CHILD_TABLE, delivery);
         notifyParent(path, delivery);
     }
 
     /// Fires the watches for a change to the data of `path`.
-    public void dataChanged(String path, Delivery delivery) {
+    public void fireDataChanged(String path, Delivery delivery) {
         lookup++;
         notifyDataWatchers(EventType.DATA_CHANGED, path, delivery);
     }
 
     private void notifyParent(String path, Delivery delivery) {
         lookup++;
-        notifySpot(EventType.CHILDREN_CHANGED, ZnodePath.parent(path), Watcher.IN_CHILD_TABLE, delivery);
+        notifyPath(EventType.CHILDREN_CHANGED, ZnodePath.parent(path), Watcher.IN_CHILD_TABLE, delivery);
     }
 
     private void notifyDataWatchers(EventType type, String path, Delivery delivery) {
-        notifySpot(type, path, Watcher.IN_DATA_TABLE, delivery);
+        notifyPath(type, path, Watcher.IN_DATA_TABLE, delivery);
         if (recursiveCount > 0) {
             String ancestor = path;
             while (ancestor.length() > 1) {
                 ancestor = ZnodePath.parent(ancestor);
-                byte[] watchedPath = watchedPaths.at(ancestor);
+                byte[] watchedPath = watchedPaths.get(ancestor);
                 if (watchedPath != null) {
                     notifyEach(watchedPath, Watcher.RECURSIVE, type, path, delivery);
                 }
@@ -231,11 +231,11 @@ public final class Watches {
 
     /// Notifies the watchers of `path` itself that have any of `modes`, and removes the one-shot watches that
     /// fired.
-    private void notifySpot(EventType type, String path, int modes, Delivery delivery) {
-        byte[] watchedPath = watchedPaths.at(path);
+    private void notifyPath(EventType type, String path, int modes, Delivery delivery) {
+        byte[] watchedPath = watchedPaths.get(path);
         if (watchedPath != null) {
             notifyEach(watchedPath, modes, type, path, delivery);
-            takeOneShots(watchedPath, modes);
+            removeOneShots(watchedPath, modes);
         }
     }
 
@@ -243,27 +243,27 @@ public final class Watches {
         for (int i = 0; i < WatchedPath.size(watchedPath); i++) {
             if ((WatchedPath.modes(watchedPath, i) & modes) != 0) {
                 long watcher = WatchedPath.watcher(watchedPath, i);
-                if (known(watcher).claim(lookup)) {
+                if (requireWatcher(watcher).markNotified(lookup)) {
                     delivery.deliver(watcher, type, path);
                 }
             }
         }
     }
 
-    private void takeOneShots(byte[] watchedPath, int modes) {
-        int used = modes & Watcher.ONE_SHOT;
+    private void removeOneShots(byte[] watchedPath, int modes) {
+        int fired = modes & Watcher.ONE_SHOT;
         boolean any = false;
         for (int i = 0; i < WatchedPath.size(watchedPath); i++) {
             int before = WatchedPath.modes(watchedPath, i);
-            int after = before & ~used;
+            int after = before & ~fired;
             any |= after != before;
-            account(before, after);
+            updateCounts(before, after);
             if (before != 0 && after == 0) {
-                lost(WatchedPath.watcher(watchedPath, i));
+                onPathRemoved(WatchedPath.watcher(watchedPath, i));
             }
         }
         if (any) {
-            watchedPaths.put(WatchedPath.without(watchedPath, used));
+            watchedPaths.put(WatchedPath.withoutModes(watchedPath, fired));
         }
     }
 }

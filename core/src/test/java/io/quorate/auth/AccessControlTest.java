@@ -27,7 +27,7 @@ class AccessControlTest {
     }
 
     @Test
-    void anyoneMeansEvenWhoHasNoIdentity() {
+    void anyoneMatchesAClientWithoutIdentities() {
         assertThat(AuthSettings.DEFAULT.allows(Acl.READ_ONLY, Acl.READ, List.of()))
                 .isTrue();
         assertThat(AuthSettings.DEFAULT.allows(Acl.READ_ONLY, Acl.WRITE, List.of()))
@@ -56,7 +56,7 @@ class AccessControlTest {
     }
 
     @Test
-    void entriesOnlyAdd() {
+    void entriesNeverDeny() {
         List<Acl> acl = List.of(new Acl(0, ALICE), new Acl(Acl.READ, Identity.ANYONE));
 
         assertThat(AuthSettings.DEFAULT.allows(acl, Acl.READ, List.of(ALICE))).isTrue();
@@ -146,7 +146,7 @@ class AccessControlTest {
                 ":1:2:3:4:5:6:7",
                 "1:2:3:4:5:6:7:"
             })
-    void whatIsNoNetworkIsNoValidEntry(String id) {
+    void aMalformedNetworkIsInvalid(String id) {
         assertThat(resolve(new Acl(Acl.ALL, new Identity("ip", id)))).isNull();
     }
 
@@ -172,7 +172,7 @@ class AccessControlTest {
     }
 
     @Test
-    void duplicatesGoAndTheOrderStays() {
+    void duplicatesAreRemovedAndOrderIsKept() {
         Acl anyone = new Acl(Acl.READ, Identity.ANYONE);
         Acl alice = new Acl(Acl.ALL, ALICE);
 
@@ -180,13 +180,13 @@ class AccessControlTest {
     }
 
     @Test
-    void authStandsForEveryIdentityThatWasProved() {
+    void authExpandsToAllAuthenticatedIdentities() {
         assertThat(resolve(new Acl(Acl.READ, new Identity("auth", "whatever")), new Acl(Acl.ALL, Identity.ANYONE)))
                 .containsExactly(new Acl(Acl.READ, ALICE), new Acl(Acl.READ, BOB), new Acl(Acl.ALL, Identity.ANYONE));
     }
 
     @Test
-    void authWithoutAProvedIdentityIsInvalid() {
+    void authWithoutAnAuthenticatedIdentityIsInvalid() {
         List<Acl> asked = List.of(new Acl(Acl.ALL, new Identity("auth", "")));
 
         assertThat(AuthSettings.DEFAULT.resolve(asked, List.of(HOME, Identity.SUPER)))
@@ -203,12 +203,12 @@ class AccessControlTest {
             digest,  ':'
             digest,  a:b:c
             """)
-    void anEntryThatCouldMatchNobodyIsInvalid(String scheme, String id) {
+    void anEntryThatCannotMatchIsInvalid(String scheme, String id) {
         assertThat(resolve(new Acl(Acl.ALL, new Identity(scheme, id)))).isNull();
     }
 
     @Test
-    void oneInvalidEntrySpoilsTheList() {
+    void oneInvalidEntryInvalidatesTheAcl() {
         assertThat(resolve(new Acl(Acl.ALL, ALICE), new Acl(Acl.ALL, new Identity("nothing", ""))))
                 .isNull();
     }

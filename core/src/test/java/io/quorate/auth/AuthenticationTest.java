@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class AuthenticationTest {
-    private static Authentication present(AuthSettings settings, String scheme, String credentials) {
+    private static Authentication authenticate(AuthSettings settings, String scheme, String credentials) {
         return settings.authenticate(scheme, credentials.getBytes(UTF_8), "10.0.0.1");
     }
 
@@ -32,17 +32,17 @@ class AuthenticationTest {
 
     @Test
     void aDigestIdentityIsTheUserAndAHash() {
-        assertThat(present(AuthSettings.DEFAULT, "digest", "u:p"))
+        assertThat(authenticate(AuthSettings.DEFAULT, "digest", "u:p"))
                 .isEqualTo(accepted(new Identity("digest", "u:Jq7wMyA/w2Vd5WIDAKdu4OIIFEQ=")));
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {"user:password", "user:pass:with:colons", ":", "user:", ":p", "ü:\uD83D\uDE00", "token123", ""})
-    void theHashIsTheOneStockServersStore(String credentials) throws Exception {
+    void theHashMatchesZooKeeper(String credentials) throws Exception {
         String stock = DigestAuthenticationProvider.generateDigest(credentials);
 
-        assertThat(present(AuthSettings.DEFAULT, "digest", credentials))
+        assertThat(authenticate(AuthSettings.DEFAULT, "digest", credentials))
                 .isEqualTo(accepted(new Identity("digest", stock)));
     }
 
@@ -50,7 +50,7 @@ class AuthenticationTest {
     void theHashCanBeChosen() {
         AuthSettings sha256 = digest("SHA-256", "");
 
-        assertThat(present(sha256, "digest", "u:p"))
+        assertThat(authenticate(sha256, "digest", "u:p"))
                 .isEqualTo(accepted(new Identity("digest", "u:/Y8xRBngpX5duYn15uUqIRaIaCviy5TEwSk419hCwuA=")));
         assertThatThrownBy(() -> digest("ROT13", ""))
                 .hasMessage("The digest algorithm \"ROT13\" of the digest scheme is not known to this Java;"
@@ -58,24 +58,25 @@ class AuthenticationTest {
     }
 
     @Test
-    void theSuperDigestMakesSuper() {
+    void theSuperDigestGrantsSuper() {
         String superDigest = "u:Jq7wMyA/w2Vd5WIDAKdu4OIIFEQ=";
         AuthSettings settings = digest("SHA1", superDigest);
 
-        assertThat(present(settings, "digest", "u:p"))
+        assertThat(authenticate(settings, "digest", "u:p"))
                 .isEqualTo(accepted(Identity.SUPER, new Identity("digest", superDigest)));
-        assertThat(((Authentication.Accepted) present(settings, "digest", "u:q")).identities())
+        assertThat(((Authentication.Accepted) authenticate(settings, "digest", "u:q")).identities())
                 .doesNotContain(Identity.SUPER);
     }
 
     @Test
     void ipIsTheAddressOfThePeer() {
-        assertThat(present(AuthSettings.DEFAULT, "ip", "1.2.3.4")).isEqualTo(accepted(new Identity("ip", "10.0.0.1")));
+        assertThat(authenticate(AuthSettings.DEFAULT, "ip", "1.2.3.4"))
+                .isEqualTo(accepted(new Identity("ip", "10.0.0.1")));
     }
 
     @Test
     void credentialsWithoutAColonOwnWhatTheyCreate() {
-        Identity token = ((Authentication.Accepted) present(AuthSettings.DEFAULT, "digest", "token123"))
+        Identity token = ((Authentication.Accepted) authenticate(AuthSettings.DEFAULT, "digest", "token123"))
                 .identities()
                 .getFirst();
         List<Acl> acl =
@@ -96,14 +97,14 @@ class AuthenticationTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "world", "auth", "super", "kerberos"})
     void anUnknownSchemeIsRefused(String scheme) {
-        assertThat(present(AuthSettings.DEFAULT, scheme, "u:p"))
+        assertThat(authenticate(AuthSettings.DEFAULT, scheme, "u:p"))
                 .isEqualTo(new Authentication.Refused("The authentication scheme \"" + scheme + "\" is not known."));
         assertThat(AuthSettings.DEFAULT.authenticate(null, new byte[0], "10.0.0.1"))
                 .isInstanceOf(Authentication.Refused.class);
     }
 
     @Test
-    void peopleReadTheUserOfADigestAndTheIdOfAnAddress() {
+    void userNameIsTheDigestUserOrTheAddress() {
         assertThat(AuthSettings.DEFAULT.userName(new Identity("digest", "alice:hash")))
                 .isEqualTo("alice");
         assertThat(AuthSettings.DEFAULT.userName(new Identity("ip", "10.0.0.1")))
@@ -114,7 +115,7 @@ class AuthenticationTest {
     // ---- custom schemes
 
     /// A buggy custom scheme that throws on various inputs.
-    private static final class Moody implements Scheme {
+    private static final class FaultyScheme implements Scheme {
         @Override
         public String word() {
             return "faulty";
@@ -130,11 +131,11 @@ class AuthenticationTest {
         }
 
         @Override
-        public boolean matches(String id, String named) {
-            if (named.equals("trouble")) {
+        public boolean matches(String id, String aclId) {
+            if (aclId.equals("trouble")) {
                 throw new NoClassDefFoundError("com/example/Lost");
             }
-            return named.startsWith(id);
+            return aclId.startsWith(id);
         }
 
         @Override
@@ -148,55 +149,55 @@ class AuthenticationTest {
         }
     }
 
-    private static final AuthSettings FOREIGN = with(new ForeignScheme(new Moody()));
+    private static final AuthSettings CUSTOM = with(new CustomScheme(new FaultyScheme()));
 
     @Test
-    void aSchemeOfOthersJudgesAsBuiltInOnesDo() {
-        List<Identity> who = List.of(new Identity("faulty", "1"));
+    void aCustomSchemeWorksLikeABuiltInOne() {
+        List<Identity> identities = List.of(new Identity("faulty", "1"));
 
-        assertThat(present(FOREIGN, "faulty", "1")).isEqualTo(accepted(who.getFirst()));
-        assertThat(FOREIGN.resolve(List.of(new Acl(Acl.READ, new Identity("faulty", "12"))), who))
+        assertThat(authenticate(CUSTOM, "faulty", "1")).isEqualTo(accepted(identities.getFirst()));
+        assertThat(CUSTOM.resolve(List.of(new Acl(Acl.READ, new Identity("faulty", "12"))), identities))
                 .hasSize(1);
-        assertThat(FOREIGN.resolve(List.of(new Acl(Acl.READ, new Identity("auth", ""))), who))
-                .containsExactly(new Acl(Acl.READ, who.getFirst()));
-        assertThat(FOREIGN.allows(List.of(new Acl(Acl.READ, new Identity("faulty", "12"))), Acl.READ, who))
+        assertThat(CUSTOM.resolve(List.of(new Acl(Acl.READ, new Identity("auth", ""))), identities))
+                .containsExactly(new Acl(Acl.READ, identities.getFirst()));
+        assertThat(CUSTOM.allows(List.of(new Acl(Acl.READ, new Identity("faulty", "12"))), Acl.READ, identities))
                 .isTrue();
-        assertThat(FOREIGN.allows(List.of(new Acl(Acl.READ, new Identity("faulty", "2"))), Acl.READ, who))
+        assertThat(CUSTOM.allows(List.of(new Acl(Acl.READ, new Identity("faulty", "2"))), Acl.READ, identities))
                 .isFalse();
     }
 
     @Test
-    void whateverASchemeOfOthersThrowsIsItsNo() {
-        List<Identity> who = List.of(new Identity("faulty", "1"));
+    void anExceptionInACustomSchemeDeniesAccess() {
+        List<Identity> identities = List.of(new Identity("faulty", "1"));
 
-        assertThat(present(FOREIGN, "faulty", ""))
+        assertThat(authenticate(CUSTOM, "faulty", ""))
                 .isEqualTo(new Authentication.Refused(
                         "The authentication scheme \"faulty\" failed: it threw" + " java.lang.IllegalStateException."));
-        assertThat(FOREIGN.resolve(List.of(new Acl(Acl.READ, new Identity("faulty", "x"))), who))
+        assertThat(CUSTOM.resolve(List.of(new Acl(Acl.READ, new Identity("faulty", "x"))), identities))
                 .isNull();
-        assertThat(FOREIGN.allows(List.of(new Acl(Acl.READ, new Identity("faulty", "trouble"))), Acl.READ, who))
+        assertThat(CUSTOM.allows(List.of(new Acl(Acl.READ, new Identity("faulty", "trouble"))), Acl.READ, identities))
                 .isFalse();
-        assertThat(FOREIGN.userName(who.getFirst())).isEmpty();
+        assertThat(CUSTOM.userName(identities.getFirst())).isEmpty();
     }
 
     @Test
-    void noTwoSchemesHaveTheSameWord() {
+    void schemeNamesMustBeUnique() {
         assertThatThrownBy(() -> new Schemes(List.of(new IpScheme(), new IpScheme())))
                 .hasMessage("There are two authentication schemes called \"ip\".");
     }
 
     @Test
-    void whatIsRequiredMustBeKnown() {
+    void aRequiredSchemeMustExist() {
         assertThatThrownBy(() -> new AuthSettings(false, Schemes.USUAL, Set.of("sasl"), false))
                 .hasMessage("The required authentication scheme \"sasl\" is not known.");
     }
 
     @Test
-    void aSchemeThatIsSwitchedOffKnowsNobody() {
+    void aDisabledSchemeMatchesNoIdentity() {
         AuthSettings off = with(new IpScheme());
         List<Acl> acl = List.of(new Acl(Acl.ALL, new Identity("digest", "u:hash")));
 
-        assertThat(present(off, "digest", "u:p")).isInstanceOf(Authentication.Refused.class);
+        assertThat(authenticate(off, "digest", "u:p")).isInstanceOf(Authentication.Refused.class);
         assertThat(off.resolve(acl, List.of())).isNull();
         assertThat(off.allows(acl, Acl.READ, List.of(acl.getFirst().identity())))
                 .isFalse();

@@ -51,17 +51,17 @@ class SchemesAgainstZooKeeperTest {
 
     private final Random random = new Random(1);
 
-    private String from(String[] parts, int most) {
+    private String randomId(String[] parts, int maxParts) {
         var id = new StringBuilder();
-        for (int left = random.nextInt(most); left > 0; left--) {
+        for (int left = random.nextInt(maxParts); left > 0; left--) {
             id.append(parts[random.nextInt(parts.length)]);
         }
         return id.toString();
     }
 
-    private void assertSameIds(Scheme ours, AuthenticationProvider zooKeepers, String[] parts, int most) {
+    private void assertSameIds(Scheme ours, AuthenticationProvider zooKeepers, String[] parts, int maxParts) {
         for (int i = 0; i < IDS; i++) {
-            String id = from(parts, most);
+            String id = randomId(parts, maxParts);
             assertThat(ours.isValid(id)).as("'%s' is valid", id).isEqualTo(zooKeepers.isValid(id));
         }
     }
@@ -85,7 +85,7 @@ class SchemesAgainstZooKeeperTest {
             String peer = peers[random.nextInt(peers.length)];
             String network = random.nextInt(3) == 0
                     ? peers[random.nextInt(peers.length)] + "/" + random.nextInt(130)
-                    : from(IP_PARTS, 9);
+                    : randomId(IP_PARTS, 9);
             assertThat(ours.matches(peer, network))
                     .as("'%s' is in '%s'", peer, network)
                     .isEqualTo(zooKeepers.matches(peer, network));
@@ -93,11 +93,11 @@ class SchemesAgainstZooKeeperTest {
     }
 
     @Test
-    void peopleAreCalledTheSame() {
+    void userNamesAreTheSame() {
         var ours = new DigestScheme("SHA1", "");
         var zooKeepers = new DigestAuthenticationProvider();
         for (int i = 0; i < 1_000; i++) {
-            String id = from(DIGEST_PARTS, 5);
+            String id = randomId(DIGEST_PARTS, 5);
             if (!zooKeepers.isValid(id)) {
                 continue;
             }

@@ -19,13 +19,13 @@ class SessionIdTest {
             0300001191f70000, 9b5818d98c2d723471f899f6b59692f0
             0200001191e70000, cbf149eafc8671ee21aded25a5a5cc7d
             """)
-    void everyServerKnowsTheSamePassword(String id, String password) {
+    void passwordsMatchZooKeeper(String id, String password) {
         SessionId session = new SessionId(Long.parseUnsignedLong(id, 16));
         assertThat(HexFormat.of().formatHex(session.password())).isEqualTo(password);
     }
 
     @Test
-    void thePasswordIsWhatJavasGeneratorGives() {
+    void passwordMatchesJavaUtilRandom() {
         Random ids = new Random(1);
         for (int i = 0; i < 1000; i++) {
             long id = ids.nextLong();

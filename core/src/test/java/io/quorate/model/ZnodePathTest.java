@@ -13,7 +13,7 @@ class ZnodePathTest {
     @ValueSource(strings = {"/", "/a", "/a/b", "/a/.b", "/a/b.", "/...", "/a/..b", "/ ", "/\u00A0", "/中文", "/\uFFEF"})
     void acceptsWhatZooKeeperAccepts(String path) {
         PathUtils.validatePath(path);
-        assertThat(ZnodePath.problemWith(path)).isNull();
+        assertThat(ZnodePath.validationError(path)).isNull();
     }
 
     @ParameterizedTest
@@ -26,19 +26,19 @@ class ZnodePathTest {
                     /a/../b| The path "/a/../b" must not be relative: it has the component ".." at index 3.
                     /a/..  | The path "/a/.." must not be relative: it has the component ".." at index 3.
                     """)
-    void saysWhatIsWrong(String path, String problem) {
-        assertThat(ZnodePath.problemWith(path)).isEqualTo(problem);
+    void explainsWhyAPathIsInvalid(String path, String problem) {
+        assertThat(ZnodePath.validationError(path)).isEqualTo(problem);
     }
 
     @Test
     void anEmptyOrMissingPathIsInvalid() {
-        assertThat(ZnodePath.problemWith("")).isEqualTo("A path must not be empty.");
-        assertThat(ZnodePath.problemWith(null)).isEqualTo("A path must not be empty.");
+        assertThat(ZnodePath.validationError("")).isEqualTo("A path must not be empty.");
+        assertThat(ZnodePath.validationError(null)).isEqualTo("A path must not be empty.");
     }
 
     @Test
     void namesAForbiddenCharacterWithoutShowingIt() {
-        assertThat(ZnodePath.problemWith("/a\u0000b"))
+        assertThat(ZnodePath.validationError("/a\u0000b"))
                 .isEqualTo("The path \"/a?b\" contains U+0000 at index 2, which is not allowed in a path.");
     }
 

@@ -1,8 +1,8 @@
 package io.quorate.operation;
 
-import static io.quorate.operation.Service.creation;
-import static io.quorate.operation.Service.delete;
-import static io.quorate.operation.Service.grant;
+import static io.quorate.operation.InMemoryServer.createRequest;
+import static io.quorate.operation.InMemoryServer.delete;
+import static io.quorate.operation.InMemoryServer.grant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.Acl;
@@ -30,14 +30,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ChildrenPageTest {
     private static final String PAGES = "/zookeeper_children";
 
-    private final Service service = new Service();
+    private final InMemoryServer service = new InMemoryServer();
 
-    private Answer ask(OpCode op, String path) {
+    private OperationResult read(OpCode op, String path) {
         return service.read(new Request.Watchable(op, path, false));
     }
 
     private List<String> names(String path) {
-        return ((Response.Names) ask(OpCode.GET_CHILDREN, path).response()).names();
+        return ((Response.Names) read(OpCode.GET_CHILDREN, path).response()).names();
     }
 
     /// Limits a page to `bytes` of names.
@@ -46,8 +46,13 @@ class ChildrenPageTest {
     }
 
     @Test
-    void aPartGoesOnBehindTheLastNameOfTheOneBefore() {
-        service.has("/p").has("/p/a").has("/p/b").has("/p/c").has("/p/cc").has("/p/d");
+    void aPageStartsAfterTheGivenName() {
+        service.create("/p")
+                .create("/p/a")
+                .create("/p/b")
+                .create("/p/c")
+                .create("/p/cc")
+                .create("/p/d");
         pagesOf(10);
         assertThat(names("/p" + PAGES)).containsExactly("a", "b");
         assertThat(names("/p" + PAGES + "/b")).containsExactly("c");
@@ -61,15 +66,15 @@ class ChildrenPageTest {
     }
 
     @Test
-    void theRootHasPartsToo() {
-        service.has("/a").has("/b");
+    void theRootCanBePaged() {
+        service.create("/a").create("/b");
         assertThat(names(PAGES)).containsExactly("a", "b", "zookeeper");
         assertThat(names(PAGES + "/a")).containsExactly("b", "zookeeper");
     }
 
     @Test
-    void aNameThatIsLongerThanAPartIsAPartByItself() {
-        service.has("/p").has("/p/a").has("/p/" + "b".repeat(30)).has("/p/c");
+    void anOversizedNameGetsItsOwnPage() {
+        service.create("/p").create("/p/a").create("/p/" + "b".repeat(30)).create("/p/c");
         pagesOf(10);
         assertThat(names("/p" + PAGES)).containsExactly("a");
         assertThat(names("/p" + PAGES + "/a")).containsExactly("b".repeat(30));
@@ -77,54 +82,54 @@ class ChildrenPageTest {
 
     @Test
     void theStatIsThatOfTheParent() {
-        service.has("/p").has("/p/a");
+        service.create("/p").create("/p/a");
         Stat stat = service.znode("/p").stat();
-        assertThat(ask(OpCode.GET_CHILDREN2, "/p" + PAGES).response())
+        assertThat(read(OpCode.GET_CHILDREN2, "/p" + PAGES).response())
                 .isEqualTo(new Response.NamesAndStat(List.of("a"), stat));
-        assertThat(ask(OpCode.GET_CHILDREN2, "/p" + PAGES + "/a").response())
+        assertThat(read(OpCode.GET_CHILDREN2, "/p" + PAGES + "/a").response())
                 .isEqualTo(new Response.NamesAndStat(List.of(), stat));
     }
 
     @Test
-    void theParentSaysWhoMayReadThem() {
-        service.has("/p", grant(Acl.ALL & ~Acl.READ, Identity.ANYONE)).has("/p/a");
-        assertThat(ask(OpCode.GET_CHILDREN, "/p" + PAGES).error()).isEqualTo(ErrorCode.NO_AUTH);
-        assertThat(ask(OpCode.GET_CHILDREN, "/p" + PAGES + "/a").error()).isEqualTo(ErrorCode.NO_AUTH);
-        assertThat(ask(OpCode.GET_CHILDREN, "/missing" + PAGES).error()).isEqualTo(ErrorCode.NO_NODE);
+    void pagesNeedReadPermissionOnTheParent() {
+        service.create("/p", grant(Acl.ALL & ~Acl.READ, Identity.ANYONE)).create("/p/a");
+        assertThat(read(OpCode.GET_CHILDREN, "/p" + PAGES).error()).isEqualTo(ErrorCode.NO_AUTH);
+        assertThat(read(OpCode.GET_CHILDREN, "/p" + PAGES + "/a").error()).isEqualTo(ErrorCode.NO_AUTH);
+        assertThat(read(OpCode.GET_CHILDREN, "/missing" + PAGES).error()).isEqualTo(ErrorCode.NO_NODE);
     }
 
     @Test
-    void aPartCannotBeWatched() {
-        service.has("/p");
-        assertThat(service.read(Service.watching(OpCode.GET_CHILDREN, "/p" + PAGES))
+    void aPageCannotBeWatched() {
+        service.create("/p");
+        assertThat(service.read(InMemoryServer.watching(OpCode.GET_CHILDREN, "/p" + PAGES))
                         .error())
                 .isEqualTo(ErrorCode.BAD_ARGUMENTS);
         assertThat(service.watches.count()).isZero();
     }
 
     @Test
-    void thereIsNoZnodeForWhoDoesNotAskForChildren() {
-        service.has("/p").has("/p/a");
+    void pagePathsExistOnlyForGetChildren() {
+        service.create("/p").create("/p/a");
         for (OpCode op : List.of(OpCode.EXISTS, OpCode.GET_DATA)) {
-            assertThat(ask(op, "/p" + PAGES).error()).isEqualTo(ErrorCode.NO_NODE);
+            assertThat(read(op, "/p" + PAGES).error()).isEqualTo(ErrorCode.NO_NODE);
         }
         assertThat(service.errorOf(delete("/p" + PAGES))).isEqualTo(ErrorCode.NO_NODE);
-        assertThat(ask(OpCode.GET_CHILDREN, "/p" + PAGES + "/a/b").error()).isEqualTo(ErrorCode.NO_NODE);
-        assertThat(ask(OpCode.GET_CHILDREN, "/p" + PAGES + "/").error()).isEqualTo(ErrorCode.NO_NODE);
-        assertThat(ask(OpCode.GET_CHILDREN, "/p" + PAGES + "x").error()).isEqualTo(ErrorCode.NO_NODE);
+        assertThat(read(OpCode.GET_CHILDREN, "/p" + PAGES + "/a/b").error()).isEqualTo(ErrorCode.NO_NODE);
+        assertThat(read(OpCode.GET_CHILDREN, "/p" + PAGES + "/").error()).isEqualTo(ErrorCode.NO_NODE);
+        assertThat(read(OpCode.GET_CHILDREN, "/p" + PAGES + "x").error()).isEqualTo(ErrorCode.NO_NODE);
     }
 
     @Test
-    void aZnodeOfThatNameIsListedAsEver() {
-        service.has("/p").has("/p/a").has("/p" + PAGES).has("/p" + PAGES + "/mine");
+    void aRealZnodeWithThePageNameIsListedNormally() {
+        service.create("/p").create("/p/a").create("/p" + PAGES).create("/p" + PAGES + "/mine");
         assertThat(names("/p" + PAGES)).containsExactly("mine");
         assertThat(names("/p" + PAGES + "/mine")).isEmpty();
         assertThat(names("/p" + PAGES + PAGES)).as("with paging").containsExactly("mine");
     }
 
     @Test
-    void severalPartsMayBeReadAtOnce() {
-        service.has("/p").has("/p/a");
+    void pagesCanBeReadInAMultiRead() {
+        service.create("/p").create("/p/a");
         Request.Watchable page = new Request.Watchable(OpCode.GET_CHILDREN, "/p" + PAGES, false);
         Response.Multi answer = (Response.Multi) service.read(new Request.Multi(OpCode.MULTI_READ, List.of(page)))
                 .response();
@@ -134,24 +139,24 @@ class ChildrenPageTest {
     /// Other clients create and delete children between pages.
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
-    void whatIsThereAllTheTimeIsListedOnce(long seed) {
+    void aChildThatExistsThroughoutIsListedOnce(long seed) {
         RandomGenerator random = new SplittableRandom(seed);
-        service.has("/p");
-        TreeSet<String> there = new TreeSet<>();
+        service.create("/p");
+        TreeSet<String> existing = new TreeSet<>();
         for (int i = 0; i < 200; i++) {
-            change(random, there);
+            change(random, existing);
         }
-        TreeSet<String> throughout = new TreeSet<>(there);
-        TreeSet<String> ever = new TreeSet<>(there);
+        TreeSet<String> throughout = new TreeSet<>(existing);
+        TreeSet<String> ever = new TreeSet<>(existing);
         pagesOf(60);
         List<String> listed = new ArrayList<>();
         List<String> page = names("/p" + PAGES);
         while (!page.isEmpty()) {
             listed.addAll(page);
             for (int i = 0; i < random.nextInt(8); i++) {
-                change(random, there);
-                throughout.retainAll(there);
-                ever.addAll(there);
+                change(random, existing);
+                throughout.retainAll(existing);
+                ever.addAll(existing);
             }
             page = names("/p" + PAGES + "/" + page.getLast());
         }
@@ -159,13 +164,13 @@ class ChildrenPageTest {
         assertThat(ever).containsAll(listed);
     }
 
-    private void change(RandomGenerator random, Set<String> there) {
+    private void change(RandomGenerator random, Set<String> existing) {
         String name = (random.nextInt(3) == 0 ? "é" : "n") + random.nextInt(300);
-        if (there.remove(name)) {
-            service.done(delete("/p/" + name));
+        if (existing.remove(name)) {
+            service.execute(delete("/p/" + name));
         } else {
-            service.done(creation("/p/" + name, 0));
-            there.add(name);
+            service.execute(createRequest("/p/" + name, 0));
+            existing.add(name);
         }
     }
 
@@ -174,9 +179,9 @@ class ChildrenPageTest {
     void aMillionChildrenAreListed() {
         byte[] none = {};
         TreeBuilder builder = new TreeBuilder();
-        builder.with("", none, StoredStat.ZERO).with("/p", none, StoredStat.ZERO);
+        builder.addReadOnly("", none, StoredStat.ZERO).addReadOnly("/p", none, StoredStat.ZERO);
         for (int i = 0; i < 1_000_000; i++) {
-            builder.with("/p/member-with-number-%07d".formatted(i), none, StoredStat.ZERO);
+            builder.addReadOnly("/p/member-with-number-%07d".formatted(i), none, StoredStat.ZERO);
         }
         service.tree = builder.build(Zxid.ZERO);
         int count = 0;

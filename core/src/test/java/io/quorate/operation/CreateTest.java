@@ -1,13 +1,13 @@
 package io.quorate.operation;
 
-import static io.quorate.operation.Service.ALICE;
-import static io.quorate.operation.Service.HOME;
-import static io.quorate.operation.Service.SUPER;
-import static io.quorate.operation.Service.creation;
-import static io.quorate.operation.Service.creation2;
-import static io.quorate.operation.Service.delete;
-import static io.quorate.operation.Service.grant;
-import static io.quorate.operation.Service.path;
+import static io.quorate.operation.InMemoryServer.ALICE;
+import static io.quorate.operation.InMemoryServer.LOCALHOST;
+import static io.quorate.operation.InMemoryServer.SUPER;
+import static io.quorate.operation.InMemoryServer.create2Request;
+import static io.quorate.operation.InMemoryServer.createRequest;
+import static io.quorate.operation.InMemoryServer.delete;
+import static io.quorate.operation.InMemoryServer.grant;
+import static io.quorate.operation.InMemoryServer.path;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.Acl;
@@ -29,7 +29,7 @@ class CreateTest {
     private static final Acl ONLY_READ = grant(Acl.READ, Identity.ANYONE);
     private static final Acl INVALID = grant(Acl.ALL, new Identity("nobody", ""));
 
-    private final Service service = new Service();
+    private final InMemoryServer service = new InMemoryServer();
 
     private ErrorCode createWith(String path, Acl acl, int flags) {
         return service.errorOf(new Request.Create(OpCode.CREATE, path, null, List.of(acl), flags, 0));
@@ -50,18 +50,20 @@ class CreateTest {
     }
 
     @Test
-    void theAclIsCheckedBeforeTheParentIsSought() {
+    void theAclIsCheckedBeforeTheParentIsLookedUp() {
         assertThat(createWith("/missing/a", INVALID, 0)).isEqualTo(ErrorCode.INVALID_ACL);
         assertThat(createWith("/missing/a", ONLY_READ, 0)).isEqualTo(ErrorCode.NO_NODE);
     }
 
     @Test
     void thePermissionIsTheParentsAndIsCheckedBeforeTheName() {
-        service.has("/p", ONLY_READ);
+        service.create("/p", ONLY_READ);
 
         assertThat(createWith("/p/..", ONLY_READ, 0)).isEqualTo(ErrorCode.NO_AUTH);
-        assertThat(service.as(HOME, SUPER).errorOf(creation("/p/..", 0))).isEqualTo(ErrorCode.BAD_ARGUMENTS);
-        assertThat(service.as(HOME, SUPER).errorOf(creation("/p/c", 0))).isEqualTo(ErrorCode.OK);
+        assertThat(service.as(LOCALHOST, SUPER).errorOf(createRequest("/p/..", 0)))
+                .isEqualTo(ErrorCode.BAD_ARGUMENTS);
+        assertThat(service.as(LOCALHOST, SUPER).errorOf(createRequest("/p/c", 0)))
+                .isEqualTo(ErrorCode.OK);
     }
 
     @ParameterizedTest
@@ -76,18 +78,18 @@ class CreateTest {
             /.,       BAD_ARGUMENTS
             /a,       NODE_EXISTS
             """)
-    void thePathIsCheckedFullyOnlyBehindItsParent(String path, ErrorCode error) {
-        service.has("/a");
+    void thePathIsFullyValidatedOnlyAfterTheParentIsFound(String path, ErrorCode error) {
+        service.create("/a");
 
-        assertThat(service.errorOf(creation(path, 0))).isEqualTo(error);
+        assertThat(service.errorOf(createRequest(path, 0))).isEqualTo(error);
     }
 
     @Test
-    void anExistingNameIsToldBeforeAnEphemeralParent() {
-        service.hasEphemeral("/e");
+    void anEphemeralZnodeExistsButCannotHaveChildren() {
+        service.createEphemeral("/e");
 
-        assertThat(service.errorOf(creation("/e/c", 0))).isEqualTo(ErrorCode.NO_CHILDREN_FOR_EPHEMERALS);
-        assertThat(service.errorOf(creation("/e", 0))).isEqualTo(ErrorCode.NODE_EXISTS);
+        assertThat(service.errorOf(createRequest("/e/c", 0))).isEqualTo(ErrorCode.NO_CHILDREN_FOR_EPHEMERALS);
+        assertThat(service.errorOf(createRequest("/e", 0))).isEqualTo(ErrorCode.NODE_EXISTS);
     }
 
     // ---- flags
@@ -119,7 +121,7 @@ class CreateTest {
         Request request = new Request.Create(op, "/x", null, List.copyOf(Acl.OPEN), flags, 1);
 
         assertThat(service.errorOf(request)).isEqualTo(error);
-        assertThat(service.errorOf(Service.multi(request))).isEqualTo(ErrorCode.OK);
+        assertThat(service.errorOf(InMemoryServer.multi(request))).isEqualTo(ErrorCode.OK);
     }
 
     @ParameterizedTest
@@ -135,7 +137,7 @@ class CreateTest {
             CREATE_CONTAINER, 6,             1, BAD_ARGUMENTS
             CREATE_CONTAINER, 4,             1, OK
             """)
-    void aTtlMustFitWhereThereCanBeOne(OpCode op, int flags, long ttl, ErrorCode error) {
+    void theTtlIsValidatedIfExtendedTypesAreEnabled(OpCode op, int flags, long ttl, ErrorCode error) {
         service.settings = new WriteSettings(true, false);
 
         assertThat(service.errorOf(new Request.Create(op, "/x", null, List.copyOf(Acl.OPEN), flags, ttl)))
@@ -157,13 +159,14 @@ class CreateTest {
             CREATE_TTL,       3, ERROR,            CREATE
             CREATE_TTL,       4, ERROR,            CREATE_CONTAINER
             """)
-    void flagsOfAnotherOperationMeanWhatTheyMeanToZooKeeper(OpCode op, int flags, OpCode alone, OpCode inMulti) {
+    void mismatchedFlagsBehaveAsInZooKeeper(OpCode op, int flags, OpCode alone, OpCode inMulti) {
         service.settings = new WriteSettings(true, false);
         Request request = new Request.Create(op, "/x", null, List.copyOf(Acl.OPEN), flags, 60_000);
 
         assertThat(op(service.prepare(request))).isEqualTo(alone);
-        Txn.Create member = (Txn.Create)
-                ((Txn.Multi) service.prepare(Service.multi(request))).txns().getFirst();
+        Txn.Create member = (Txn.Create) ((Txn.Multi) service.prepare(InMemoryServer.multi(request)))
+                .txns()
+                .getFirst();
         assertThat(member.type()).isEqualTo(inMulti);
         assertThat(member.ephemeral()).isEqualTo(inMulti == OpCode.CREATE && flags == 3);
         assertThat(member.path().length()).isEqualTo(flags == 2 || flags == 3 ? 12 : 2);
@@ -177,22 +180,22 @@ class CreateTest {
 
     @Test
     void aSequentialNameCountsTheCreationsUnderItsParent() {
-        service.has("/q");
+        service.create("/q");
 
-        assertThat(path(service.write(creation("/q/n-", 2)))).isEqualTo("/q/n-0000000000");
-        assertThat(path(service.write(creation("/q/n-", 3)))).isEqualTo("/q/n-0000000001");
-        service.done(delete("/q/n-0000000001"));
-        assertThat(path(service.write(creation("/q/n-", 2)))).isEqualTo("/q/n-0000000002");
-        service.has("/q/plain");
-        assertThat(path(service.write(creation2("/q/", 2)))).isEqualTo("/q/0000000004");
+        assertThat(path(service.write(createRequest("/q/n-", 2)))).isEqualTo("/q/n-0000000000");
+        assertThat(path(service.write(createRequest("/q/n-", 3)))).isEqualTo("/q/n-0000000001");
+        service.execute(delete("/q/n-0000000001"));
+        assertThat(path(service.write(createRequest("/q/n-", 2)))).isEqualTo("/q/n-0000000002");
+        service.create("/q/plain");
+        assertThat(path(service.write(create2Request("/q/", 2)))).isEqualTo("/q/0000000004");
         assertThat(service.znode("/q").storedStat().cversion()).isEqualTo(5);
     }
 
     @Test
     void theCounterIsReadFromThePreparedState() {
-        service.has("/q");
+        service.create("/q");
 
-        Txn.Create first = (Txn.Create) service.prepare(creation("/q/n-", 2));
+        Txn.Create first = (Txn.Create) service.prepare(createRequest("/q/n-", 2));
         assertThat(first.path()).isEqualTo("/q/n-0000000000");
         assertThat(first.parentCversion()).isEqualTo(1);
     }
@@ -203,7 +206,7 @@ class CreateTest {
         Locale before = Locale.getDefault();
         Locale.setDefault(Locale.forLanguageTag(language));
         try {
-            assertThat(path(service.write(creation("/n", 2)))).isEqualTo("/n0000000000");
+            assertThat(path(service.write(createRequest("/n", 2)))).isEqualTo("/n0000000000");
         } finally {
             Locale.setDefault(before);
         }
@@ -211,72 +214,72 @@ class CreateTest {
 
     @Test
     void aSequentialZnodeOfTheRootNeedsNoPrefix() {
-        assertThat(path(service.write(creation("/", 2)))).isEqualTo("/0000000000");
+        assertThat(path(service.write(createRequest("/", 2)))).isEqualTo("/0000000000");
     }
 
     // ---- the created znode
 
     @Test
     void create2AnswersWithTheStatToo() {
-        assertThat(service.write(creation("/a", 0)).response()).isEqualTo(new Response.Path("/a"));
-        assertThat(service.write(creation2("/b", 0)).response())
+        assertThat(service.write(createRequest("/a", 0)).response()).isEqualTo(new Response.Path("/a"));
+        assertThat(service.write(create2Request("/b", 0)).response())
                 .isEqualTo(new Response.Created("/b", service.znode("/b").stat()));
     }
 
     @Test
-    void aSessionThatNotEveryServerKnowsOwnsNothing() {
-        service.inLocal(new SessionId(0xB0B));
+    void aLocalSessionCannotCreateEphemerals() {
+        service.inLocalSession(new SessionId(0xB0B));
         for (int flags : new int[] {1, 3}) {
-            assertThat(service.errorOf(creation("/e", flags))).isEqualTo(ErrorCode.EPHEMERAL_ON_LOCAL_SESSION);
-            assertThat(service.errorOf(creation("no path", flags)))
+            assertThat(service.errorOf(createRequest("/e", flags))).isEqualTo(ErrorCode.EPHEMERAL_ON_LOCAL_SESSION);
+            assertThat(service.errorOf(createRequest("no path", flags)))
                     .as("checked before the path")
                     .isEqualTo(ErrorCode.EPHEMERAL_ON_LOCAL_SESSION);
         }
-        service.has("/p").hasContainer("/c");
+        service.create("/p").createContainer("/c");
         assertThat(service.tree.ephemeralCount()).isZero();
     }
 
     @Test
     void anEphemeralBelongsToTheSession() {
-        service.in(new SessionId(0xCAFE)).hasEphemeral("/e");
+        service.inSession(new SessionId(0xCAFE)).createEphemeral("/e");
 
         assertThat(service.znode("/e").stat().ephemeralOwner()).isEqualTo(0xCAFE);
     }
 
     @Test
-    void aContainerBelongsToNobody() {
-        Answer answer =
+    void aContainerHasNoOwner() {
+        OperationResult answer =
                 service.write(new Request.Create(OpCode.CREATE_CONTAINER, "/c", null, List.copyOf(Acl.OPEN), 4, 0));
 
         assertThat(answer.response()).isInstanceOf(Response.Created.class);
         assertThat(service.znode("/c").isContainer()).isTrue();
         assertThat(service.znode("/c").stat().ephemeralOwner()).isZero();
-        service.has("/c/child");
+        service.create("/c/child");
     }
 
     @Test
-    void aZnodeWithATtlBelongsToNobodyAndMayHaveChildren() {
+    void aTtlZnodeHasNoOwnerAndMayHaveChildren() {
         service.settings = new WriteSettings(true, false);
 
-        Answer answer =
+        OperationResult answer =
                 service.write(new Request.Create(OpCode.CREATE_TTL, "/t-", null, List.copyOf(Acl.OPEN), 6, 5000));
 
         assertThat(path(answer)).isEqualTo("/t-0000000000");
         assertThat(service.znode("/t-0000000000").ttlMillis()).isEqualTo(5000);
         assertThat(service.znode("/t-0000000000").storedStat().ephemeralOwner()).isEqualTo(0xFF00_0000_0000_1388L);
         assertThat(service.znode("/t-0000000000").stat().ephemeralOwner()).isZero();
-        service.has("/t-0000000000/child");
+        service.create("/t-0000000000/child");
     }
 
     @Test
-    void authInTheAclBecomesWhoAsks() {
-        service.as(HOME, ALICE).has("/mine", grant(Acl.ALL, new Identity("auth", "")));
+    void authInTheAclBecomesTheCallersIdentity() {
+        service.as(LOCALHOST, ALICE).create("/mine", grant(Acl.ALL, new Identity("auth", "")));
 
         assertThat(service.znode("/mine").acl()).containsExactly(grant(Acl.ALL, ALICE));
     }
 
     @Test
-    void noDataStaysNoData() {
+    void nullDataStaysNull() {
         createWith("/none", ONLY_READ, 0);
 
         assertThat(service.znode("/none").data()).isNull();

@@ -1,6 +1,6 @@
 package io.quorate.operation;
 
-import static io.quorate.operation.Service.grant;
+import static io.quorate.operation.InMemoryServer.grant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.Acl;
@@ -20,18 +20,22 @@ class ExtensionReadsTest {
     private static final int NO_LIMIT = -1;
     private static final Acl SECRET = grant(Acl.ALL & ~Acl.READ, Identity.ANYONE);
 
-    private final Service service = new Service();
+    private final InMemoryServer service = new InMemoryServer();
 
     @BeforeEach
-    void aFamily() {
-        service.has("/p").hasEphemeral("/p/e").has("/p/x").has("/p/x/y").hasContainer("/p/c");
+    void createZnodes() {
+        service.create("/p")
+                .createEphemeral("/p/e")
+                .create("/p/x")
+                .create("/p/x/y")
+                .createContainer("/p/c");
     }
 
-    private Answer list(@Nullable String path, int filter) {
+    private OperationResult list(@Nullable String path, int filter) {
         return service.read(new Request.FilteredList(OpCode.FILTERED_LIST, path, false, filter, false, false));
     }
 
-    private Answer listing(String path, int filter, boolean withStats, boolean withData) {
+    private OperationResult listing(String path, int filter, boolean withStats, boolean withData) {
         return service.read(
                 new Request.FilteredList(OpCode.LIST_WITH_STATS_AND_DATA, path, true, filter, withStats, withData));
     }
@@ -41,16 +45,16 @@ class ExtensionReadsTest {
     }
 
     @Test
-    void childrenAreFilteredByWhatBecomesOfThemWithTheSession() {
-        assertThat(list("/p", 0)).isEqualTo(Answer.of(children("c", "e", "x")));
-        assertThat(list("/p", 1)).isEqualTo(Answer.of(children("c", "x")));
-        assertThat(list("/p", 2)).isEqualTo(Answer.of(children("e")));
-        assertThat(list("/p", 3)).isEqualTo(Answer.failed(ErrorCode.BAD_ARGUMENTS));
+    void childrenAreFilteredByWhetherTheyAreEphemeral() {
+        assertThat(list("/p", 0)).isEqualTo(OperationResult.of(children("c", "e", "x")));
+        assertThat(list("/p", 1)).isEqualTo(OperationResult.of(children("c", "x")));
+        assertThat(list("/p", 2)).isEqualTo(OperationResult.of(children("e")));
+        assertThat(list("/p", 3)).isEqualTo(OperationResult.failed(ErrorCode.BAD_ARGUMENTS));
     }
 
     @Test
     void aListHasTheErrorsOfGetChildren() {
-        service.has("/secret", SECRET);
+        service.create("/secret", SECRET);
         assertThat(list("/missing", 0).error()).isEqualTo(ErrorCode.NO_NODE);
         assertThat(list("/secret", 0).error()).isEqualTo(ErrorCode.NO_AUTH);
         assertThat(list("", 0)).isEqualTo(list("/", 0));
@@ -59,8 +63,8 @@ class ExtensionReadsTest {
 
     /// Names need read permission on the parent. Everything else needs it on each child.
     @Test
-    void whatIsToldOfAChildHasToBeGrantedByIt() {
-        service.has("/p/s", SECRET);
+    void filtersStatsAndDataNeedPermissionOnEachChild() {
+        service.create("/p/s", SECRET);
         assertThat(list("/p", 0).response()).isEqualTo(children("c", "e", "s", "x"));
         assertThat(list("/p", 1).error()).isEqualTo(ErrorCode.NO_AUTH);
         assertThat(list("/p", 2).error()).isEqualTo(ErrorCode.NO_AUTH);
@@ -80,7 +84,7 @@ class ExtensionReadsTest {
     }
 
     @Test
-    void statsAndDataStandInTheOrderOfTheNames() {
+    void statsAndDataAreInTheOrderOfTheNames() {
         Stat stat = service.znode("/p").stat();
         Stat c = service.znode("/p/c").stat();
         Stat x = service.znode("/p/x").stat();
@@ -96,7 +100,7 @@ class ExtensionReadsTest {
     }
 
     @Test
-    void aSubtreeIsListedLevelByLevelAsFarAsWanted() {
+    void aSubtreeIsListedBreadthFirstUpToTheLimit() {
         assertThat(paths("/p", NO_LIMIT)).containsExactly("/p/c", "/p/e", "/p/x", "/p/x/y");
         assertThat(paths("/p", 2)).containsExactly("/p/c", "/p/e");
         assertThat(paths("/p", 0)).isEmpty();
@@ -105,8 +109,8 @@ class ExtensionReadsTest {
     }
 
     @Test
-    void whatMayNotBeReadIsLeftOutWithAllBelow() {
-        service.has("/p/s", SECRET).has("/p/s/open");
+    void unreadableSubtreesAreSkipped() {
+        service.create("/p/s", SECRET).create("/p/s/open");
         assertThat(paths("/p", NO_LIMIT)).containsExactly("/p/c", "/p/e", "/p/x", "/p/x/y");
         assertThat(recursive("/p/s", NO_LIMIT).error()).isEqualTo(ErrorCode.NO_AUTH);
         assertThat(recursive("/missing", NO_LIMIT).error()).isEqualTo(ErrorCode.NO_NODE);
@@ -114,7 +118,7 @@ class ExtensionReadsTest {
         assertThat(recursive(null, NO_LIMIT).error()).isEqualTo(ErrorCode.MARSHALLING_ERROR);
     }
 
-    private Answer recursive(@Nullable String path, int limit) {
+    private OperationResult recursive(@Nullable String path, int limit) {
         return service.read(new Request.ListRecursive(path, limit));
     }
 
@@ -123,7 +127,7 @@ class ExtensionReadsTest {
     }
 
     @Test
-    void whatWouldTakeMoreThanAnAnswerMayIsABadArgument() {
+    void anOversizedReplyFailsWithBadArguments() {
         service.reads = new ReadSettings(0, 300, 1024, ResponseMemory.ENOUGH);
         assertThat(recursive("/p", 2).error()).isEqualTo(ErrorCode.OK);
         assertThat(recursive("/p", NO_LIMIT).error()).isEqualTo(ErrorCode.BAD_ARGUMENTS);
@@ -134,21 +138,21 @@ class ExtensionReadsTest {
     }
 
     @Test
-    void aMultiReadMayListASubtreeForWhoKnowsWhatThereIs() {
+    void onlyKeeperClientsMayUseListRecursiveInAMultiRead() {
         Request.Multi multi = new Request.Multi(OpCode.MULTI_READ, List.of(new Request.ListRecursive("/p", 2)));
         assertThat(service.read(multi).error()).isEqualTo(ErrorCode.MARSHALLING_ERROR);
-        assertThat(service.knowing().read(multi).response())
+        assertThat(service.asKeeperClient().read(multi).response())
                 .isEqualTo(new Response.MultiRead(List.of(new Response.Result(
                         OpCode.LIST_RECURSIVE, ErrorCode.OK, new Response.Names(List.of("/p/c", "/p/e"))))));
     }
 
     @Test
-    void checksThatStandAloneAreReads() {
+    void standaloneChecksAreReads() {
         Stat stat = service.znode("/p").stat();
-        assertThat(service.read(new Request.CheckNotExists("/q", -1))).isEqualTo(Answer.empty());
+        assertThat(service.read(new Request.CheckNotExists("/q", -1))).isEqualTo(OperationResult.empty());
         assertThat(service.read(new Request.CheckNotExists("/p", -1)).error()).isEqualTo(ErrorCode.NODE_EXISTS);
         assertThat(service.read(new Request.CheckNotExists(null, -1)).error()).isEqualTo(ErrorCode.BAD_ARGUMENTS);
-        assertThat(service.read(new Request.CheckStat("/p", 0, stat))).isEqualTo(Answer.empty());
+        assertThat(service.read(new Request.CheckStat("/p", 0, stat))).isEqualTo(OperationResult.empty());
         assertThat(service.read(new Request.CheckStat("/p/x", 0, stat)).error()).isEqualTo(ErrorCode.BAD_VERSION);
         assertThat(service.read(new Request.CheckStat("/q", 0, stat)).error()).isEqualTo(ErrorCode.NO_NODE);
         assertThat(service.read(new Request.CheckStat(null, 0, stat)).error()).isEqualTo(ErrorCode.BAD_ARGUMENTS);

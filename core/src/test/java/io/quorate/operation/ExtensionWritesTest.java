@@ -1,12 +1,12 @@
 package io.quorate.operation;
 
-import static io.quorate.operation.Service.check;
-import static io.quorate.operation.Service.creation;
-import static io.quorate.operation.Service.creationIfNotExists;
-import static io.quorate.operation.Service.delete;
-import static io.quorate.operation.Service.grant;
-import static io.quorate.operation.Service.multi;
-import static io.quorate.operation.Service.setData;
+import static io.quorate.operation.InMemoryServer.check;
+import static io.quorate.operation.InMemoryServer.createIfNotExistsRequest;
+import static io.quorate.operation.InMemoryServer.createRequest;
+import static io.quorate.operation.InMemoryServer.delete;
+import static io.quorate.operation.InMemoryServer.grant;
+import static io.quorate.operation.InMemoryServer.multi;
+import static io.quorate.operation.InMemoryServer.setData;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.Acl;
@@ -29,7 +29,7 @@ class ExtensionWritesTest {
     private static final Acl EVERYTHING_BUT_DELETE = grant(Acl.ALL & ~Acl.DELETE, Identity.ANYONE);
     private static final Acl EVERYTHING_BUT_READ = grant(Acl.ALL & ~Acl.READ, Identity.ANYONE);
 
-    private final Service service = new Service();
+    private final InMemoryServer service = new InMemoryServer();
 
     private static Request tryRemove(@Nullable String path, int version) {
         return new Request.TryRemove(path, version);
@@ -51,7 +51,7 @@ class ExtensionWritesTest {
         return new Stat(-1, -1, -1, -1, -1, -1, -1, -1, -1, -1, -1);
     }
 
-    private static Txn nothing(String path) {
+    private static Txn noOp(String path) {
         return new Txn.Check(path, 0);
     }
 
@@ -64,7 +64,7 @@ class ExtensionWritesTest {
     }
 
     private List<Response.Result> results(Request... operations) {
-        Answer answer = service.write(multi(operations));
+        OperationResult answer = service.write(multi(operations));
         assertThat(answer.error()).isEqualTo(ErrorCode.OK);
         return ((Response.Multi) answer.response()).results();
     }
@@ -84,88 +84,93 @@ class ExtensionWritesTest {
     // ---- createIfNotExists
 
     @Test
-    void createIfNotExistsCreatesWhatIsNotThere() {
-        Answer answer = service.write(creationIfNotExists("/a", 0));
+    void createIfNotExistsCreatesAMissingZnode() {
+        OperationResult answer = service.write(createIfNotExistsRequest("/a", 0));
 
-        assertThat(answer).isEqualTo(Answer.of(new Response.Path("/a")));
+        assertThat(answer).isEqualTo(OperationResult.of(new Response.Path("/a")));
         assertThat(service.znode("/a").data()).containsExactly(1);
     }
 
     @Test
     void createIfNotExistsIsAnOrdinaryCreateInTheLog() {
-        assertThat(service.prepare(creationIfNotExists("/a", 1))).isInstanceOfSatisfying(Txn.Create.class, create -> {
-            assertThat(create.type()).isEqualTo(OpCode.CREATE);
-            assertThat(create.ephemeral()).isTrue();
-        });
+        assertThat(service.prepare(createIfNotExistsRequest("/a", 1)))
+                .isInstanceOfSatisfying(Txn.Create.class, create -> {
+                    assertThat(create.type()).isEqualTo(OpCode.CREATE);
+                    assertThat(create.ephemeral()).isTrue();
+                });
     }
 
     @Test
-    void createIfNotExistsIsContentWithWhatIsThereAndLeavesItAlone() {
-        service.has("/a").done(setData("/a", -1));
+    void createIfNotExistsLeavesAnExistingZnodeUnchanged() {
+        service.create("/a").execute(setData("/a", -1));
         Stat before = service.znode("/a").stat();
-        assertThat(service.prepare(creationIfNotExists("/a", 0))).isEqualTo(new Txn.Multi(List.of(nothing("/a"))));
+        assertThat(service.prepare(createIfNotExistsRequest("/a", 0))).isEqualTo(new Txn.Multi(List.of(noOp("/a"))));
 
-        assertThat(service.write(creationIfNotExists("/a", 0))).isEqualTo(Answer.of(new Response.Path("/a")));
+        assertThat(service.write(createIfNotExistsRequest("/a", 0)))
+                .isEqualTo(OperationResult.of(new Response.Path("/a")));
         assertThat(service.znode("/a").stat()).isEqualTo(before);
     }
 
     @Test
-    void createIfNotExistsWithANumberIsABadArgument() {
-        service.has("/q");
-        assertThat(service.errorOf(creationIfNotExists("/q/n", 2))).isEqualTo(ErrorCode.BAD_ARGUMENTS);
-        assertThat(service.errorOf(creationIfNotExists("/q/n", 3))).isEqualTo(ErrorCode.BAD_ARGUMENTS);
-        assertThat(service.errorOf(creationIfNotExists("/missing/n", 2))).isEqualTo(ErrorCode.NO_NODE);
+    void sequentialCreateIfNotExistsIsABadArgument() {
+        service.create("/q");
+        assertThat(service.errorOf(createIfNotExistsRequest("/q/n", 2))).isEqualTo(ErrorCode.BAD_ARGUMENTS);
+        assertThat(service.errorOf(createIfNotExistsRequest("/q/n", 3))).isEqualTo(ErrorCode.BAD_ARGUMENTS);
+        assertThat(service.errorOf(createIfNotExistsRequest("/missing/n", 2))).isEqualTo(ErrorCode.NO_NODE);
         assertThat(service.znode("/q").stat().numChildren()).isZero();
     }
 
     @Test
-    void whatElseACreateRefusesIsRefused() {
-        service.has("/closed", EVERYTHING_BUT_READ).has("/shut", grant(Acl.READ, Identity.ANYONE));
-        service.has("/shut2").hasEphemeral("/e");
-        assertThat(service.errorOf(creationIfNotExists("/missing/a", 0))).isEqualTo(ErrorCode.NO_NODE);
-        assertThat(service.errorOf(creationIfNotExists("/shut/a", 0))).isEqualTo(ErrorCode.NO_AUTH);
-        assertThat(service.errorOf(creationIfNotExists("/e/a", 0))).isEqualTo(ErrorCode.NO_CHILDREN_FOR_EPHEMERALS);
-        assertThat(service.errorOf(creationIfNotExists("/a//b", 0))).isEqualTo(ErrorCode.NO_NODE);
-        assertThat(service.errorOf(creationIfNotExists("/a/", 0))).isEqualTo(ErrorCode.NO_NODE);
-        assertThat(service.errorOf(creationIfNotExists("a", 0))).isEqualTo(ErrorCode.BAD_ARGUMENTS);
-        assertThat(service.errorOf(creationIfNotExists("/c", 4))).isEqualTo(ErrorCode.BAD_ARGUMENTS);
-        assertThat(service.errorOf(creationIfNotExists(null, 0))).isEqualTo(ErrorCode.MARSHALLING_ERROR);
+    void createIfNotExistsHasTheOtherErrorsOfCreate() {
+        service.create("/closed", EVERYTHING_BUT_READ).create("/shut", grant(Acl.READ, Identity.ANYONE));
+        service.create("/shut2").createEphemeral("/e");
+        assertThat(service.errorOf(createIfNotExistsRequest("/missing/a", 0))).isEqualTo(ErrorCode.NO_NODE);
+        assertThat(service.errorOf(createIfNotExistsRequest("/shut/a", 0))).isEqualTo(ErrorCode.NO_AUTH);
+        assertThat(service.errorOf(createIfNotExistsRequest("/e/a", 0)))
+                .isEqualTo(ErrorCode.NO_CHILDREN_FOR_EPHEMERALS);
+        assertThat(service.errorOf(createIfNotExistsRequest("/a//b", 0))).isEqualTo(ErrorCode.NO_NODE);
+        assertThat(service.errorOf(createIfNotExistsRequest("/a/", 0))).isEqualTo(ErrorCode.NO_NODE);
+        assertThat(service.errorOf(createIfNotExistsRequest("a", 0))).isEqualTo(ErrorCode.BAD_ARGUMENTS);
+        assertThat(service.errorOf(createIfNotExistsRequest("/c", 4))).isEqualTo(ErrorCode.BAD_ARGUMENTS);
+        assertThat(service.errorOf(createIfNotExistsRequest(null, 0))).isEqualTo(ErrorCode.MARSHALLING_ERROR);
     }
 
     @Test
-    void aSessionThatNotEveryServerKnowsOwnsNothing() {
-        service.inLocal(new SessionId(0xB0B));
-        assertThat(service.errorOf(creationIfNotExists("/e", 1))).isEqualTo(ErrorCode.EPHEMERAL_ON_LOCAL_SESSION);
-        assertThat(service.errorOf(creationIfNotExists("/a", 0))).isEqualTo(ErrorCode.OK);
-        assertThat(Operations.needsGlobalSession(creationIfNotExists("/e", 1))).isTrue();
-        assertThat(Operations.needsGlobalSession(multi(creationIfNotExists("/e", 3))))
+    void aLocalSessionCannotCreateEphemerals() {
+        service.inLocalSession(new SessionId(0xB0B));
+        assertThat(service.errorOf(createIfNotExistsRequest("/e", 1))).isEqualTo(ErrorCode.EPHEMERAL_ON_LOCAL_SESSION);
+        assertThat(service.errorOf(createIfNotExistsRequest("/a", 0))).isEqualTo(ErrorCode.OK);
+        assertThat(Operations.needsGlobalSession(createIfNotExistsRequest("/e", 1)))
                 .isTrue();
-        assertThat(Operations.needsGlobalSession(creationIfNotExists("/e", 0))).isFalse();
+        assertThat(Operations.needsGlobalSession(multi(createIfNotExistsRequest("/e", 3))))
+                .isTrue();
+        assertThat(Operations.needsGlobalSession(createIfNotExistsRequest("/e", 0)))
+                .isFalse();
     }
 
     // ---- tryRemove
 
     @Test
     void tryRemoveRemoves() {
-        service.has("/a");
+        service.create("/a");
         assertThat(service.prepare(tryRemove("/a", 0))).isEqualTo(removal("/a"));
-        assertThat(service.write(tryRemove("/a", 0))).isEqualTo(Answer.empty());
+        assertThat(service.write(tryRemove("/a", 0))).isEqualTo(OperationResult.empty());
         assertThat(service.tree.find("/a")).isNull();
     }
 
     @Test
-    void tryRemoveIsContentWithWhateverItFinds() {
-        service.has("/a").has("/a/b");
+    void tryRemoveSucceedsIfItCannotDelete() {
+        service.create("/a").create("/a/b");
         for (Request request : List.of(
                 tryRemove("/missing", -1), tryRemove("/missing/b", -1), tryRemove("/a", -1), tryRemove("/a/b", 7))) {
-            assertThat(service.write(request)).as(request.toString()).isEqualTo(Answer.empty());
+            assertThat(service.write(request)).as(request.toString()).isEqualTo(OperationResult.empty());
         }
         assertThat(service.tree.find("/a/b")).isNotNull();
     }
 
     @Test
-    void tryRemoveNeedsTheRightOfTheParent() {
-        service.has("/a", EVERYTHING_BUT_DELETE).has("/a/b");
+    void tryRemoveNeedsPermissionOnTheParent() {
+        service.create("/a", EVERYTHING_BUT_DELETE).create("/a/b");
         assertThat(service.errorOf(tryRemove("/a/b", -1))).isEqualTo(ErrorCode.NO_AUTH);
         assertThat(service.errorOf(tryRemove("/a/missing", -1))).isEqualTo(ErrorCode.NO_AUTH);
         assertThat(service.errorOf(tryRemove("/zookeeper", -1))).isEqualTo(ErrorCode.BAD_ARGUMENTS);
@@ -176,26 +181,26 @@ class ExtensionWritesTest {
     // ---- removeRecursive
 
     @Test
-    void aSubtreeGoesFromItsLeavesUp() {
-        service.has("/t").has("/t/a").has("/t/a/x").has("/t/b").has("/u");
+    void aSubtreeIsDeletedLeavesFirst() {
+        service.create("/t").create("/t/a").create("/t/a/x").create("/t/b").create("/u");
         assertThat(service.prepare(removeRecursive("/t", NO_LIMIT)))
                 .isEqualTo(new Txn.Multi(
-                        List.of(removal("/t/a/x"), removal("/t/a"), removal("/t/b"), removal("/t"), nothing("/t"))));
+                        List.of(removal("/t/a/x"), removal("/t/a"), removal("/t/b"), removal("/t"), noOp("/t"))));
 
-        assertThat(service.write(removeRecursive("/t", 4))).isEqualTo(Answer.empty());
+        assertThat(service.write(removeRecursive("/t", 4))).isEqualTo(OperationResult.empty());
         assertThat(service.tree.find("/t")).isNull();
         assertThat(service.tree.find("/u")).isNotNull();
     }
 
     @Test
-    void nothingIsRemovedWhereNothingIs() {
-        assertThat(service.prepare(removeRecursive("/t/a", 0))).isEqualTo(new Txn.Multi(List.of(nothing("/t/a"))));
-        assertThat(service.write(removeRecursive("/t", 0))).isEqualTo(Answer.empty());
+    void removingAMissingSubtreeIsANoOp() {
+        assertThat(service.prepare(removeRecursive("/t/a", 0))).isEqualTo(new Txn.Multi(List.of(noOp("/t/a"))));
+        assertThat(service.write(removeRecursive("/t", 0))).isEqualTo(OperationResult.empty());
     }
 
     @Test
-    void moreZnodesThanTheLimitAreLeftAlone() {
-        service.has("/t").has("/t/a").has("/t/b");
+    void aSubtreeOverTheLimitIsNotDeleted() {
+        service.create("/t").create("/t/a").create("/t/b");
         assertThat(service.errorOf(removeRecursive("/t", 2))).isEqualTo(ErrorCode.NOT_EMPTY);
         assertThat(service.errorOf(removeRecursive("/t/a", 0))).isEqualTo(ErrorCode.NOT_EMPTY);
         assertThat(service.errorOf(removeRecursive("/t/a", 1))).isEqualTo(ErrorCode.OK);
@@ -204,10 +209,10 @@ class ExtensionWritesTest {
 
     /// A txn that some server could not read would stop the ensemble.
     @Test
-    void moreZnodesThanFitIntoATxnAreLeftAlone() {
-        service.has("/t");
+    void aSubtreeTooLargeForATxnIsNotDeleted() {
+        service.create("/t");
         for (int i = 0; i < 50; i++) {
-            service.has("/t/child-with-a-rather-long-name-" + i);
+            service.create("/t/child-with-a-rather-long-name-" + i);
         }
         int needed = TxnSize.of(service.prepare(removeRecursive("/t", NO_LIMIT)));
         assertThat(service.prepareWithin(needed, removeRecursive("/t", NO_LIMIT)))
@@ -215,24 +220,27 @@ class ExtensionWritesTest {
         assertThat(service.prepareWithin(needed - 1, removeRecursive("/t", NO_LIMIT)))
                 .isEqualTo(failure(ErrorCode.NOT_EMPTY));
         // Each operation fits into a txn, but not both together.
-        assertThat(service.prepareWithin(needed, multi(creation("/other", 0), removeRecursive("/t", NO_LIMIT))))
+        assertThat(service.prepareWithin(needed, multi(createRequest("/other", 0), removeRecursive("/t", NO_LIMIT))))
                 .isEqualTo(failure(ErrorCode.MARSHALLING_ERROR));
     }
 
     @Test
     void eachParentHasToGrantTheRemoval() {
-        service.has("/t").has("/t/a", EVERYTHING_BUT_DELETE).has("/t/a/x").has("/t/b", EVERYTHING_BUT_DELETE);
+        service.create("/t")
+                .create("/t/a", EVERYTHING_BUT_DELETE)
+                .create("/t/a/x")
+                .create("/t/b", EVERYTHING_BUT_DELETE);
         assertThat(service.errorOf(removeRecursive("/t", NO_LIMIT))).isEqualTo(ErrorCode.NO_AUTH);
         assertThat(service.errorOf(removeRecursive("/t/a/x", NO_LIMIT))).isEqualTo(ErrorCode.NO_AUTH);
         assertThat(service.errorOf(removeRecursive("/t", 3))).isEqualTo(ErrorCode.NOT_EMPTY);
         // As with delete, the ACL of a leaf does not matter.
         assertThat(service.errorOf(removeRecursive("/t/b", NO_LIMIT))).isEqualTo(ErrorCode.OK);
-        assertThat(service.as(Service.SUPER).errorOf(removeRecursive("/t", NO_LIMIT)))
+        assertThat(service.as(InMemoryServer.SUPER).errorOf(removeRecursive("/t", NO_LIMIT)))
                 .isEqualTo(ErrorCode.OK);
     }
 
     @Test
-    void whatEveryTreeBeginsWithIsNotRemoved() {
+    void systemZnodesAreNotRemoved() {
         for (String path : List.of("/", "/zookeeper", "/zookeeper/quota", "/zookeeper/config")) {
             assertThat(service.errorOf(removeRecursive(path, NO_LIMIT)))
                     .as(path)
@@ -245,38 +253,38 @@ class ExtensionWritesTest {
     @Test
     void aSubtreeTakesItsEphemeralsContainersAndQuotasWithIt() {
         String limits = "/zookeeper/quota/t/zookeeper_limits";
-        service.has("/t").has("/zookeeper/quota/t");
+        service.create("/t").create("/zookeeper/quota/t");
         for (String path : List.of(limits, "/zookeeper/quota/t/zookeeper_stats")) {
-            service.done(new Request.Create(OpCode.CREATE, path, new byte[0], List.copyOf(Acl.OPEN), 0, 0));
+            service.execute(new Request.Create(OpCode.CREATE, path, new byte[0], List.copyOf(Acl.OPEN), 0, 0));
         }
-        service.hasEphemeral("/t/e").hasContainer("/t/c").has("/t/c/x");
-        assertThat(service.tree.ephemeralsOf(Service.SESSION).isEmpty()).isFalse();
+        service.createEphemeral("/t/e").createContainer("/t/c").create("/t/c/x");
+        assertThat(service.tree.ephemeralsOf(InMemoryServer.SESSION).isEmpty()).isFalse();
 
-        service.done(removeRecursive("/t", NO_LIMIT));
+        service.execute(removeRecursive("/t", NO_LIMIT));
 
-        assertThat(service.tree.ephemeralsOf(Service.SESSION).isEmpty()).isTrue();
+        assertThat(service.tree.ephemeralsOf(InMemoryServer.SESSION).isEmpty()).isTrue();
         assertThat(service.tree.containers().isEmpty()).isTrue();
         assertThat(new String(
                         service.znode("/zookeeper/quota/t/zookeeper_stats").data(),
                         java.nio.charset.StandardCharsets.UTF_8))
                 .startsWith("count=0,");
-        service.done(removeRecursive("/zookeeper/quota/t", NO_LIMIT));
+        service.execute(removeRecursive("/zookeeper/quota/t", NO_LIMIT));
         assertThat(service.tree.find(limits)).isNull();
     }
 
     // ---- in a multi
 
     @Test
-    void eachOperationHasItsOwnPartInTheAnswer() {
-        service.has("/t").has("/t/a").has("/there").has("/gone");
+    void eachOperationHasItsOwnResult() {
+        service.create("/t").create("/t/a").create("/there").create("/gone");
         assertThat(results(
-                        creation("/new", 0),
+                        createRequest("/new", 0),
                         removeRecursive("/t", NO_LIMIT),
                         delete("/gone"),
                         removeRecursive("/missing", NO_LIMIT),
                         checkNotExists("/t", -1),
-                        creationIfNotExists("/there", 0),
-                        creationIfNotExists("/t", 0),
+                        createIfNotExistsRequest("/there", 0),
+                        createIfNotExistsRequest("/t", 0),
                         tryRemove("/missing", -1),
                         tryRemove("/there", -1),
                         checkStat("/t", 0, anyStat()),
@@ -299,7 +307,7 @@ class ExtensionWritesTest {
 
     @Test
     void aMultiThatFailsHasOnePartForEachOperation() {
-        service.has("/t").has("/t/a");
+        service.create("/t").create("/t/a");
         assertThat(results(
                         removeRecursive("/t", NO_LIMIT),
                         tryRemove("/t", -1),
@@ -314,44 +322,47 @@ class ExtensionWritesTest {
     }
 
     @Test
-    void anAnswerToAnotherMultiIsStillOneThatCanBeRead() {
-        Request asked = multi(removeRecursive("/t", NO_LIMIT), creation("/a", 0));
-        service.has("/x").has("/y");
+    void theResultOfADifferentMultiStillGivesAValidReply() {
+        Request asked = multi(removeRecursive("/t", NO_LIMIT), createRequest("/a", 0));
+        service.create("/x").create("/y");
         var result = service.tree
                 .apply(
                         new io.quorate.protocol.txn.TxnHeader(
-                                Service.SESSION, 1, service.tree.zxid().next(), 5),
+                                InMemoryServer.SESSION, 1, service.tree.zxid().next(), 5),
                         service.prepare(multi(delete("/x"), delete("/y"))))
                 .result();
-        assertThat(Operations.answer(asked, result).response())
+        assertThat(Operations.reply(asked, result).response())
                 .isEqualTo(new Response.Multi(List.of(ok(OpCode.DELETE), ok(OpCode.DELETE))));
     }
 
     @Test
-    void anOperationWithoutAPathSpoilsTheWholeMulti() {
+    void aNullPathFailsTheWholeMulti() {
         for (Request request : List.of(
-                tryRemove(null, -1), removeRecursive(null, 1), checkNotExists(null, 0), creationIfNotExists(null, 0))) {
-            assertThat(service.errorOf(multi(creation("/a", 0), request))).isEqualTo(ErrorCode.MARSHALLING_ERROR);
+                tryRemove(null, -1),
+                removeRecursive(null, 1),
+                checkNotExists(null, 0),
+                createIfNotExistsRequest(null, 0))) {
+            assertThat(service.errorOf(multi(createRequest("/a", 0), request))).isEqualTo(ErrorCode.MARSHALLING_ERROR);
         }
         assertThat(service.errorOf(multi(new Request.ListRecursive("/", 1)))).isEqualTo(ErrorCode.MARSHALLING_ERROR);
     }
 
     @Test
     void checkNotExistsLooksForAZnodeOrForItsVersion() {
-        service.has("/a").done(setData("/a", -1)).has("/secret", EVERYTHING_BUT_READ);
+        service.create("/a").execute(setData("/a", -1)).create("/secret", EVERYTHING_BUT_READ);
         assertThat(results(checkNotExists("/b", -1), checkNotExists("/b", 3), checkNotExists("/a", 0)))
                 .containsOnly(ok(OpCode.CHECK_NOT_EXISTS));
         assertThat(results(checkNotExists("/a", 1))).containsExactly(failed(ErrorCode.NODE_EXISTS));
         assertThat(results(checkNotExists("/a", -1))).containsExactly(failed(ErrorCode.NODE_EXISTS));
         assertThat(results(checkNotExists("/secret", 9))).containsExactly(failed(ErrorCode.NO_AUTH));
         assertThat(results(checkNotExists("/a/", -1))).containsExactly(failed(ErrorCode.BAD_ARGUMENTS));
-        assertThat(results(creation("/b", 0), checkNotExists("/b", -1)))
+        assertThat(results(createRequest("/b", 0), checkNotExists("/b", -1)))
                 .containsExactly(failed(ErrorCode.OK), failed(ErrorCode.NODE_EXISTS));
     }
 
     @Test
-    void checkStatComparesWhatIsNamed() {
-        service.has("/a").has("/a/b").has("/secret", EVERYTHING_BUT_READ);
+    void checkStatComparesOnlyTheGivenFields() {
+        service.create("/a").create("/a/b").create("/secret", EVERYTHING_BUT_READ);
         Stat stat = service.znode("/a").stat();
         assertThat(results(checkStat("/a", -1, anyStat()), checkStat("/a", 0, stat)))
                 .containsOnly(ok(OpCode.CHECK_STAT));

@@ -1,12 +1,12 @@
 package io.quorate.operation;
 
-import static io.quorate.operation.Service.creation;
-import static io.quorate.operation.Service.creationIfNotExists;
-import static io.quorate.operation.Service.delete;
-import static io.quorate.operation.Service.multi;
-import static io.quorate.operation.Service.plain;
-import static io.quorate.operation.Service.setData;
-import static io.quorate.operation.Service.watching;
+import static io.quorate.operation.InMemoryServer.createIfNotExistsRequest;
+import static io.quorate.operation.InMemoryServer.createRequest;
+import static io.quorate.operation.InMemoryServer.delete;
+import static io.quorate.operation.InMemoryServer.multi;
+import static io.quorate.operation.InMemoryServer.pathOnly;
+import static io.quorate.operation.InMemoryServer.setData;
+import static io.quorate.operation.InMemoryServer.watching;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class FeatureNodesTest {
     private static final String FLAGS = "/keeper/feature_flags";
 
-    private final Service service = new Service();
+    private final InMemoryServer service = new InMemoryServer();
 
     @BeforeEach
     void extensionsAreEnabled() {
@@ -52,7 +52,7 @@ class FeatureNodesTest {
     }
 
     @Test
-    void theFlagsTellWhatThereIs() {
+    void theFlagsListAllFeatures() {
         assertThat(flags().stream()).containsExactly(0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14);
         assertThat(data("/keeper/max_request_size")).isEqualTo("1048575".getBytes(US_ASCII));
         assertThat(data("/keeper/api_version")).isEqualTo("2".getBytes(US_ASCII));
@@ -65,19 +65,19 @@ class FeatureNodesTest {
     }
 
     @Test
-    void aTimeToLiveIsOfferedWhereThereIsOne() {
+    void ttlIsAdvertisedOnlyIfEnabled() {
         service.features = FeatureNodes.of(true, false, 1024);
         assertThat(flags().stream()).contains(11, 13, 14).doesNotContain(12);
         assertThat(data("/keeper/max_request_size")).isEqualTo("1024".getBytes(US_ASCII));
     }
 
     @Test
-    void withoutExtensionsThereIsNothing() {
+    void withoutExtensionsThereAreNoFeatureNodes() {
         service.features = FeatureNodes.NONE;
         assertThat(readError(OpCode.GET_DATA, FLAGS)).isEqualTo(ErrorCode.NO_NODE);
         assertThat(readError(OpCode.EXISTS, "/keeper")).isEqualTo(ErrorCode.NO_NODE);
         service.settings = WriteSettings.DEFAULT;
-        assertThat(service.errorOf(creation("/keeper", 0))).isEqualTo(ErrorCode.OK);
+        assertThat(service.errorOf(createRequest("/keeper", 0))).isEqualTo(ErrorCode.OK);
     }
 
     @Test
@@ -88,10 +88,10 @@ class FeatureNodesTest {
                 service.read(watching(OpCode.EXISTS, "/keeper")).response();
         assertThat(stat.stat().numChildren()).isEqualTo(3);
         assertThat(stat.stat().cversion()).isEqualTo(3);
-        Response.AclAndStat acl =
-                (Response.AclAndStat) service.read(plain(OpCode.GET_ACL, FLAGS)).response();
+        Response.AclAndStat acl = (Response.AclAndStat)
+                service.read(pathOnly(OpCode.GET_ACL, FLAGS)).response();
         assertThat(acl.acl()).isEqualTo(Acl.READ_ONLY);
-        assertThat(service.read(plain(OpCode.GET_ALL_CHILDREN_NUMBER, "/keeper"))
+        assertThat(service.read(pathOnly(OpCode.GET_ALL_CHILDREN_NUMBER, "/keeper"))
                         .response())
                 .isEqualTo(new Response.Count(3));
         assertThat(readError(OpCode.GET_DATA, "/keeper/other")).isEqualTo(ErrorCode.NO_NODE);
@@ -110,17 +110,17 @@ class FeatureNodesTest {
     void aWatchOnThemSurvivesAReconnect() {
         Request again = new Request.SetWatches(
                 OpCode.SET_WATCHES, 5, List.of(FLAGS), List.of(), List.of("/keeper"), List.of(), List.of());
-        assertThat(service.read(again).catchUp()).isEmpty();
+        assertThat(service.read(again).missedEvents()).isEmpty();
         assertThat(service.watches.count()).isEqualTo(2);
     }
 
     @Test
-    void nobodyWritesThere() {
+    void writesToThemAreRejected() {
         for (Request request : List.of(
-                creation("/keeper", 0),
-                creation("/keeper/x", 0),
-                creation("/keeper/x", 2),
-                creationIfNotExists("/keeper", 0),
+                createRequest("/keeper", 0),
+                createRequest("/keeper/x", 0),
+                createRequest("/keeper/x", 2),
+                createIfNotExistsRequest("/keeper", 0),
                 delete(FLAGS),
                 setData(FLAGS, -1),
                 new Request.SetAcl("/keeper", List.copyOf(Acl.OPEN), -1),
@@ -134,22 +134,23 @@ class FeatureNodesTest {
     }
 
     @Test
-    void otherNamesAreFree() {
-        assertThat(service.errorOf(creation("/keepers", 0))).isEqualTo(ErrorCode.OK);
-        assertThat(Service.path(service.write(creation("/keeper", 2)))).isEqualTo("/keeper0000000001");
+    void similarNamesCanBeCreated() {
+        assertThat(service.errorOf(createRequest("/keepers", 0))).isEqualTo(ErrorCode.OK);
+        assertThat(InMemoryServer.path(service.write(createRequest("/keeper", 2))))
+                .isEqualTo("/keeper0000000001");
     }
 
     /// A real `/keeper` may have been created before extensions were enabled, or under a leader without them.
     @Test
-    void aRealZnodeOfThatNameIsShownInsteadAndBelongsToItsMaker() {
+    void aRealKeeperZnodeHidesThemAndIsWritable() {
         service.settings = WriteSettings.DEFAULT;
-        service.has("/keeper").has("/keeper/mine");
+        service.create("/keeper").create("/keeper/mine");
         service.settings = new WriteSettings(false, false, true);
 
         assertThat(service.read(watching(OpCode.GET_CHILDREN, "/keeper")).response())
                 .isEqualTo(new Response.Names(List.of("mine")));
         assertThat(readError(OpCode.GET_DATA, FLAGS)).isEqualTo(ErrorCode.NO_NODE);
-        assertThat(service.errorOf(creation("/keeper/more", 0))).isEqualTo(ErrorCode.OK);
+        assertThat(service.errorOf(createRequest("/keeper/more", 0))).isEqualTo(ErrorCode.OK);
         assertThat(service.errorOf(new Request.RemoveRecursive("/keeper", -1))).isEqualTo(ErrorCode.OK);
         assertThat(readError(OpCode.GET_DATA, FLAGS)).isEqualTo(ErrorCode.OK);
     }

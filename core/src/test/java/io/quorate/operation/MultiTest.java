@@ -1,12 +1,12 @@
 package io.quorate.operation;
 
-import static io.quorate.operation.Service.check;
-import static io.quorate.operation.Service.creation;
-import static io.quorate.operation.Service.creation2;
-import static io.quorate.operation.Service.delete;
-import static io.quorate.operation.Service.grant;
-import static io.quorate.operation.Service.multi;
-import static io.quorate.operation.Service.setData;
+import static io.quorate.operation.InMemoryServer.check;
+import static io.quorate.operation.InMemoryServer.create2Request;
+import static io.quorate.operation.InMemoryServer.createRequest;
+import static io.quorate.operation.InMemoryServer.delete;
+import static io.quorate.operation.InMemoryServer.grant;
+import static io.quorate.operation.InMemoryServer.multi;
+import static io.quorate.operation.InMemoryServer.setData;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.Acl;
@@ -25,10 +25,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class MultiTest {
-    private final Service service = new Service();
+    private final InMemoryServer service = new InMemoryServer();
 
     private List<Response.Result> results(Request multi) {
-        Answer answer = service.write(multi);
+        OperationResult answer = service.write(multi);
         assertThat(answer.error()).isEqualTo(ErrorCode.OK);
         return ((Response.Multi) answer.response()).results();
     }
@@ -39,14 +39,14 @@ class MultiTest {
 
     @Test
     void eachOperationSeesWhatTheOnesBeforeItDid() {
-        service.has("/q");
+        service.create("/q");
         List<Response.Result> results = results(multi(
-                creation("/q/n", 2),
-                creation("/q/n", 2),
+                createRequest("/q/n", 2),
+                createRequest("/q/n", 2),
                 setData("/q/n0000000000", 0),
                 check("/q/n0000000000", 1),
                 delete("/q/n0000000001"),
-                creation("/q/n", 2)));
+                createRequest("/q/n", 2)));
 
         assertThat(results)
                 .containsExactly(
@@ -62,9 +62,9 @@ class MultiTest {
     }
 
     @Test
-    void oneEphemeralOfALocalSessionSpoilsTheWhole() {
-        service.inLocal(new SessionId(0xB0B));
-        assertThat(results(multi(creation("/a", 0), creation("/b", 1), creation("/c", 0))))
+    void anEphemeralOfALocalSessionFailsTheWholeMulti() {
+        service.inLocalSession(new SessionId(0xB0B));
+        assertThat(results(multi(createRequest("/a", 0), createRequest("/b", 1), createRequest("/c", 0))))
                 .containsExactly(
                         Response.Result.failed(ErrorCode.OK),
                         Response.Result.failed(ErrorCode.EPHEMERAL_ON_LOCAL_SESSION),
@@ -73,10 +73,10 @@ class MultiTest {
     }
 
     @Test
-    void everyCreationWithAStatSaysCreate2() {
+    void everyCreateWithAStatIsReportedAsCreate2() {
         Request container = new Request.Create(OpCode.CREATE_CONTAINER, "/c", null, List.copyOf(Acl.OPEN), 4, 0);
 
-        assertThat(results(multi(creation2("/a", 0), container)))
+        assertThat(results(multi(create2Request("/a", 0), container)))
                 .containsExactly(
                         ok(
                                 OpCode.CREATE2,
@@ -87,10 +87,14 @@ class MultiTest {
     }
 
     @Test
-    void aFailureUndoesEverythingAndIsToldBetweenZerosAndMinusTwos() {
+    void aFailureAppliesNothingAndGivesEachOperationAnError() {
         Zxid before = service.zxid();
-        List<Response.Result> results = results(
-                multi(creation("/a", 0), creation("/b", 0), check("/a", 7), creation("/c", 0), delete("/missing")));
+        List<Response.Result> results = results(multi(
+                createRequest("/a", 0),
+                createRequest("/b", 0),
+                check("/a", 7),
+                createRequest("/c", 0),
+                delete("/missing")));
 
         assertThat(results)
                 .containsExactly(
@@ -105,19 +109,19 @@ class MultiTest {
 
     @Test
     void theTxnOfAFailureKeepsWhatWasPreparedBeforeIt() {
-        assertThat(service.prepare(multi(creation("/a", 0), delete("/missing"), delete("/a"))))
+        assertThat(service.prepare(multi(createRequest("/a", 0), delete("/missing"), delete("/a"))))
                 .isEqualTo(new Txn.Multi(List.of(
-                        service.prepare(creation("/a", 0)),
+                        service.prepare(createRequest("/a", 0)),
                         new Txn.Failed(ErrorCode.NO_NODE),
                         new Txn.Failed(ErrorCode.RUNTIME_INCONSISTENCY))));
     }
 
     @Test
-    void aPermissionThatAnEarlierOperationTookAwayIsMissed() {
+    void anAclSetByAnEarlierOperationIsEnforced() {
         Request closed = new Request.Create(
                 OpCode.CREATE, "/p", null, List.of(grant(Acl.READ, io.quorate.model.Identity.ANYONE)), 0, 0);
 
-        assertThat(results(multi(closed, creation("/p/c", 0))))
+        assertThat(results(multi(closed, createRequest("/p/c", 0))))
                 .containsExactly(Response.Result.failed(ErrorCode.OK), Response.Result.failed(ErrorCode.NO_AUTH));
     }
 
@@ -130,24 +134,24 @@ class MultiTest {
     }
 
     @Test
-    void whatDoesNotBelongInAMultiFailsTheWhole() {
+    void anUnsupportedOperationFailsTheWholeMulti() {
         List<Request> strangers = List.of(
                 new Request.SetAcl("/a", List.copyOf(Acl.OPEN), -1),
                 new Request.Watchable(OpCode.GET_DATA, "/", false),
-                multi(creation("/b", 0)),
+                multi(createRequest("/b", 0)),
                 new Request.Bare(OpCode.CLOSE_SESSION),
                 new Request.DeleteContainer("/c"));
 
         assertThat(strangers)
-                .allSatisfy(stranger -> assertThat(service.write(multi(creation("/a", 0), stranger)))
-                        .isEqualTo(Answer.failed(ErrorCode.MARSHALLING_ERROR)));
+                .allSatisfy(stranger -> assertThat(service.write(multi(createRequest("/a", 0), stranger)))
+                        .isEqualTo(OperationResult.failed(ErrorCode.MARSHALLING_ERROR)));
         assertThat(service.tree.find("/a")).isNull();
     }
 
     @Test
-    void aPathThatIsNullFailsTheWholeEvenBehindAFailure() {
+    void aNullPathFailsTheWholeMultiEvenAfterAFailure() {
         assertThat(service.write(multi(new Request.Check("/missing", 0), new Request.Delete(null, -1))))
-                .isEqualTo(Answer.failed(ErrorCode.MARSHALLING_ERROR));
+                .isEqualTo(OperationResult.failed(ErrorCode.MARSHALLING_ERROR));
     }
 
     /// Each member fits into a txn, but together they are too large for a log record.
@@ -158,25 +162,28 @@ class MultiTest {
             creations.add(new Request.SetData("/zookeeper", new byte[800_000], -1));
         }
         assertThat(service.write(new Request.Multi(OpCode.MULTI, creations)))
-                .isEqualTo(Answer.failed(ErrorCode.MARSHALLING_ERROR));
+                .isEqualTo(OperationResult.failed(ErrorCode.MARSHALLING_ERROR));
     }
 
     /// Preparing a multi applies its operations and caches the outcome. The cached outcome must equal a fresh
     /// one.
     @Test
-    void whatWasAppliedWhilePreparingIsTheSameAsTheTxnApplied() {
-        service.has("/a").has("/a/b").has("/a/b/c");
-        Request.Multi multi = (Request.Multi)
-                multi(creation("/n", 0), new Request.RemoveRecursive("/a", 10), setData("/n", -1), creation("/n/m", 0));
+    void theCachedOutcomeEqualsApplyingTheTxn() {
+        service.create("/a").create("/a/b").create("/a/b/c");
+        Request.Multi multi = (Request.Multi) multi(
+                createRequest("/n", 0),
+                new Request.RemoveRecursive("/a", 10),
+                setData("/n", -1),
+                createRequest("/n/m", 0));
         Tree tree = service.tree;
         Txn txn = service.prepare(multi);
-        TxnHeader header = new TxnHeader(Service.SESSION, 5, tree.zxid().next(), service.nowMillis);
+        TxnHeader header = new TxnHeader(InMemoryServer.SESSION, 5, tree.zxid().next(), service.nowMillis);
 
         Applied foreseen = tree.apply(header, txn);
         Applied applied = tree.apply(header, txn);
 
         assertThat(foreseen.tree()).isNotSameAs(applied.tree());
-        assertThat(foreseen.tree().sameAs(applied.tree())).isTrue();
+        assertThat(foreseen.tree().contentEquals(applied.tree())).isTrue();
         assertThat(foreseen.tree().digest()).isEqualTo(applied.tree().digest());
         assertThat(foreseen.result()).isEqualTo(applied.result());
         assertThat(foreseen.changes()).isEqualTo(applied.changes());
@@ -184,7 +191,7 @@ class MultiTest {
 
     @Test
     void preparingAMultiChangesNothing() {
-        service.prepare(multi(creation("/a", 0), creation("/a/b", 0)));
+        service.prepare(multi(createRequest("/a", 0), createRequest("/a/b", 0)));
 
         assertThat(service.tree.find("/a")).isNull();
     }

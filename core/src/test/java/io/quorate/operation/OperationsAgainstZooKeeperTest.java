@@ -67,8 +67,7 @@ class OperationsAgainstZooKeeperTest {
             "/a/\u0001");
     private static final int VALID_PATHS = 8;
 
-    private static final List<Long> TTLS =
-            List.of(1L, 60_000L, 0L, -1L, Txn.LONGEST_TTL_MILLIS, Txn.LONGEST_TTL_MILLIS + 1);
+    private static final List<Long> TTLS = List.of(1L, 60_000L, 0L, -1L, Txn.MAX_TTL_MILLIS, Txn.MAX_TTL_MILLIS + 1);
 
     private static final List<List<Acl>> ACLS = List.of(
             List.copyOf(Acl.OPEN),
@@ -87,7 +86,7 @@ class OperationsAgainstZooKeeperTest {
 
     private final Watches watches = new Watches(1);
     private final List<Identity> identities = new ArrayList<>(List.of(HOME));
-    private Tree tree = Tree.fresh();
+    private Tree tree = Tree.initial();
     private WriteSettings writes = WriteSettings.DEFAULT;
 
     private static LongStream seeds() {
@@ -96,14 +95,14 @@ class OperationsAgainstZooKeeperTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void everyAnswerIsTheOneAStockServerGives(long seed, @TempDir Path directory) throws Exception {
+    void everyReplyMatchesZooKeeper(long seed, @TempDir Path directory) throws Exception {
         compare(seed, WriteSettings.DEFAULT, directory);
     }
 
     /// ZooKeeper reads the property on every request, so it must stay set during the whole test.
     @ParameterizedTest
     @MethodSource("seeds")
-    void everyAnswerIsTheSameWithExtendedTypes(long seed, @TempDir Path directory) throws Exception {
+    void everyReplyMatchesZooKeeperWithExtendedTypes(long seed, @TempDir Path directory) throws Exception {
         System.setProperty(EXTENDED_TYPES, "true");
         try {
             compare(seed + 3, new WriteSettings(true, false), directory);
@@ -121,7 +120,7 @@ class OperationsAgainstZooKeeperTest {
             authenticate(stock);
             for (int i = 0; i < REQUESTS; i++) {
                 Request request = request(random);
-                String expected = text(stock.ask(request));
+                String expected = text(stock.call(request));
                 assertThat(text(answer(caller, request)))
                         .as("seed %d, request %d: %s", seed, i, request)
                         .isEqualTo(expected);
@@ -130,7 +129,7 @@ class OperationsAgainstZooKeeperTest {
     }
 
     private void authenticate(StockServer stock) throws IOException {
-        assertThat(stock.ask(new Request.Auth(0, "digest", CREDENTIALS)).error())
+        assertThat(stock.call(new Request.Auth(0, "digest", CREDENTIALS)).error())
                 .isZero();
         Authentication alice = AuthSettings.DEFAULT.authenticate("digest", CREDENTIALS, "127.0.0.1");
         identities.addAll(((Authentication.Accepted) alice).identities());
@@ -140,17 +139,17 @@ class OperationsAgainstZooKeeperTest {
 
     private StockServer.Reply answer(Caller caller, Request request) {
         List<Notification> notifications = new ArrayList<>();
-        Answer answer;
+        OperationResult answer;
         if (request.op().kind() == OpCode.Kind.WRITE) {
             answer = apply(caller, request, notifications);
         } else {
             answer = Operations.read(request, caller, new ReadContext(tree, watches, AuthSettings.DEFAULT));
-            notifications.addAll(answer.catchUp());
+            notifications.addAll(answer.missedEvents());
         }
         return new StockServer.Reply(notifications, tree.zxid(), answer.error().code(), answer.response());
     }
 
-    private Answer apply(Caller caller, Request request, List<Notification> notifications) {
+    private OperationResult apply(Caller caller, Request request, List<Notification> notifications) {
         Zxid zxid = tree.zxid().next();
         Txn txn = Operations.prepare(
                 request, caller, new WriteContext(tree, 0, AuthSettings.DEFAULT, writes, WriteWarnings.none()));
@@ -164,13 +163,13 @@ class OperationsAgainstZooKeeperTest {
                 }
             };
             switch (change.type()) {
-                case CREATED -> watches.created(change.path(), delivery);
-                case DELETED -> watches.deleted(change.path(), delivery);
-                case DATA_CHANGED -> watches.dataChanged(change.path(), delivery);
+                case CREATED -> watches.fireCreated(change.path(), delivery);
+                case DELETED -> watches.fireDeleted(change.path(), delivery);
+                case DATA_CHANGED -> watches.fireDataChanged(change.path(), delivery);
                 case CHILDREN_CHANGED -> throw new AssertionError("no txn changes children alone");
             }
         }
-        return Operations.answer(request, applied.result());
+        return Operations.reply(request, applied.result());
     }
 
     // ---- formatting for comparison

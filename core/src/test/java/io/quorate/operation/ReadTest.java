@@ -1,12 +1,12 @@
 package io.quorate.operation;
 
-import static io.quorate.operation.Service.ALICE;
-import static io.quorate.operation.Service.HOME;
-import static io.quorate.operation.Service.SUPER;
-import static io.quorate.operation.Service.creation;
-import static io.quorate.operation.Service.grant;
-import static io.quorate.operation.Service.plain;
-import static io.quorate.operation.Service.watching;
+import static io.quorate.operation.InMemoryServer.ALICE;
+import static io.quorate.operation.InMemoryServer.LOCALHOST;
+import static io.quorate.operation.InMemoryServer.SUPER;
+import static io.quorate.operation.InMemoryServer.createRequest;
+import static io.quorate.operation.InMemoryServer.grant;
+import static io.quorate.operation.InMemoryServer.pathOnly;
+import static io.quorate.operation.InMemoryServer.watching;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.Acl;
@@ -32,7 +32,7 @@ class ReadTest {
     private static final int ANY = 3;
     private static final Acl FOR_ALICE = grant(Acl.ALL, ALICE);
 
-    private final Service service = new Service();
+    private final InMemoryServer service = new InMemoryServer();
 
     private boolean isWatching(String path, int selector) {
         return service.watches.has(service.watcher(), path, selector);
@@ -42,8 +42,8 @@ class ReadTest {
 
     @ParameterizedTest
     @EnumSource(names = {"EXISTS", "GET_DATA", "GET_CHILDREN", "GET_CHILDREN2"})
-    void anEmptyPathIsTheRootAndNoPathIsNone(OpCode op) {
-        Answer ofRoot = service.read(new Request.Watchable(op, "/", false));
+    void anEmptyPathIsTheRootAndANullPathIsAnError(OpCode op) {
+        OperationResult ofRoot = service.read(new Request.Watchable(op, "/", false));
         assertThat(service.read(new Request.Watchable(op, "", false)))
                 .usingRecursiveComparison()
                 .isEqualTo(ofRoot);
@@ -55,26 +55,26 @@ class ReadTest {
     @Test
     void aWatchOnTheEmptyPathIsKeptAndNeverFires() {
         assertThat(service.read(watching(OpCode.GET_CHILDREN, "")).error()).isEqualTo(ErrorCode.OK);
-        service.has("/a");
+        service.create("/a");
         assertThat(isWatching("", CHILDREN)).isTrue();
         assertThat(isWatching("/", CHILDREN)).isFalse();
     }
 
     @ParameterizedTest
     @EnumSource(names = {"EXISTS", "GET_DATA", "GET_CHILDREN", "GET_CHILDREN2"})
-    void whoMayNotReadLeavesNoWatch(OpCode op) {
-        service.has("/secret", FOR_ALICE);
+    void aDeniedReadSetsNoWatch(OpCode op) {
+        service.create("/secret", FOR_ALICE);
 
         assertThat(service.read(watching(op, "/secret")).error()).isEqualTo(ErrorCode.NO_AUTH);
         assertThat(service.watches.count()).isZero();
-        assertThat(service.as(HOME, ALICE).read(watching(op, "/secret")).error())
+        assertThat(service.as(LOCALHOST, ALICE).read(watching(op, "/secret")).error())
                 .isEqualTo(ErrorCode.OK);
         assertThat(service.watches.count()).isEqualTo(1);
     }
 
     @ParameterizedTest
     @CsvSource({"EXISTS,1", "GET_DATA,0", "GET_CHILDREN,0", "GET_CHILDREN2,0"})
-    void onlyExistsWaitsForAZnodeThatIsNotThere(OpCode op, int watches) {
+    void onlyExistsWatchesAMissingZnode(OpCode op, int watches) {
         assertThat(service.read(watching(op, "/later")).error()).isEqualTo(ErrorCode.NO_NODE);
         assertThat(service.watches.count()).isEqualTo(watches);
     }
@@ -82,7 +82,7 @@ class ReadTest {
     @ParameterizedTest
     @CsvSource({"EXISTS,2", "GET_DATA,2", "GET_CHILDREN,1", "GET_CHILDREN2,1"})
     void aReadLeavesAWatchOfItsKind(OpCode op, int selector) {
-        service.has("/a").read(watching(op, "/a"));
+        service.create("/a").read(watching(op, "/a"));
 
         assertThat(isWatching("/a", selector)).isTrue();
         assertThat(service.watches.count()).isEqualTo(1);
@@ -90,7 +90,7 @@ class ReadTest {
 
     @Test
     void aReadLeavesNoWatchUnlessItAsksForOne() {
-        service.has("/a").read(new Request.Watchable(OpCode.GET_DATA, "/a", false));
+        service.create("/a").read(new Request.Watchable(OpCode.GET_DATA, "/a", false));
 
         assertThat(service.watches.count()).isZero();
     }
@@ -103,8 +103,8 @@ class ReadTest {
     }
 
     @Test
-    void theAnswersHoldWhatTheZnodeHolds() {
-        service.has("/a").has("/a/c").has("/a/b").hasEphemeral("/a/d");
+    void repliesContainTheZnodesContent() {
+        service.create("/a").create("/a/c").create("/a/b").createEphemeral("/a/d");
         var stat = service.znode("/a").stat();
 
         assertThat(service.read(watching(OpCode.EXISTS, "/a")).response()).isEqualTo(new Response.StatOnly(stat));
@@ -120,15 +120,17 @@ class ReadTest {
     // ---- getACL
 
     @Test
-    void hashesAreForThoseWhoMayChangeTheAcl() {
+    void hashesAreVisibleOnlyWithAdminPermission() {
         Acl readable = grant(Acl.READ, Identity.ANYONE);
-        service.has("/a", FOR_ALICE, readable);
+        service.create("/a", FOR_ALICE, readable);
         var stat = service.znode("/a").stat();
 
-        assertThat(service.read(plain(OpCode.GET_ACL, "/a")).response())
+        assertThat(service.read(pathOnly(OpCode.GET_ACL, "/a")).response())
                 .isEqualTo(new Response.AclAndStat(
                         List.of(grant(Acl.ALL, new Identity("digest", "alice:x")), readable), stat));
-        assertThat(service.as(HOME, ALICE).read(plain(OpCode.GET_ACL, "/a")).response())
+        assertThat(service.as(LOCALHOST, ALICE)
+                        .read(pathOnly(OpCode.GET_ACL, "/a"))
+                        .response())
                 .isEqualTo(new Response.AclAndStat(List.of(FOR_ALICE, readable), stat));
     }
 
@@ -138,16 +140,16 @@ class ReadTest {
             16, OK
             14, NO_AUTH
             """)
-    void anAclIsForReadersAndAdministrators(int permissions, ErrorCode error) {
-        service.has("/a", grant(permissions, Identity.ANYONE));
+    void getAclNeedsReadOrAdminPermission(int permissions, ErrorCode error) {
+        service.create("/a", grant(permissions, Identity.ANYONE));
 
-        assertThat(service.read(plain(OpCode.GET_ACL, "/a")).error()).isEqualTo(error);
+        assertThat(service.read(pathOnly(OpCode.GET_ACL, "/a")).error()).isEqualTo(error);
     }
 
     @Test
     void aMissingZnodeHasNoAcl() {
-        assertThat(service.read(plain(OpCode.GET_ACL, "/a")).error()).isEqualTo(ErrorCode.NO_NODE);
-        assertThat(service.read(plain(OpCode.GET_ACL, ""))).isEqualTo(service.read(plain(OpCode.GET_ACL, "/")));
+        assertThat(service.read(pathOnly(OpCode.GET_ACL, "/a")).error()).isEqualTo(ErrorCode.NO_NODE);
+        assertThat(service.read(pathOnly(OpCode.GET_ACL, ""))).isEqualTo(service.read(pathOnly(OpCode.GET_ACL, "/")));
     }
 
     // ---- getEphemerals, getAllChildrenNumber, whoAmI, sync
@@ -164,52 +166,52 @@ class ReadTest {
                     /a/,   '/a/x'
                     /c,    ''
                     """)
-    void onesOwnEphemeralsAreFoundByThePrefixOfTheirText(String prefix, String expected) {
-        service.has("/a").hasEphemeral("/b").hasEphemeral("/ab").hasEphemeral("/a/x");
-        service.in(new SessionId(99)).hasEphemeral("/aaa");
-        service.in(Service.SESSION);
+    void ownEphemeralsAreFoundByStringPrefix(String prefix, String expected) {
+        service.create("/a").createEphemeral("/b").createEphemeral("/ab").createEphemeral("/a/x");
+        service.inSession(new SessionId(99)).createEphemeral("/aaa");
+        service.inSession(InMemoryServer.SESSION);
 
         Response.Names names = (Response.Names)
-                service.read(plain(OpCode.GET_EPHEMERALS, prefix)).response();
+                service.read(pathOnly(OpCode.GET_EPHEMERALS, prefix)).response();
         assertThat(String.join(",", names.names())).isEqualTo(expected);
     }
 
     @Test
-    void allChildrenAreThoseAtAnyDepth() {
-        service.has("/a").has("/a/b").has("/a/b/c").has("/a/d").has("/e");
+    void getAllChildrenNumberCountsAllDescendants() {
+        service.create("/a").create("/a/b").create("/a/b/c").create("/a/d").create("/e");
 
-        assertThat(service.read(plain(OpCode.GET_ALL_CHILDREN_NUMBER, "/a")).response())
+        assertThat(service.read(pathOnly(OpCode.GET_ALL_CHILDREN_NUMBER, "/a")).response())
                 .isEqualTo(new Response.Count(3));
-        assertThat(service.read(plain(OpCode.GET_ALL_CHILDREN_NUMBER, "/")).response())
+        assertThat(service.read(pathOnly(OpCode.GET_ALL_CHILDREN_NUMBER, "/")).response())
                 .isEqualTo(new Response.Count(8));
-        assertThat(service.read(plain(OpCode.GET_ALL_CHILDREN_NUMBER, "/x")).error())
+        assertThat(service.read(pathOnly(OpCode.GET_ALL_CHILDREN_NUMBER, "/x")).error())
                 .isEqualTo(ErrorCode.NO_NODE);
-        assertThat(service.read(plain(OpCode.GET_ALL_CHILDREN_NUMBER, "")).response())
+        assertThat(service.read(pathOnly(OpCode.GET_ALL_CHILDREN_NUMBER, "")).response())
                 .isEqualTo(new Response.Count(8));
     }
 
     @Test
     void countingChildrenNeedsOnlyTheTopToBeReadable() {
-        service.has("/a").has("/a/b", FOR_ALICE).has("/c", FOR_ALICE);
+        service.create("/a").create("/a/b", FOR_ALICE).create("/c", FOR_ALICE);
 
-        assertThat(service.read(plain(OpCode.GET_ALL_CHILDREN_NUMBER, "/a")).response())
+        assertThat(service.read(pathOnly(OpCode.GET_ALL_CHILDREN_NUMBER, "/a")).response())
                 .isEqualTo(new Response.Count(1));
-        assertThat(service.read(plain(OpCode.GET_ALL_CHILDREN_NUMBER, "/c")).error())
+        assertThat(service.read(pathOnly(OpCode.GET_ALL_CHILDREN_NUMBER, "/c")).error())
                 .isEqualTo(ErrorCode.NO_AUTH);
     }
 
     @Test
-    void oneIsKnownByNamesForPeople() {
-        service.as(HOME, ALICE, SUPER);
+    void whoAmIReturnsDisplayNames() {
+        service.as(LOCALHOST, ALICE, SUPER);
 
         assertThat(service.read(new Request.Bare(OpCode.WHO_AM_I)).response())
                 .isEqualTo(new Response.Identities(
-                        List.of(HOME, new Identity("digest", "alice"), new Identity("super", ""))));
+                        List.of(LOCALHOST, new Identity("digest", "alice"), new Identity("super", ""))));
     }
 
     @Test
     void syncIsAnsweredWithWhateverPathWasSent() {
-        assertThat(service.read(plain(OpCode.SYNC, "not a path")).response())
+        assertThat(service.read(pathOnly(OpCode.SYNC, "not a path")).response())
                 .isEqualTo(new Response.Path("not a path"));
     }
 
@@ -217,12 +219,12 @@ class ReadTest {
 
     @Test
     void aPersistentWatchNeedsNeitherZnodeNorPermission() {
-        service.has("/secret", FOR_ALICE);
+        service.create("/secret", FOR_ALICE);
 
         assertThat(service.read(new Request.WatchSelection(OpCode.ADD_WATCH, "/secret", 0)))
-                .isEqualTo(Answer.of(new Response.WatchAdded()));
+                .isEqualTo(OperationResult.of(new Response.WatchAdded()));
         assertThat(service.read(new Request.WatchSelection(OpCode.ADD_WATCH, "/missing", 1)))
-                .isEqualTo(Answer.of(new Response.WatchAdded()));
+                .isEqualTo(OperationResult.of(new Response.WatchAdded()));
         assertThat(isWatching("/secret", 4)).isTrue();
         assertThat(isWatching("/missing", 5)).isTrue();
     }
@@ -234,25 +236,25 @@ class ReadTest {
             """)
     void aPersistentWatchNeedsAMode(String path, int mode, ErrorCode error) {
         assertThat(service.read(new Request.WatchSelection(OpCode.ADD_WATCH, path, mode)))
-                .isEqualTo(Answer.failed(error));
+                .isEqualTo(OperationResult.failed(error));
         assertThat(service.watches.count()).isZero();
     }
 
     @ParameterizedTest
     @NullSource
     @ValueSource(strings = {"", "a", "/a/", "//", "/a/../b"})
-    void aPersistentWatchMayBeOnWhatNoZnodeCanBeCalled(@Nullable String path) {
+    void aPersistentWatchMayHaveAnInvalidPath(@Nullable String path) {
         assertThat(service.read(new Request.WatchSelection(OpCode.ADD_WATCH, path, 1)))
-                .isEqualTo(Answer.of(new Response.WatchAdded()));
+                .isEqualTo(OperationResult.of(new Response.WatchAdded()));
         assertThat(service.read(new Request.WatchSelection(OpCode.REMOVE_WATCHES, path, 5)))
-                .isEqualTo(Answer.empty());
+                .isEqualTo(OperationResult.empty());
         assertThat(service.watches.count()).isZero();
     }
 
     @ParameterizedTest
     @EnumSource(names = {"CHECK_WATCHES", "REMOVE_WATCHES"})
     void watchesAreSelectedByNumber(OpCode op) {
-        service.has("/a").read(watching(OpCode.GET_DATA, "/a"));
+        service.create("/a").read(watching(OpCode.GET_DATA, "/a"));
 
         assertThat(service.read(new Request.WatchSelection(op, "/a", 0)).error())
                 .isEqualTo(ErrorCode.MARSHALLING_ERROR);
@@ -262,16 +264,16 @@ class ReadTest {
                 .isEqualTo(ErrorCode.NO_WATCHER);
         assertThat(service.read(new Request.WatchSelection(op, "/a", CHILDREN)).error())
                 .isEqualTo(ErrorCode.NO_WATCHER);
-        assertThat(service.read(new Request.WatchSelection(op, "/a", DATA))).isEqualTo(Answer.empty());
+        assertThat(service.read(new Request.WatchSelection(op, "/a", DATA))).isEqualTo(OperationResult.empty());
         assertThat(isWatching("/a", DATA)).isEqualTo(op == OpCode.CHECK_WATCHES);
     }
 
     // ---- multiRead
 
     @Test
-    void eachReadOfAMultiReadSucceedsOrFailsForItself() {
-        service.has("/a").has("/a/b");
-        Answer answer = service.read(new Request.Multi(
+    void eachReadOfAMultiReadFailsIndependently() {
+        service.create("/a").create("/a/b");
+        OperationResult answer = service.read(new Request.Multi(
                 OpCode.MULTI_READ,
                 List.of(
                         new Request.Watchable(OpCode.GET_CHILDREN, "/a", false),
@@ -295,24 +297,24 @@ class ReadTest {
 
     @Test
     void aMultiReadHoldsOnlyGetDataAndGetChildren() {
-        Answer answer = service.read(new Request.Multi(
+        OperationResult answer = service.read(new Request.Multi(
                 OpCode.MULTI_READ, List.of(watching(OpCode.GET_DATA, "/"), watching(OpCode.EXISTS, "/"))));
 
-        assertThat(answer).isEqualTo(Answer.failed(ErrorCode.MARSHALLING_ERROR));
+        assertThat(answer).isEqualTo(OperationResult.failed(ErrorCode.MARSHALLING_ERROR));
         assertThat(service.watches.count()).isZero();
     }
 
     @Test
-    void aMultiReadOfNoPathAtAllFailsAsAWhole() {
+    void aMultiReadWithANullPathFailsAsAWhole() {
         Request noPath = new Request.Watchable(OpCode.GET_DATA, null, false);
 
         assertThat(service.read(new Request.Multi(OpCode.MULTI_READ, List.of(watching(OpCode.GET_DATA, "/"), noPath))))
-                .isEqualTo(Answer.failed(ErrorCode.MARSHALLING_ERROR));
+                .isEqualTo(OperationResult.failed(ErrorCode.MARSHALLING_ERROR));
     }
 
     @Test
-    void aMultiReadIsBoundedWhereItsOperatorWantsIt() {
-        service.has("/a");
+    void aMultiReadRespectsTheConfiguredLimits() {
+        service.create("/a");
         List<Request> two = List.of(watching(OpCode.GET_DATA, "/a"), watching(OpCode.GET_DATA, "/a"));
         Request.Multi multi = new Request.Multi(OpCode.MULTI_READ, two);
 
@@ -320,9 +322,9 @@ class ReadTest {
         service.reads = new ReadSettings(2, 202, 1024, ResponseMemory.ENOUGH);
         assertThat(service.read(multi).error()).isEqualTo(ErrorCode.OK);
         service.reads = new ReadSettings(1, 202, 1024, ResponseMemory.ENOUGH);
-        assertThat(service.read(multi)).isEqualTo(Answer.failed(ErrorCode.BAD_ARGUMENTS));
+        assertThat(service.read(multi)).isEqualTo(OperationResult.failed(ErrorCode.BAD_ARGUMENTS));
         service.reads = new ReadSettings(0, 201, 1024, ResponseMemory.ENOUGH);
-        assertThat(service.read(multi)).isEqualTo(Answer.failed(ErrorCode.BAD_ARGUMENTS));
+        assertThat(service.read(multi)).isEqualTo(OperationResult.failed(ErrorCode.BAD_ARGUMENTS));
     }
 
     // ---- requests that are not reads
@@ -330,23 +332,23 @@ class ReadTest {
     @Test
     void aRequestThatCouldNotBeReadIsAMarshallingError() {
         assertThat(service.read(new Request.Malformed(OpCode.GET_DATA, "too short")))
-                .isEqualTo(Answer.failed(ErrorCode.MARSHALLING_ERROR));
+                .isEqualTo(OperationResult.failed(ErrorCode.MARSHALLING_ERROR));
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 13, 4711})
-    void whatIsNoReadIsUnimplemented(int code) {
-        assertThat(service.read(new Request.Unknown(code))).isEqualTo(Answer.failed(ErrorCode.UNIMPLEMENTED));
-        assertThat(service.read(creation("/a", 0))).isEqualTo(Answer.failed(ErrorCode.UNIMPLEMENTED));
+    void otherRequestsAreUnimplemented(int code) {
+        assertThat(service.read(new Request.Unknown(code))).isEqualTo(OperationResult.failed(ErrorCode.UNIMPLEMENTED));
+        assertThat(service.read(createRequest("/a", 0))).isEqualTo(OperationResult.failed(ErrorCode.UNIMPLEMENTED));
     }
 
     /// So the watch cannot miss a change after the read.
     @Test
     void aWatchIsLeftInTheSameStepAsTheRead() {
-        service.has("/a").read(watching(OpCode.GET_DATA, "/a"));
+        service.create("/a").read(watching(OpCode.GET_DATA, "/a"));
         assertThat(service.watches.has(service.watcher(), "/a", DATA)).isTrue();
         Watches.Delivery nobody = (_, _, _) -> {};
-        service.watches.dataChanged("/a", nobody);
+        service.watches.fireDataChanged("/a", nobody);
         assertThat(service.watches.has(service.watcher(), "/a", DATA)).isFalse();
     }
 }

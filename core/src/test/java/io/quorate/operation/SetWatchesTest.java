@@ -1,11 +1,11 @@
 package io.quorate.operation;
 
-import static io.quorate.operation.Service.ALICE;
-import static io.quorate.operation.Service.HOME;
-import static io.quorate.operation.Service.creation;
-import static io.quorate.operation.Service.delete;
-import static io.quorate.operation.Service.grant;
-import static io.quorate.operation.Service.setData;
+import static io.quorate.operation.InMemoryServer.ALICE;
+import static io.quorate.operation.InMemoryServer.LOCALHOST;
+import static io.quorate.operation.InMemoryServer.createRequest;
+import static io.quorate.operation.InMemoryServer.delete;
+import static io.quorate.operation.InMemoryServer.grant;
+import static io.quorate.operation.InMemoryServer.setData;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.Acl;
@@ -26,7 +26,7 @@ class SetWatchesTest {
     private static final int DATA = 2;
     private static final Acl FOR_ALICE = grant(Acl.ALL, ALICE);
 
-    private final Service service = new Service();
+    private final InMemoryServer service = new InMemoryServer();
 
     private boolean isWatching(String path, int selector) {
         return service.watches.has(service.watcher(), path, selector);
@@ -34,7 +34,7 @@ class SetWatchesTest {
 
     // ---- one-shot watches
 
-    private Answer setWatches(long seen, List<String> data, List<String> exist, List<String> child) {
+    private OperationResult setWatches(long seen, List<String> data, List<String> exist, List<String> child) {
         return service.read(new Request.SetWatches(OpCode.SET_WATCHES, seen, data, exist, child, List.of(), List.of()));
     }
 
@@ -43,29 +43,30 @@ class SetWatchesTest {
     }
 
     @Test
-    void whatHasNotChangedIsWatchedAgain() {
-        service.has("/a");
-        Answer answer = setWatches(service.zxid().value(), List.of("/a"), List.of("/b"), List.of("/a"));
+    void unchangedZnodesAreWatchedAgain() {
+        service.create("/a");
+        OperationResult answer = setWatches(service.zxid().value(), List.of("/a"), List.of("/b"), List.of("/a"));
 
-        assertThat(answer).isEqualTo(Answer.empty());
+        assertThat(answer).isEqualTo(OperationResult.empty());
         assertThat(isWatching("/a", DATA)).isTrue();
         assertThat(isWatching("/b", DATA)).isTrue();
         assertThat(isWatching("/a", CHILDREN)).isTrue();
     }
 
     @Test
-    void whatHasChangedIsToldInsteadInTheOrderOfTheLists() {
-        service.has("/gone").has("/set").has("/parent").has("/parentGone");
+    void missedEventsFireInTheOrderOfTheLists() {
+        service.create("/gone").create("/set").create("/parent").create("/parentGone");
         long seen = service.zxid().value();
-        service.done(delete("/gone"))
-                .done(setData("/set", -1))
-                .done(creation("/parent/c", 0))
-                .done(delete("/parentGone"));
-        service.has("/new");
-        Answer answer = setWatches(seen, List.of("/set", "/gone"), List.of("/new"), List.of("/parent", "/parentGone"));
+        service.execute(delete("/gone"))
+                .execute(setData("/set", -1))
+                .execute(createRequest("/parent/c", 0))
+                .execute(delete("/parentGone"));
+        service.create("/new");
+        OperationResult answer =
+                setWatches(seen, List.of("/set", "/gone"), List.of("/new"), List.of("/parent", "/parentGone"));
 
         assertThat(answer.error()).isEqualTo(ErrorCode.OK);
-        assertThat(answer.catchUp())
+        assertThat(answer.missedEvents())
                 .containsExactly(
                         missed(EventType.DATA_CHANGED, "/set"),
                         missed(EventType.DELETED, "/gone"),
@@ -77,20 +78,20 @@ class SetWatchesTest {
 
     @Test
     void aZnodeDeletedAndCreatedAgainLooksChangedToItsWatcher() {
-        service.has("/a");
+        service.create("/a");
         long seen = service.zxid().value();
-        service.done(delete("/a")).has("/a");
+        service.execute(delete("/a")).create("/a");
 
-        assertThat(setWatches(seen, List.of("/a"), List.of(), List.of()).catchUp())
+        assertThat(setWatches(seen, List.of("/a"), List.of(), List.of()).missedEvents())
                 .containsExactly(missed(EventType.DATA_CHANGED, "/a"));
     }
 
     @Test
-    void missedEventsAreToldToThoseOnlyWhoMayReadTheZnode() {
-        service.has("/a", FOR_ALICE);
+    void missedEventsNeedReadPermission() {
+        service.create("/a", FOR_ALICE);
 
-        assertThat(setWatches(0, List.of("/a"), List.of("/a"), List.of("/a"))).isEqualTo(Answer.empty());
-        assertThat(service.as(HOME, ALICE)
+        assertThat(setWatches(0, List.of("/a"), List.of("/a"), List.of("/a"))).isEqualTo(OperationResult.empty());
+        assertThat(service.as(LOCALHOST, ALICE)
                         .read(new Request.SetWatches(
                                 OpCode.SET_WATCHES,
                                 0,
@@ -99,49 +100,49 @@ class SetWatchesTest {
                                 List.of("/a"),
                                 List.of(),
                                 List.of()))
-                        .catchUp())
+                        .missedEvents())
                 .hasSize(3);
         assertThat(service.watches.count()).isZero();
     }
 
     @Test
     void anEmptyPathAmongThemIsTheRoot() {
-        Answer answer = setWatches(0, List.of("/zookeeper", ""), List.of(""), List.of());
+        OperationResult answer = setWatches(0, List.of("/zookeeper", ""), List.of(""), List.of());
         assertThat(answer.error()).isEqualTo(ErrorCode.OK);
-        assertThat(answer.catchUp()).containsExactly(new Notification(EventType.CREATED, "", Zxid.UNKNOWN));
+        assertThat(answer.missedEvents()).containsExactly(new Notification(EventType.CREATED, "", Zxid.UNKNOWN));
         assertThat(service.watches.count()).isEqualTo(2);
     }
 
     // ---- persistent watches
 
-    private List<Notification> comeBack(long seen, List<String> persistent, List<String> recursive) {
-        Answer answer = service.read(new Request.SetWatches(
+    private List<Notification> reconnect(long seen, List<String> persistent, List<String> recursive) {
+        OperationResult answer = service.read(new Request.SetWatches(
                 OpCode.SET_WATCHES2, seen, List.of(), List.of(), List.of(), persistent, recursive));
         assertThat(answer.error()).isEqualTo(ErrorCode.OK);
         persistent.forEach(path -> assertThat(isWatching(path, 4)).isTrue());
         recursive.forEach(path -> assertThat(isWatching(path, 5)).isTrue());
-        return answer.catchUp();
+        return answer.missedEvents();
     }
 
     @Test
-    void whoHasMissedNothingIsToldNothing() {
-        service.has("/a");
-        assertThat(comeBack(service.zxid().value(), List.of("/a", "/m"), List.of("/a")))
+    void noEventsAreSentIfNoneWereMissed() {
+        service.create("/a");
+        assertThat(reconnect(service.zxid().value(), List.of("/a", "/m"), List.of("/a")))
                 .isEmpty();
     }
 
     @Test
-    void eachEventThatAPersistentWatchHasMissedIsToldInItsOrder() {
-        service.has("/a");
+    void aPersistentWatchGetsAllMissedEventsInOrder() {
+        service.create("/a");
         long seen = service.zxid().value();
-        service.done(setData("/a", -1))
-                .has("/a/c")
-                .done(setData("/a/c", -1))
-                .done(delete("/a/c"))
-                .done(delete("/a"))
-                .has("/a");
+        service.execute(setData("/a", -1))
+                .create("/a/c")
+                .execute(setData("/a/c", -1))
+                .execute(delete("/a/c"))
+                .execute(delete("/a"))
+                .create("/a");
 
-        assertThat(comeBack(seen, List.of("/a"), List.of()))
+        assertThat(reconnect(seen, List.of("/a"), List.of()))
                 .containsExactly(
                         missed(EventType.DATA_CHANGED, "/a"),
                         missed(EventType.CHILDREN_CHANGED, "/a"),
@@ -151,12 +152,12 @@ class SetWatchesTest {
     }
 
     @Test
-    void aRecursiveWatchHearsOfAllBelowItAndOfNoLists() {
-        service.has("/a").has("/other");
+    void aRecursiveWatchGetsSubtreeEventsButNoChildrenChanged() {
+        service.create("/a").create("/other");
         long seen = service.zxid().value();
-        service.has("/a/c").done(setData("/other", -1)).has("/a/c/d").done(delete("/a/c/d"));
+        service.create("/a/c").execute(setData("/other", -1)).create("/a/c/d").execute(delete("/a/c/d"));
 
-        assertThat(comeBack(seen, List.of(), List.of("/a")))
+        assertThat(reconnect(seen, List.of(), List.of("/a")))
                 .containsExactly(
                         missed(EventType.CREATED, "/a/c"),
                         missed(EventType.CREATED, "/a/c/d"),
@@ -164,36 +165,36 @@ class SetWatchesTest {
     }
 
     @Test
-    void whatIsMissedIsToldToThoseOnlyWhoMightReadIt() {
+    void replayedEventsNeedReadPermission() {
         long seen = service.zxid().value();
-        service.has("/secret", FOR_ALICE).has("/open");
-        service.as(HOME, ALICE).done(setData("/secret", -1)).done(delete("/secret"));
+        service.create("/secret", FOR_ALICE).create("/open");
+        service.as(LOCALHOST, ALICE).execute(setData("/secret", -1)).execute(delete("/secret"));
 
-        assertThat(service.as(HOME)
+        assertThat(service.as(LOCALHOST)
                         .read(new Request.SetWatches(
                                 OpCode.SET_WATCHES2, seen, List.of(), List.of(), List.of(), List.of(), List.of("/")))
-                        .catchUp())
+                        .missedEvents())
                 .containsExactly(missed(EventType.CREATED, "/open"));
-        assertThat(comeBackAs(seen, HOME, ALICE)).hasSize(4);
+        assertThat(reconnectAs(seen, LOCALHOST, ALICE)).hasSize(4);
     }
 
-    private List<Notification> comeBackAs(long seen, Identity... who) {
-        service.as(who);
-        return comeBack(seen, List.of(), List.of("/"));
+    private List<Notification> reconnectAs(long seen, Identity... identities) {
+        service.as(identities);
+        return reconnect(seen, List.of(), List.of("/"));
     }
 
     @Test
-    void whoWasAwayForTooLongIsToldWhatTheWatchedZnodeItselfShows() {
+    void eventsAreInferredFromTheStatIfTheHistoryIsTooShort() {
         service.recent = new RecentChanges(1, service.zxid());
-        service.has("/set").has("/parent").has("/gone").has("/same");
+        service.create("/set").create("/parent").create("/gone").create("/same");
         long seen = service.zxid().value();
-        service.done(setData("/set", -1))
-                .has("/parent/c")
-                .done(delete("/gone"))
-                .has("/new")
-                .has("/new/c");
+        service.execute(setData("/set", -1))
+                .create("/parent/c")
+                .execute(delete("/gone"))
+                .create("/new")
+                .create("/new/c");
 
-        assertThat(comeBack(seen, List.of("/set", "/parent", "/gone", "/new", "/same"), List.of("/parent", "/set")))
+        assertThat(reconnect(seen, List.of("/set", "/parent", "/gone", "/new", "/same"), List.of("/parent", "/set")))
                 .containsExactly(
                         missed(EventType.DATA_CHANGED, "/set"),
                         missed(EventType.CHILDREN_CHANGED, "/parent"),
@@ -204,9 +205,9 @@ class SetWatchesTest {
     }
 
     @Test
-    void nothingIsToldWhereNoHistoryIsKept() {
+    void noEventsAreReplayedIfTheHistoryIsDisabled() {
         service.recent = new RecentChanges(0, service.zxid());
-        service.has("/a");
-        assertThat(comeBack(0, List.of("/a", "/m"), List.of("/a"))).isEmpty();
+        service.create("/a");
+        assertThat(reconnect(0, List.of("/a", "/m"), List.of("/a"))).isEmpty();
     }
 }

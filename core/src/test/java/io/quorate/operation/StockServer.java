@@ -56,10 +56,10 @@ final class StockServer implements Closeable {
         return session;
     }
 
-    Reply ask(Request request) throws IOException {
+    Reply call(Request request) throws IOException {
         JuteWriter frame = new JuteWriter();
-        int mine = request.op() == OpCode.AUTH ? ClientCodec.AUTH_XID : ++xid;
-        ClientCodec.writeRequest(mine, request, frame);
+        int requestXid = request.op() == OpCode.AUTH ? ClientCodec.AUTH_XID : ++xid;
+        ClientCodec.writeRequest(requestXid, request, frame);
         send(frame);
         List<ServerMessage.Notification> notifications = new ArrayList<>();
         ClientCodec.ReplyFrame reply = ClientCodec.readReply(receive());
@@ -67,8 +67,8 @@ final class StockServer implements Closeable {
             notifications.add(ClientCodec.readNotification(reply.zxid(), reply.body()));
             reply = ClientCodec.readReply(receive());
         }
-        if (reply.xid() != mine) {
-            throw new IOException("a reply to " + reply.xid() + " instead of " + mine);
+        if (reply.xid() != requestXid) {
+            throw new IOException("a reply to " + reply.xid() + " instead of " + requestXid);
         }
         return new Reply(
                 notifications, reply.zxid(), reply.errorCode(), body(request, reply.errorCode(), reply.body()));

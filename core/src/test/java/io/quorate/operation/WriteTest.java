@@ -1,14 +1,14 @@
 package io.quorate.operation;
 
-import static io.quorate.operation.Service.ALICE;
-import static io.quorate.operation.Service.HOME;
-import static io.quorate.operation.Service.SUPER;
-import static io.quorate.operation.Service.check;
-import static io.quorate.operation.Service.closeSession;
-import static io.quorate.operation.Service.creation;
-import static io.quorate.operation.Service.delete;
-import static io.quorate.operation.Service.grant;
-import static io.quorate.operation.Service.setData;
+import static io.quorate.operation.InMemoryServer.ALICE;
+import static io.quorate.operation.InMemoryServer.LOCALHOST;
+import static io.quorate.operation.InMemoryServer.SUPER;
+import static io.quorate.operation.InMemoryServer.check;
+import static io.quorate.operation.InMemoryServer.closeSession;
+import static io.quorate.operation.InMemoryServer.createRequest;
+import static io.quorate.operation.InMemoryServer.delete;
+import static io.quorate.operation.InMemoryServer.grant;
+import static io.quorate.operation.InMemoryServer.setData;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.auth.AuthSettings;
@@ -35,27 +35,31 @@ class WriteTest {
     private static final Acl ONLY_READ = grant(Acl.READ, Identity.ANYONE);
     private static final Acl NOTHING = grant(Acl.ALL, ALICE);
 
-    private final Service service = new Service();
+    private final InMemoryServer service = new InMemoryServer();
 
     // ---- delete
 
     @ParameterizedTest
     @ValueSource(strings = {"/", "/zookeeper", "/zookeeper/quota", "/zookeeper/config", "", "a", "/a\0b"})
-    void systemZnodesAndWhatIsNoPathCannotBeDeleted(String path) {
+    void systemZnodesAndInvalidPathsCannotBeDeleted(String path) {
         assertThat(service.as(SUPER).errorOf(delete(path))).isEqualTo(ErrorCode.BAD_ARGUMENTS);
     }
 
     @Test
-    void aPathThatIsNullCannotEvenBeDecoded() {
+    void aNullPathIsAMarshallingError() {
         assertThat(service.errorOf(new Request.Delete(null, -1))).isEqualTo(ErrorCode.MARSHALLING_ERROR);
         assertThat(service.errorOf(new Request.Create(OpCode.CREATE, null, null, List.copyOf(Acl.OPEN), 0, 0)))
                 .isEqualTo(ErrorCode.MARSHALLING_ERROR);
     }
 
     @Test
-    void aDeletionLooksForTheParentThenThePermissionThenTheZnodeThenTheVersionThenItsChildren() {
-        service.as(SUPER).has("/closed", ONLY_READ).has("/open").has("/open/a").has("/open/a/b");
-        service.as(HOME);
+    void deleteChecksParentPermissionZnodeVersionAndChildrenInOrder() {
+        service.as(SUPER)
+                .create("/closed", ONLY_READ)
+                .create("/open")
+                .create("/open/a")
+                .create("/open/a/b");
+        service.as(LOCALHOST);
 
         assertThat(service.errorOf(delete("/missing/a"))).isEqualTo(ErrorCode.NO_NODE);
         assertThat(service.errorOf(delete("/closed/missing"))).isEqualTo(ErrorCode.NO_AUTH);
@@ -67,15 +71,15 @@ class WriteTest {
     }
 
     @Test
-    void whoMayDeleteIsTheParentsDecisionAlone() {
-        service.has("/p", grant(Acl.CREATE | Acl.DELETE, Identity.ANYONE)).has("/p/c", NOTHING);
+    void deleteNeedsPermissionOnlyOnTheParent() {
+        service.create("/p", grant(Acl.CREATE | Acl.DELETE, Identity.ANYONE)).create("/p/c", NOTHING);
 
         assertThat(service.errorOf(delete("/p/c"))).isEqualTo(ErrorCode.OK);
     }
 
     @Test
-    void aDeletionIsAnsweredWithNothing() {
-        service.has("/a");
+    void deleteHasAnEmptyReply() {
+        service.create("/a");
 
         assertThat(service.write(delete("/a")).response()).isEqualTo(new Response.Empty());
     }
@@ -84,13 +88,13 @@ class WriteTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "a", "/a/", "/a//b", "/a/../b", "/a\u0001"})
-    void dataGoesToValidPathsOnly(String path) {
+    void setDataRejectsInvalidPaths(String path) {
         assertThat(service.errorOf(setData(path, -1))).isEqualTo(ErrorCode.BAD_ARGUMENTS);
     }
 
     @Test
-    void settingDataLooksForTheZnodeThenThePermissionThenTheVersion() {
-        service.has("/closed", ONLY_READ).has("/open");
+    void setDataChecksZnodePermissionAndVersionInOrder() {
+        service.create("/closed", ONLY_READ).create("/open");
 
         assertThat(service.errorOf(setData("/missing", 7))).isEqualTo(ErrorCode.NO_NODE);
         assertThat(service.errorOf(setData("/closed", 7))).isEqualTo(ErrorCode.NO_AUTH);
@@ -102,7 +106,7 @@ class WriteTest {
 
     @Test
     void settingDataIsAnsweredWithTheNewStat() {
-        service.has("/a");
+        service.create("/a");
 
         assertThat(service.write(setData("/a", 0)).response())
                 .isEqualTo(new Response.StatOnly(service.znode("/a").stat()));
@@ -117,7 +121,7 @@ class WriteTest {
         builder.znode(new ZnodeImage("/old", new byte[0], Acl.OPEN, stat));
         service.tree = builder.build(new Zxid(1));
 
-        service.done(setData("/old", -1)).done(new Request.SetAcl("/old", List.copyOf(Acl.OPEN), -1));
+        service.execute(setData("/old", -1)).execute(new Request.SetAcl("/old", List.copyOf(Acl.OPEN), -1));
         assertThat(service.znode("/old").stat().version()).isEqualTo(after);
         assertThat(service.znode("/old").stat().aversion()).isEqualTo(after);
     }
@@ -134,9 +138,9 @@ class WriteTest {
     }
 
     @Test
-    void settingAnAclLooksAtThePathThenTheAclThenTheZnodeThenThePermissionThenTheVersion() {
+    void setAclChecksPathAclZnodePermissionAndVersionInOrder() {
         Acl invalid = grant(Acl.ALL, new Identity("nobody", ""));
-        service.has("/closed", ONLY_READ).has("/open");
+        service.create("/closed", ONLY_READ).create("/open");
 
         assertThat(setAcl("/a/", invalid, 7)).isEqualTo(ErrorCode.BAD_ARGUMENTS);
         assertThat(setAcl("/missing", invalid, 7)).isEqualTo(ErrorCode.INVALID_ACL);
@@ -150,7 +154,7 @@ class WriteTest {
 
     @Test
     void settingAnAclIsAnsweredWithTheNewStat() {
-        service.has("/a");
+        service.create("/a");
 
         assertThat(service.write(new Request.SetAcl("/a", List.of(ONLY_READ), -1))
                         .response())
@@ -162,7 +166,7 @@ class WriteTest {
 
     @Test
     void anEmptyContainerIsRemoved() {
-        service.hasContainer("/c").has("/c/a").done(delete("/c/a"));
+        service.createContainer("/c").create("/c/a").execute(delete("/c/a"));
 
         assertThat(service.prepare(new Request.DeleteContainer("/c")))
                 .isEqualTo(new Txn.Delete(OpCode.DELETE_CONTAINER, "/c"));
@@ -171,13 +175,13 @@ class WriteTest {
     }
 
     @Test
-    void aContainerThatIsGoneOrFullOrNoContainerAnyMoreStays() {
-        service.hasContainer("/full").has("/full/a").has("/plain").hasEphemeral("/e");
+    void deleteContainerFailsForMissingNonEmptyOrOtherZnodes() {
+        service.createContainer("/full").create("/full/a").create("/plain").createEphemeral("/e");
 
         assertThat(service.errorOf(new Request.DeleteContainer("/missing"))).isEqualTo(ErrorCode.NO_NODE);
         assertThat(service.errorOf(new Request.DeleteContainer("/full"))).isEqualTo(ErrorCode.NOT_EMPTY);
         assertThat(service.errorOf(new Request.DeleteContainer("/plain"))).isEqualTo(ErrorCode.BAD_VERSION);
-        service.has("/plain/child");
+        service.create("/plain/child");
         assertThat(service.errorOf(new Request.DeleteContainer("/plain"))).isEqualTo(ErrorCode.NOT_EMPTY);
         assertThat(service.errorOf(new Request.DeleteContainer("/e"))).isEqualTo(ErrorCode.BAD_VERSION);
         assertThat(service.errorOf(new Request.DeleteContainer("/"))).isEqualTo(ErrorCode.BAD_ARGUMENTS);
@@ -201,42 +205,45 @@ class WriteTest {
 
     @Test
     void aSessionThatClosesListsItsEphemerals() {
-        service.in(new SessionId(1)).hasEphemeral("/b").hasEphemeral("/a").has("/stays");
-        service.in(new SessionId(2)).hasEphemeral("/theirs");
+        service.inSession(new SessionId(1))
+                .createEphemeral("/b")
+                .createEphemeral("/a")
+                .create("/stays");
+        service.inSession(new SessionId(2)).createEphemeral("/theirs");
 
-        assertThat(service.in(new SessionId(1)).prepare(closeSession()))
+        assertThat(service.inSession(new SessionId(1)).prepare(closeSession()))
                 .isEqualTo(new Txn.CloseSession(List.of("/a", "/b")));
-        assertThat(service.write(closeSession())).isEqualTo(Answer.empty());
+        assertThat(service.write(closeSession())).isEqualTo(OperationResult.empty());
         assertThat(service.tree.find("/a")).isNull();
         assertThat(service.tree.find("/theirs")).isNotNull();
     }
 
     /// In this case ZooKeeper writes a txn that no server can read.
     @Test
-    void aSessionWithMorePathsThanATxnHasRoomForClosesAllTheSame() {
+    void aSessionClosesEvenIfItsPathsExceedATxn() {
         String longName = "x".repeat(300_000);
         for (int i = 0; i < 9; i++) {
-            service.hasEphemeral("/" + i + longName);
+            service.createEphemeral("/" + i + longName);
         }
         Txn.CloseSession txn = (Txn.CloseSession) service.prepare(closeSession());
         assertThat(txn.ephemerals()).hasSize(6);
-        assertThat(TxnSize.of(txn)).isLessThanOrEqualTo(WriteContext.USUAL_MAX_TXN_BYTES);
+        assertThat(TxnSize.of(txn)).isLessThanOrEqualTo(WriteContext.DEFAULT_MAX_TXN_BYTES);
 
-        service.done(closeSession());
+        service.execute(closeSession());
         assertThat(service.tree.ephemeralCount()).isZero();
     }
 
     @Test
     void aNewSessionIsATxnWithItsTimeout() {
         assertThat(service.prepare(new Request.CreateSession(4000))).isEqualTo(new Txn.CreateSession(4000));
-        assertThat(service.write(new Request.CreateSession(4000))).isEqualTo(Answer.empty());
+        assertThat(service.write(new Request.CreateSession(4000))).isEqualTo(OperationResult.empty());
     }
 
     // ---- size
 
     @Test
-    void aTxnThatAServerCouldNotReadIsNotMade() {
-        byte[] large = new byte[WriteContext.USUAL_MAX_TXN_BYTES];
+    void anOversizedTxnFails() {
+        byte[] large = new byte[WriteContext.DEFAULT_MAX_TXN_BYTES];
 
         assertThat(service.prepare(new Request.SetData("/zookeeper", large, -1)))
                 .isEqualTo(new Txn.Failed(ErrorCode.MARSHALLING_ERROR));
@@ -245,7 +252,7 @@ class WriteTest {
     @Test
     void theLimitIsExact() {
         Txn.SetData empty = (Txn.SetData) service.prepare(new Request.SetData("/zookeeper", new byte[0], -1));
-        int room = WriteContext.USUAL_MAX_TXN_BYTES - TxnSize.of(empty);
+        int room = WriteContext.DEFAULT_MAX_TXN_BYTES - TxnSize.of(empty);
 
         assertThat(service.prepare(new Request.SetData("/zookeeper", new byte[room], -1)))
                 .isInstanceOf(Txn.SetData.class);
@@ -254,7 +261,7 @@ class WriteTest {
     }
 
     @Test
-    void theLimitIsTheOneThatServersWereGiven() {
+    void theTxnSizeLimitIsConfigurable() {
         WriteContext strict = new WriteContext(
                 service.tree, 0, AuthSettings.DEFAULT, 2_000, WriteSettings.DEFAULT, WriteWarnings.none());
         Caller caller = new Caller(new SessionId(1), 0, "127.0.0.1", List.of());
@@ -274,7 +281,7 @@ class WriteTest {
     }
 
     @Test
-    void whatIsNoWriteIsUnimplemented() {
+    void otherRequestsAreUnimplemented() {
         List<Request> others = List.of(
                 new Request.Reconfig(null, null, null, -1),
                 check("/", -1),
@@ -290,10 +297,10 @@ class WriteTest {
 
     @Test
     void aFailedWriteChangesNothingButTheZxid() {
-        service.has("/a");
+        service.create("/a");
         Zxid before = service.zxid();
 
-        assertThat(service.errorOf(creation("/a", 0))).isEqualTo(ErrorCode.NODE_EXISTS);
+        assertThat(service.errorOf(createRequest("/a", 0))).isEqualTo(ErrorCode.NODE_EXISTS);
         assertThat(service.zxid()).isEqualTo(before.next());
     }
 }

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ZooKeeperLimitsTest {
     private static final Txn REFUSED = new Txn.Failed(ErrorCode.BAD_ARGUMENTS);
 
-    private final Service service = new Service();
+    private final InMemoryServer service = new InMemoryServer();
     private final DataTree zooKeeper = new DataTree();
 
     private static Request.Create creation(String path) {
@@ -68,7 +68,7 @@ class ZooKeeperLimitsTest {
     }
 
     @Test
-    void treesMayBeAsDeepAsAZooKeeperCanWriteThem() throws Exception {
+    void treeDepthIsLimitedToWhatZooKeeperCanSerialize() throws Exception {
         String deepest = "/a".repeat(ZooKeeperLimits.MAX_DEPTH);
         addParents(deepest);
         assertThat(service.prepareForZooKeepers(creation(deepest))).isInstanceOf(Txn.Create.class);
@@ -81,7 +81,7 @@ class ZooKeeperLimitsTest {
 
         String deeper = deepest + "/a";
         assertThat(service.prepareForZooKeepers(creation(deeper))).isEqualTo(REFUSED);
-        assertThat(service.remarks.getLast()).contains("1500 levels");
+        assertThat(service.warnings.getLast()).contains("1500 levels");
         assertThat(service.prepareForZooKeepers(new Request.Multi(OpCode.MULTI, List.of(creation(deeper)))))
                 .isEqualTo(new Txn.Multi(List.of(REFUSED)));
         assertThat(service.prepare(creation(deeper))).isInstanceOf(Txn.Create.class);
@@ -89,7 +89,7 @@ class ZooKeeperLimitsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/zookeeperx/zookeeper_limits", "/zookeeper/quota/ /zookeeper_limits"})
-    void limitsWhoseDeletionEndsAZooKeeperStay(String limits) throws Exception {
+    void limitsWhoseDeletionCrashesZooKeeperCannotBeDeleted(String limits) throws Exception {
         addParents(limits);
         assertThat(service.prepareForZooKeepers(creation(limits))).isEqualTo(REFUSED);
         add(limits);
@@ -98,7 +98,7 @@ class ZooKeeperLimitsTest {
     }
 
     @Test
-    void everyZooKeeperEndsWhenLimitsOfANameOfSpacesAreDeleted() throws Exception {
+    void zooKeeperThrowsWhenDeletingLimitsOfABlankName() throws Exception {
         String limits = "/zookeeper/quota/ /zookeeper_limits";
         addParents(limits);
         add(limits);
@@ -107,7 +107,7 @@ class ZooKeeperLimitsTest {
 
     /// Affects ZooKeeper up to 3.9.6.
     @Test
-    void limitsThatEndAZooKeeperAtItsNextStartAreRefused() throws Exception {
+    void limitsThatCrashZooKeeperOnRestartAreRejected() throws Exception {
         String limits = "/zookeeper/quota/zookeeper_limits_of_mine/a/zookeeper_limits";
         addParents(limits);
         assertThat(service.prepare(creation(limits))).isEqualTo(REFUSED);
@@ -115,7 +115,7 @@ class ZooKeeperLimitsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/zookeeper/quota/a/zookeeper_limits", "/zookeeper/quota/a/ /zookeeper_limits"})
-    void usualLimitsComeAndGo(String limits) throws Exception {
+    void normalLimitsCanBeCreatedAndDeleted(String limits) throws Exception {
         addParents(limits);
         assertThat(service.prepareForZooKeepers(creation(limits))).isInstanceOf(Txn.Create.class);
         add(limits);

@@ -46,7 +46,7 @@ class JuteTest {
 
     /// ZooKeeper encodes each surrogate separately, and cannot read the result.
     @Test
-    void charactersBeyondTheBasicPlaneAreRealUtf8() {
+    void supplementaryCharactersAreStandardUtf8() {
         byte[] bytes = written(out -> out.writeString("a\uD83D\uDE00"));
 
         assertThat(bytes).isEqualTo(hex("00000005 61 f09f9880"));
@@ -54,7 +54,7 @@ class JuteTest {
     }
 
     @Test
-    void whatIsNoUtf8BecomesReplacementCharacters() {
+    void invalidUtf8BecomesReplacementCharacters() {
         byte[] bytes = hex("00000002 61ff");
 
         assertThat(new JuteReader(bytes).readString())
@@ -72,7 +72,7 @@ class JuteTest {
     }
 
     @Test
-    void aCountThatTheRestCannotHoldIsMalformed() {
+    void aCountLargerThanTheRemainingBytesIsMalformed() {
         assertThatThrownBy(() -> new JuteReader(hex("00000003 0000000000000000")).readCount(4))
                 .isInstanceOf(MalformedException.class)
                 .hasMessage("vector at byte 0 declares 3 elements; expected -1 to 2, as 8 bytes are left");
@@ -83,7 +83,7 @@ class JuteTest {
     }
 
     @Test
-    void theEndInTheMiddleOfANumberIsMalformed() {
+    void aTruncatedNumberIsMalformed() {
         assertThatThrownBy(() -> new JuteReader(hex("000000")).readInt())
                 .isInstanceOf(MalformedException.class)
                 .hasMessage("int at byte 0 needs 4 bytes; only 3 are left");

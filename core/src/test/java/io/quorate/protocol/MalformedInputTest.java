@@ -49,7 +49,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// MalformedException}. It must not throw anything else, or allocate memory for an unchecked length.
 class MalformedInputTest {
     private static final int ROUNDS = 10_000;
-    private static final int[] NASTY = {
+    private static final int[] EDGE_VALUES = {
         0, 1, -1, -2, 2, 7, 1 << 16, 2_097_150, 0x00ff_ffff, 0x1fff_ffff, Integer.MAX_VALUE, Integer.MIN_VALUE
     };
 
@@ -63,7 +63,7 @@ class MalformedInputTest {
     private static final Stat STAT = new Stat(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11);
     private static final Request CREATE =
             new Request.Create(OpCode.CREATE2, "/a/\u00e9", new byte[20], List.copyOf(ACL), 0, 0);
-    private static final LoggedTxn TXN = TxnCodec.seal(
+    private static final LoggedTxn TXN = TxnCodec.toLogged(
             new TxnHeader(new SessionId(7), 1, new Zxid(9), 5),
             new Txn.Multi(List.of(
                     new Txn.Create(OpCode.CREATE, "/a", new byte[9], ACL, true, 4, 0),
@@ -88,10 +88,12 @@ class MalformedInputTest {
                 Arguments.of("setWatches2", request(setWatches), client()),
                 Arguments.of("reconfig", request(new Request.Reconfig("a", "b", null, 5)), client()),
                 Arguments.of("connect", new byte[45], connect()),
-                Arguments.of("multi reply", multiAnswer(), answer(OpCode.MULTI)),
-                Arguments.of("getACL reply", reply(new Response.AclAndStat(ACL, STAT)), answer(OpCode.GET_ACL)),
+                Arguments.of("multi reply", multiReply(), replyDecoder(OpCode.MULTI)),
+                Arguments.of("getACL reply", reply(new Response.AclAndStat(ACL, STAT)), replyDecoder(OpCode.GET_ACL)),
                 Arguments.of(
-                        "children", reply(new Response.Names(List.of("a", "b", "c"))), answer(OpCode.GET_CHILDREN)),
+                        "children",
+                        reply(new Response.Names(List.of("a", "b", "c"))),
+                        replyDecoder(OpCode.GET_CHILDREN)),
                 Arguments.of("multi txn", TXN.encoded(), txn()),
                 Arguments.of("closeSession txn", closeSession(), txn()),
                 Arguments.of("proposal", packet(new PeerMessage.Proposal(TXN)), leader()),
@@ -106,31 +108,31 @@ class MalformedInputTest {
                         "hello",
                         ElectionCodec.writeHello(new ElectionCodec.Hello(new ServerId(1), List.of("a:1", "[::1]:2"))),
                         hellos()),
-                Arguments.of("snapshot file", encoded(SnapshotEncoder.file(new Source())), snapshot(true)),
-                Arguments.of("snapshot stream", encoded(SnapshotEncoder.stream(new Source())), snapshot(false)));
+                Arguments.of("snapshot file", encoded(SnapshotEncoder.forFile(new Source())), snapshot(true)),
+                Arguments.of("snapshot stream", encoded(SnapshotEncoder.forStream(new Source())), snapshot(false)));
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("inputs")
-    void damagedBytesAreReadOrRefusedAtNoGreatCost(String name, byte[] valid, Decoder decoder) {
+    void corruptInputIsDecodedOrRejectedWithBoundedAllocation(String name, byte[] valid, Decoder decoder) {
         decoder.decode(valid.clone(), new Random(1));
         Random random = new Random(name.hashCode());
         for (int round = 0; round < ROUNDS; round++) {
-            byte[] damaged = damage(valid, random);
+            byte[] corrupted = corrupt(valid, random);
             long before = THREADS.getCurrentThreadAllocatedBytes();
             try {
-                decoder.decode(damaged, random);
+                decoder.decode(corrupted, random);
             } catch (MalformedException e) {
                 assertThat(e.getMessage()).isNotBlank();
             }
             long allocated = THREADS.getCurrentThreadAllocatedBytes() - before;
             if (allocated > ALLOWED_BYTES) {
-                fail("%s bytes were allocated in round %s for %s", allocated, round, Bytes.hex(damaged));
+                fail("%s bytes were allocated in round %s for %s", allocated, round, Bytes.hex(corrupted));
             }
         }
     }
 
-    private static byte[] damage(byte[] valid, Random random) {
+    private static byte[] corrupt(byte[] valid, Random random) {
         byte[] bytes = valid.clone();
         for (int times = 1 + random.nextInt(3); times > 0 && bytes.length > 4; times--) {
             int at = random.nextInt(bytes.length - 3);
@@ -139,7 +141,7 @@ class MalformedInputTest {
                 case 1 -> bytes[at] ^= (byte) (1 << random.nextInt(8));
                 case 2 -> bytes = Arrays.copyOf(bytes, at);
                 case 3 -> bytes = Arrays.copyOf(bytes, bytes.length + random.nextInt(20));
-                default -> putInt(bytes, at, NASTY[random.nextInt(NASTY.length)]);
+                default -> putInt(bytes, at, EDGE_VALUES[random.nextInt(EDGE_VALUES.length)]);
             }
         }
         return bytes;
@@ -162,7 +164,7 @@ class MalformedInputTest {
         };
     }
 
-    private static Decoder answer(OpCode op) {
+    private static Decoder replyDecoder(OpCode op) {
         return (bytes, _) -> {
             ClientCodec.ReplyFrame reply = ClientCodec.readReply(bytes);
             assertThat(ClientCodec.readResponse(op, reply.body())).isNotNull();
@@ -200,14 +202,15 @@ class MalformedInputTest {
 
     private static Decoder snapshot(boolean file) {
         return (bytes, random) -> {
-            SnapshotDecoder decoder = file ? SnapshotDecoder.file(new Sink()) : SnapshotDecoder.stream(new Sink());
+            SnapshotDecoder decoder =
+                    file ? SnapshotDecoder.forFile(new Sink()) : SnapshotDecoder.forStream(new Sink());
             int position = 0;
             while (position < bytes.length) {
                 int length = Math.min(1 + random.nextInt(100), bytes.length - position);
                 int used = decoder.feed(bytes, position, length);
                 assertThat(used).isBetween(0, length);
                 if (used < length) {
-                    assertThat(decoder.finished()).isTrue();
+                    assertThat(decoder.isComplete()).isTrue();
                     return;
                 }
                 position += length;
@@ -224,7 +227,7 @@ class MalformedInputTest {
                 out -> ClientCodec.writeMessage(new ServerMessage.Reply(1, new Zxid(2), ErrorCode.OK, response), out));
     }
 
-    private static byte[] multiAnswer() {
+    private static byte[] multiReply() {
         return reply(new Response.Multi(List.of(
                 new Response.Result(OpCode.CREATE2, ErrorCode.OK, new Response.Created("/a", STAT)),
                 new Response.Result(OpCode.GET_CHILDREN, ErrorCode.OK, new Response.Names(List.of("x", "y"))),

@@ -29,24 +29,24 @@ class AdmissionTest {
     private static final Request.Auth ALICE = new Request.Auth(0, "digest", "alice:pw".getBytes(UTF_8));
 
     private final TestEnsemble ensemble = new TestEnsemble(3, new Random(7));
-    private final List<HangUpReason> hangUps = new ArrayList<>();
+    private final List<DisconnectReason> closeReasons = new ArrayList<>();
 
     private TestClient connected(long to) {
         TestClient client = new TestClient("c");
-        ensemble.onSay = ensemble.onSay.andThen(say -> {
-            if (client.is(say.connection())) {
-                client.hear(say.message());
+        ensemble.onSendToClient = ensemble.onSendToClient.andThen(say -> {
+            if (client.usesConnection(say.connection())) {
+                client.onMessage(say.message());
             }
         });
-        ensemble.onHangUp = ensemble.onHangUp.andThen(hangUp -> {
-            if (client.is(hangUp.connection())) {
-                hangUps.add(hangUp.reason());
-                client.lost();
+        ensemble.onCloseConnection = ensemble.onCloseConnection.andThen(closeConnection -> {
+            if (client.usesConnection(closeConnection.connection())) {
+                closeReasons.add(closeConnection.reason());
+                client.onConnectionLost();
             }
         });
         client.connect(ensemble.server(to));
         assertThat(ensemble.runUntil(client::isConnected, 5)).isTrue();
-        client.heard.clear();
+        client.received.clear();
         return client;
     }
 
@@ -61,12 +61,12 @@ class AdmissionTest {
     }
 
     private ServerMessage.Reply reply(TestClient client, int index) {
-        assertThat(ensemble.runUntil(() -> client.heard.size() > index, 5)).isTrue();
-        return (ServerMessage.Reply) client.heard.get(index);
+        assertThat(ensemble.runUntil(() -> client.received.size() > index, 5)).isTrue();
+        return (ServerMessage.Reply) client.received.get(index);
     }
 
     private ErrorCode errorOf(TestClient client, Request request) {
-        client.heard.clear();
+        client.received.clear();
         client.send(request);
         return reply(client, 0).error();
     }
@@ -78,7 +78,7 @@ class AdmissionTest {
     // ---- required authentication
 
     @Test
-    void withoutProofTheFirstRequestIsTheLast() {
+    void unauthenticatedClientIsDisconnectedAtItsFirstRequest() {
         start(requiring(Set.of("digest"), new IpScheme(), new DigestScheme("SHA1", "")));
         for (Request request : List.of(
                 new Request.Watchable(OpCode.EXISTS, "/", false),
@@ -89,16 +89,16 @@ class AdmissionTest {
             TestClient client = connected(1);
             int xid = client.send(request);
 
-            assertThat(client.heard)
+            assertThat(client.received)
                     .containsExactly(ServerMessage.Reply.failed(xid, Zxid.ZERO, ErrorCode.SESSION_CLOSED_REQUIRE_AUTH));
             assertThat(client.isConnected()).isFalse();
         }
-        assertThat(hangUps).containsOnly(HangUpReason.AUTH_MISSING);
+        assertThat(closeReasons).containsOnly(DisconnectReason.AUTH_MISSING);
         assertThat(ensemble.server(1).running().status().zxid()).isNotEqualTo(Zxid.ZERO);
     }
 
     @Test
-    void withProofEverythingIsDoneAsEver() {
+    void authenticatedClientIsServed() {
         start(requiring(Set.of("ensemble", "digest"), new EnsembleScheme(Set.of()), new DigestScheme("SHA1", "")));
         TestClient client = connected(1);
 
@@ -108,7 +108,7 @@ class AdmissionTest {
     }
 
     @Test
-    void anAddressIsProofEnoughIfTheOperatorSaysSo() {
+    void ipSchemeCanSatisfyRequiredAuthentication() {
         start(requiring(Set.of("ip"), new IpScheme()));
 
         assertThat(errorOf(connected(2), create("/a", Acl.OPEN))).isEqualTo(ErrorCode.OK);
@@ -116,17 +116,17 @@ class AdmissionTest {
 
     // ---- SASL
 
-    private final List<Effect.Negotiate> tokens = new ArrayList<>();
+    private final List<Effect.EvaluateSaslToken> tokens = new ArrayList<>();
 
-    private TestClient amongBelievers(AuthSettings settings) {
-        ensemble.onNegotiate = tokens::add;
+    private TestClient connectWithSasl(AuthSettings settings) {
+        ensemble.onSaslToken = tokens::add;
         start(settings);
         return connected(1);
     }
 
-    private void judge(Negotiation outcome) {
-        Effect.Negotiate asked = tokens.removeLast();
-        ensemble.server(1).post(new Event.Negotiated(asked.connection(), asked.xid(), outcome));
+    private void completeEvaluation(SaslOutcome outcome) {
+        Effect.EvaluateSaslToken asked = tokens.removeLast();
+        ensemble.server(1).post(new Event.SaslEvaluated(asked.connection(), asked.xid(), outcome));
     }
 
     private static SaslScheme sasl(boolean forgives) {
@@ -134,18 +134,18 @@ class AdmissionTest {
     }
 
     @Test
-    void whoHasProvedByTokensWhoItIsIsKnownAsThat() {
-        TestClient client = amongBelievers(requiring(Set.of("sasl"), new IpScheme(), sasl(false)));
+    void saslLoginAddsTheUsersIdentities() {
+        TestClient client = connectWithSasl(requiring(Set.of("sasl"), new IpScheme(), sasl(false)));
         int first = client.send(new Request.Sasl(new byte[0]));
-        assertThat(client.heard).isEmpty();
-        judge(new Negotiation.Continued(new byte[] {1}));
+        assertThat(client.received).isEmpty();
+        completeEvaluation(new SaslOutcome.Continued(new byte[] {1}));
         int second = client.send(new Request.Sasl(new byte[] {2}));
-        judge(new Negotiation.Proved(null, "root"));
+        completeEvaluation(new SaslOutcome.Authenticated(null, "root"));
 
-        assertThat(client.heard)
+        assertThat(client.received)
                 .extracting(message -> ((ServerMessage.Reply) message).xid())
                 .containsExactly(first, second);
-        client.heard.clear();
+        client.received.clear();
         client.send(new Request.Bare(OpCode.WHO_AM_I));
         assertThat(reply(client, 0).body())
                 .isEqualTo(new Response.Identities(List.of(
@@ -153,44 +153,44 @@ class AdmissionTest {
     }
 
     @Test
-    void whoFailsToProveItHearsSoAndIsNotKept() {
-        TestClient client = amongBelievers(requiring(Set.of(), new IpScheme(), sasl(false)));
+    void failedSaslLoginGetsAnErrorAndIsDisconnected() {
+        TestClient client = connectWithSasl(requiring(Set.of(), new IpScheme(), sasl(false)));
         int xid = client.send(new Request.Sasl(new byte[0]));
-        judge(new Negotiation.Failed("a guess"));
+        completeEvaluation(new SaslOutcome.Failed("a guess"));
 
-        assertThat(client.heard)
+        assertThat(client.received)
                 .containsExactly(
                         new ServerMessage.Reply(xid, Zxid.ZERO, ErrorCode.AUTH_FAILED, new Response.Token(null)));
-        assertThat(hangUps).containsExactly(HangUpReason.AUTH_FAILED);
-        assertThat(ensemble.negotiationsEnded).hasSize(1);
+        assertThat(closeReasons).containsExactly(DisconnectReason.AUTH_FAILED);
+        assertThat(ensemble.endedSaslExchanges).hasSize(1);
     }
 
     @Test
-    void whoFailsMayGoOnAsAStrangerIfTheOperatorWantsThat() {
-        TestClient client = amongBelievers(requiring(Set.of(), new IpScheme(), sasl(true)));
+    void failedSaslLoginContinuesAnonymouslyIfAllowed() {
+        TestClient client = connectWithSasl(requiring(Set.of(), new IpScheme(), sasl(true)));
         client.send(new Request.Sasl(new byte[0]));
-        judge(new Negotiation.Failed("a guess"));
+        completeEvaluation(new SaslOutcome.Failed("a guess"));
 
         assertThat(reply(client, 0).error()).isEqualTo(ErrorCode.OK);
         assertThat(errorOf(client, create("/a", Acl.OPEN))).isEqualTo(ErrorCode.OK);
     }
 
     @Test
-    void whoDoesNotWaitForAnAnswerIsNotJudged() {
-        TestClient client = amongBelievers(requiring(Set.of(), new IpScheme(), sasl(false)));
+    void secondSaslTokenBeforeTheReplyClosesTheConnection() {
+        TestClient client = connectWithSasl(requiring(Set.of(), new IpScheme(), sasl(false)));
         client.send(new Request.Sasl(new byte[0]));
         client.send(new Request.Sasl(new byte[0]));
 
         assertThat(tokens).hasSize(1);
         assertThat(client.isConnected()).isFalse();
         // The result arrives after the connection was closed.
-        judge(new Negotiation.Proved(null, "alice"));
+        completeEvaluation(new SaslOutcome.Authenticated(null, "alice"));
     }
 
     // ---- the ensemble scheme
 
     @Test
-    void whoWantsAnotherEnsembleIsSentOnWithoutAWord() {
+    void wrongEnsembleNameClosesTheConnectionWithoutAReply() {
         start(requiring(Set.of(), new EnsembleScheme(Set.of("blue", "azure"))));
         TestClient client = connected(1);
 
@@ -198,17 +198,17 @@ class AdmissionTest {
                 .isEqualTo(ErrorCode.OK);
         assertThat(errorOf(client, new Request.Auth(0, "ensemble", null))).isEqualTo(ErrorCode.OK);
         assertThat(errorOf(client, new Request.Bare(OpCode.WHO_AM_I))).isEqualTo(ErrorCode.OK);
-        client.heard.clear();
+        client.received.clear();
         client.send(new Request.Auth(0, "ensemble", "red".getBytes(UTF_8)));
 
-        assertThat(client.heard).isEmpty();
-        assertThat(hangUps).containsExactly(HangUpReason.WRONG_ENSEMBLE);
+        assertThat(client.received).isEmpty();
+        assertThat(closeReasons).containsExactly(DisconnectReason.WRONG_ENSEMBLE);
     }
 
     // ---- a closed root
 
     @Test
-    void aTreeThatBeginsClosedIsClosedBeforeTheFirstClientComes() {
+    void closedRootAppliesBeforeTheFirstClient() {
         start(new AuthSettings(false, Schemes.USUAL, Set.of(), false, true));
         TestClient early = connected(1);
         assertThat(errorOf(early, create("/a", Acl.OPEN))).isEqualTo(ErrorCode.NO_AUTH);
@@ -219,20 +219,20 @@ class AdmissionTest {
     // ---- ACLs
 
     @Test
-    void whatIsRevokedIsRevokedBeforeItIsCommitted() {
+    void uncommittedAclChangeAppliesToLaterWrites() {
         start(AuthSettings.DEFAULT);
         TestClient owner = connected(3);
         TestClient other = connected(3);
         assertThat(errorOf(owner, ALICE)).isEqualTo(ErrorCode.OK);
         assertThat(errorOf(owner, create("/a", Acl.OPEN))).isEqualTo(ErrorCode.OK);
-        owner.heard.clear();
-        other.heard.clear();
+        owner.received.clear();
+        other.received.clear();
         List<Acl> mine = List.of(new Acl(Acl.ALL, new Identity(Identity.AUTH, "")));
         owner.send(new Request.SetAcl("/a", mine, -1));
         other.send(new Request.SetData("/a", null, -1));
         other.send(create("/a/b", Acl.OPEN));
         other.send(new Request.SetAcl("/a", Acl.OPEN, -1));
-        assertThat(owner.heard).isEmpty();
+        assertThat(owner.received).isEmpty();
 
         assertThat(reply(owner, 0).error()).isEqualTo(ErrorCode.OK);
         for (int i = 0; i < 3; i++) {
@@ -241,29 +241,29 @@ class AdmissionTest {
     }
 
     @Test
-    void aWatchTellsOnlyOfZnodesThatItsClientMayRead() {
+    void watchFiresOnlyForReadableZnodes() {
         start(AuthSettings.DEFAULT);
         TestClient owner = connected(3);
         TestClient other = connected(3);
         assertThat(errorOf(owner, ALICE)).isEqualTo(ErrorCode.OK);
         assertThat(errorOf(other, new Request.WatchSelection(OpCode.ADD_WATCH, "/", 1)))
                 .isEqualTo(ErrorCode.OK);
-        other.heard.clear();
+        other.received.clear();
         List<Acl> mine = List.of(new Acl(Acl.ALL, new Identity(Identity.AUTH, "")));
         assertThat(errorOf(owner, create("/secret", mine))).isEqualTo(ErrorCode.OK);
         assertThat(errorOf(owner, new Request.SetData("/secret", null, -1))).isEqualTo(ErrorCode.OK);
         assertThat(errorOf(owner, new Request.Delete("/secret", -1))).isEqualTo(ErrorCode.OK);
         assertThat(errorOf(owner, create("/open", Acl.OPEN))).isEqualTo(ErrorCode.OK);
 
-        assertThat(ensemble.runUntil(() -> !other.heard.isEmpty(), 5)).isTrue();
-        assertThat(other.heard)
+        assertThat(ensemble.runUntil(() -> !other.received.isEmpty(), 5)).isTrue();
+        assertThat(other.received)
                 .extracting(message -> ((ServerMessage.Notification) message).path())
                 .containsExactly("/open");
     }
 
     // ---- eager checks
 
-    private TestClient amongPrivateZnodes(long server, boolean eager) {
+    private TestClient connectWithPrivateZnode(long server, boolean eager) {
         start(new AuthSettings(false, Schemes.USUAL, Set.of(), eager));
         TestClient owner = connected(3);
         assertThat(errorOf(owner, ALICE)).isEqualTo(ErrorCode.OK);
@@ -277,7 +277,7 @@ class AdmissionTest {
         return ensemble.server(3).running().status().zxid();
     }
 
-    private static final List<Request> HOPELESS = List.of(
+    private static final List<Request> FORBIDDEN_WRITES = List.of(
             create("/mine/a", Acl.OPEN),
             new Request.Create(OpCode.CREATE2, "/mine/a", null, Acl.OPEN, 0, 0),
             new Request.Delete("/mine/a", -1),
@@ -285,13 +285,13 @@ class AdmissionTest {
             new Request.SetAcl("/mine", Acl.OPEN, -1));
 
     @Test
-    void aFollowerThatIsToldToSparesTheLeaderWhatIsHopeless() {
-        TestClient stranger = amongPrivateZnodes(1, true);
+    void eagerAclCheckRejectsWritesOnTheFollower() {
+        TestClient stranger = connectWithPrivateZnode(1, true);
         Zxid before = lastZxid();
-        for (Request request : HOPELESS) {
-            stranger.heard.clear();
+        for (Request request : FORBIDDEN_WRITES) {
+            stranger.received.clear();
             int xid = stranger.send(request);
-            assertThat(stranger.heard)
+            assertThat(stranger.received)
                     .as("%s", request)
                     .containsExactly(ServerMessage.Reply.failed(xid, Zxid.ZERO, ErrorCode.NO_AUTH));
         }
@@ -301,9 +301,9 @@ class AdmissionTest {
     }
 
     @Test
-    void othersLetTheLeaderSaySo() {
-        TestClient stranger = amongPrivateZnodes(1, false);
-        for (Request request : HOPELESS) {
+    void withoutEagerAclCheckTheLeaderRejectsWrites() {
+        TestClient stranger = connectWithPrivateZnode(1, false);
+        for (Request request : FORBIDDEN_WRITES) {
             Zxid before = lastZxid();
             assertThat(errorOf(stranger, request)).as("%s", request).isEqualTo(ErrorCode.NO_AUTH);
             assertThat(lastZxid()).as("%s", request).isEqualTo(before.next());
@@ -311,8 +311,8 @@ class AdmissionTest {
     }
 
     @Test
-    void whatIsNotThereAndWhatIsNotLookedUpGoesToTheLeader() {
-        TestClient stranger = amongPrivateZnodes(1, true);
+    void eagerAclCheckForwardsMissingZnodesBadPathsAndMultis() {
+        TestClient stranger = connectWithPrivateZnode(1, true);
         Request multi = new Request.Multi(OpCode.MULTI, List.of(create("/mine/a", Acl.OPEN)));
         Zxid before = lastZxid();
 
@@ -324,12 +324,12 @@ class AdmissionTest {
     }
 
     @Test
-    void whileSomethingOfTheClientIsUnderWayTheLeaderDecides() {
-        TestClient owner = amongPrivateZnodes(1, true);
+    void eagerAclCheckIsSkippedWhileRequestsAreInFlight() {
+        TestClient owner = connectWithPrivateZnode(1, true);
         assertThat(errorOf(owner, ALICE)).isEqualTo(ErrorCode.OK);
         assertThat(errorOf(owner, new Request.SetAcl("/mine", Acl.READ_ONLY, -1)))
                 .isEqualTo(ErrorCode.OK);
-        owner.heard.clear();
+        owner.received.clear();
         // In the follower's tree, the znode is read-only.
         owner.send(create("/first", Acl.OPEN));
         owner.send(new Request.SetData("/mine", null, -1));
@@ -340,15 +340,15 @@ class AdmissionTest {
     }
 
     @Test
-    void aConnectionCannotCollectIdentitiesWithoutEnd() {
+    void identitiesOfAConnectionAreLimitedInSize() {
         start(AuthSettings.DEFAULT);
         TestClient client = connected(1);
         for (int i = 0; i < 1000; i++) {
             client.send(new Request.Auth(0, "digest", ("user" + i + ":pw").getBytes(UTF_8)));
         }
-        assertThat(hangUps).isEmpty();
+        assertThat(closeReasons).isEmpty();
 
         client.send(new Request.Auth(0, "digest", ("x".repeat(600_000) + ":pw").getBytes(UTF_8)));
-        assertThat(hangUps).containsExactly(HangUpReason.AUTH_FAILED);
+        assertThat(closeReasons).containsExactly(DisconnectReason.AUTH_FAILED);
     }
 }

@@ -15,9 +15,9 @@ final class AuditReporterTest {
         ensemble.startAll();
         assertThat(ensemble.runUntil(ensemble::allServe, 20)).isTrue();
         TestClient client = new TestClient("c");
-        ensemble.onSay = say -> {
-            if (client.is(say.connection())) {
-                client.hear(say.message());
+        ensemble.onSendToClient = say -> {
+            if (client.usesConnection(say.connection())) {
+                client.onMessage(say.message());
             }
         };
         client.connect(ensemble.server(server));
@@ -25,28 +25,28 @@ final class AuditReporterTest {
         return client;
     }
 
-    private List<String> told() {
-        return ensemble.reports(Effect.Answered.class).stream()
+    private List<String> audited() {
+        return ensemble.reports(Effect.RequestCompleted.class).stream()
                 .map(each -> "server " + each.server() + ": " + each.report())
                 .toList();
     }
 
     @Test
-    void aChangeIsToldOnceByTheServerThatWasAsked() {
+    void writeIsAuditedOnceByTheClientsServer() {
         TestClient client = begin(1);
         client.create("/a", 0);
         ensemble.run(500);
-        assertThat(told()).singleElement().asString().contains("server 1:", "path=/a", "error=OK");
+        assertThat(audited()).singleElement().asString().contains("server 1:", "path=/a", "error=OK");
     }
 
     @Test
-    void whoHangsUpBeforeTheAnswerIsToldOfAllTheSame() {
+    void writeIsAuditedEvenIfTheClientDisconnects() {
         TestClient client = begin(1);
         client.create("/a", 0);
         client.create("/a", 0);
-        client.hangUp();
+        client.disconnect();
         ensemble.run(500);
-        assertThat(told()).hasSize(2).first().asString().contains("path=/a", "error=OK");
-        assertThat(told()).last().asString().contains("path=/a", "error=NODE_EXISTS");
+        assertThat(audited()).hasSize(2).first().asString().contains("path=/a", "error=OK");
+        assertThat(audited()).last().asString().contains("path=/a", "error=NODE_EXISTS");
     }
 }

@@ -12,45 +12,45 @@ import org.junit.jupiter.api.Test;
 
 /// A standalone server that scans for empty containers and expired TTL znodes every second.
 class ContainerCleanerTest {
-    private static final int LOOK_MILLIS = 1000;
+    private static final int SCAN_INTERVAL_MILLIS = 1000;
 
     /// Long enough for one scan and its deletions.
-    private static final int ONE_LOOK = LOOK_MILLIS + 200;
+    private static final int ONE_SCAN = SCAN_INTERVAL_MILLIS + 200;
 
     private final TestEnsemble alone = new TestEnsemble(1, new Random(1));
     private final TestClient client = new TestClient("c");
 
     private void serve(int maxPerMinute, long maxNeverUsedMillis) {
         alone.writes = new WriteSettings(true, false);
-        alone.cleaner = new CleanerSettings(LOOK_MILLIS, maxPerMinute, maxNeverUsedMillis);
-        alone.onSay = say -> client.hear(say.message());
+        alone.cleaner = new CleanerSettings(SCAN_INTERVAL_MILLIS, maxPerMinute, maxNeverUsedMillis);
+        alone.onSendToClient = say -> client.onMessage(say.message());
         alone.startAll();
         assertThat(alone.runUntil(alone::allServe, 5)).isTrue();
         client.connect(alone.server(1));
         assertThat(alone.runUntil(client::isConnected, 5)).isTrue();
     }
 
-    private void hasTtl(String path, long ttlMillis) {
+    private void createTtl(String path, long ttlMillis) {
         client.send(new Request.Create(OpCode.CREATE_TTL, path, null, List.copyOf(Acl.OPEN), 5, ttlMillis));
-        has(path);
+        awaitExists(path);
     }
 
-    private void hasContainer(String path) {
+    private void createContainer(String path) {
         client.send(new Request.Create(OpCode.CREATE_CONTAINER, path, null, List.copyOf(Acl.OPEN), 4, 0));
-        has(path);
+        awaitExists(path);
     }
 
-    private void hasChild(String path) {
+    private void createChild(String path) {
         client.create(path, 0);
-        has(path);
+        awaitExists(path);
     }
 
-    private void deletes(String path) {
+    private void delete(String path) {
         client.send(new Request.Delete(path, -1));
         assertThat(alone.runUntil(() -> !exists(path), 1)).isTrue();
     }
 
-    private void has(String path) {
+    private void awaitExists(String path) {
         assertThat(alone.runUntil(() -> exists(path), 1)).as(path).isTrue();
     }
 
@@ -67,67 +67,67 @@ class ContainerCleanerTest {
     }
 
     private List<Long> attempts() {
-        return alone.reports(Effect.Cleaning.class).stream()
+        return alone.reports(Effect.DeletingContainer.class).stream()
                 .map(TestEnsemble.Reported::atMillis)
                 .toList();
     }
 
     @Test
-    void aZnodeGoesWhenItsTimeHasPassedSinceItsDataChanged() {
+    void ttlCountsFromTheLastDataChange() {
         serve(100_000, 0);
-        hasTtl("/t", 1500);
+        createTtl("/t", 1500);
         pass(1400);
         client.send(new Request.SetData("/t", new byte[] {1}, -1));
         pass(1400);
         assertThat(exists("/t")).isTrue();
-        pass(100 + ONE_LOOK);
+        pass(100 + ONE_SCAN);
         assertThat(exists("/t")).isFalse();
     }
 
     @Test
-    void aZnodeWithChildrenStaysAndGoesAtTheFirstLookWithoutThem() {
+    void ttlZnodeIsDeletedOnlyWithoutChildren() {
         serve(100_000, 0);
-        hasTtl("/t", 500);
-        hasChild("/t/c");
+        createTtl("/t", 500);
+        createChild("/t/c");
         pass(4000);
         assertThat(exists("/t")).isTrue();
-        deletes("/t/c");
-        pass(ONE_LOOK);
+        delete("/t/c");
+        pass(ONE_SCAN);
         assertThat(exists("/t")).isFalse();
     }
 
     @Test
-    void aContainerGoesOnlyAfterItsLastChild() {
+    void containerIsDeletedAfterItsLastChild() {
         serve(100_000, 0);
-        hasContainer("/used");
-        hasContainer("/unused");
-        hasChild("/used/c");
-        pass(2 * ONE_LOOK);
+        createContainer("/used");
+        createContainer("/unused");
+        createChild("/used/c");
+        pass(2 * ONE_SCAN);
         assertThat(exists("/used")).isTrue();
-        deletes("/used/c");
-        pass(ONE_LOOK);
+        delete("/used/c");
+        pass(ONE_SCAN);
         assertThat(exists("/used")).isFalse();
-        pass(10 * LOOK_MILLIS);
+        pass(10 * SCAN_INTERVAL_MILLIS);
         assertThat(exists("/unused")).isTrue();
     }
 
     @Test
-    void aContainerMayWaitForItsFirstChildNoLongerThanItIsAllowed() {
+    void unusedContainerIsDeletedAfterMaxNeverUsed() {
         serve(100_000, 3000);
-        hasContainer("/unused");
+        createContainer("/unused");
         pass(2900);
         assertThat(exists("/unused")).isTrue();
-        pass(100 + ONE_LOOK);
+        pass(100 + ONE_SCAN);
         assertThat(exists("/unused")).isFalse();
     }
 
     @Test
-    void theyGoOneAfterTheOtherWithPausesBetween() {
+    void deletionsAreRateLimited() {
         serve(600, 0);
         for (int i = 0; i < 5; i++) {
-            hasTtl("/t" + i, 1);
+            createTtl("/t" + i, 1);
         }
-        pass(LOOK_MILLIS + 600);
+        pass(SCAN_INTERVAL_MILLIS + 600);
 
         List<Long> attempts = attempts();
         assertThat(attempts).hasSize(5);
@@ -137,14 +137,14 @@ class ContainerCleanerTest {
     }
 
     @Test
-    void whatChangedSinceItWasFoundIsLeftAlone() {
+    void candidateThatChangedSinceTheScanIsSkipped() {
         serve(60, 0);
-        hasTtl("/first", 1);
-        hasTtl("/second", 200);
-        pass(LOOK_MILLIS);
+        createTtl("/first", 1);
+        createTtl("/second", 200);
+        pass(SCAN_INTERVAL_MILLIS);
         assertThat(alone.runUntil(() -> !exists("/first"), 2)).isTrue();
         client.send(new Request.SetData("/second", new byte[] {1}, -1));
-        pass(2 * ONE_LOOK);
+        pass(2 * ONE_SCAN);
         assertThat(exists("/second")).isFalse();
         assertThat(attempts()).hasSize(2);
     }

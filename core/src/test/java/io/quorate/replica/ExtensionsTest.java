@@ -22,7 +22,7 @@ class ExtensionsTest {
     private static final Request FLAGS = new Request.Watchable(OpCode.GET_DATA, "/keeper/feature_flags", false);
 
     private final TestEnsemble ensemble = new TestEnsemble(3, new Random(11));
-    private boolean hungUp;
+    private boolean disconnected;
 
     private void started(long... with) {
         for (long id = 1; id <= 3; id++) {
@@ -36,13 +36,14 @@ class ExtensionsTest {
 
     private TestClient connected(long to) {
         TestClient client = new TestClient("c");
-        hungUp = false;
-        ensemble.onSay = say -> {
-            if (client.is(say.connection())) {
-                client.hear(say.message());
+        disconnected = false;
+        ensemble.onSendToClient = say -> {
+            if (client.usesConnection(say.connection())) {
+                client.onMessage(say.message());
             }
         };
-        ensemble.onHangUp = hangUp -> hungUp |= client.is(hangUp.connection());
+        ensemble.onCloseConnection =
+                closeConnection -> disconnected |= client.usesConnection(closeConnection.connection());
         client.connect(ensemble.server(to));
         assertThat(ensemble.runUntil(client::isConnected, 5)).isTrue();
         return client;
@@ -55,7 +56,7 @@ class ExtensionsTest {
     }
 
     private static ServerMessage.@Nullable Reply reply(TestClient client, int xid) {
-        for (ServerMessage message : client.heard) {
+        for (ServerMessage message : client.received) {
             if (message instanceof ServerMessage.Reply reply && reply.xid() == xid) {
                 return reply;
             }
@@ -76,7 +77,7 @@ class ExtensionsTest {
     }
 
     @Test
-    void everyServerTakesThemIfAllHaveThem() {
+    void allServersAcceptExtensionsIfAllEnableThem() {
         started(1, 2, 3);
         for (long server = 1; server <= 3; server++) {
             TestClient client = connected(server);
@@ -103,27 +104,27 @@ class ExtensionsTest {
                             Response.NamesAndStat.class,
                             list -> assertThat(list.names()).containsExactly("zookeeper"));
             assertThat(flags(client)).containsExactly(0b1111_1111, 0b1111_0110);
-            assertThat(hungUp).isFalse();
+            assertThat(disconnected).isFalse();
         }
     }
 
     @Test
-    void aServerWithoutThemAnswersAsToAnyNumberThatMeansNothing() {
+    void disabledExtensionsAreUnknownOpcodes() {
         started(3);
         for (Request request : List.of(REMOVE, LIST, create("/t"), new Request.Malformed(OpCode.TRY_REMOVE, "short"))) {
             TestClient client = connected(1);
             assertThat(ask(client, request).error()).isEqualTo(ErrorCode.UNIMPLEMENTED);
-            assertThat(hungUp).isTrue();
+            assertThat(disconnected).isTrue();
         }
         TestClient client = connected(1);
         assertThat(ask(client, multi(REMOVE)).error()).isEqualTo(ErrorCode.MARSHALLING_ERROR);
         assertThat(ask(client, FLAGS).error()).isEqualTo(ErrorCode.NO_NODE);
-        assertThat(hungUp).isFalse();
+        assertThat(disconnected).isFalse();
     }
 
     /// Such a leader might run ZooKeeper, which would never reply.
     @Test
-    void underALeaderWithoutThemOnlyReadsAreLeft() {
+    void leaderWithoutExtensionsLeavesOnlyExtensionReads() {
         started(1, 2);
         TestClient client = connected(1);
         assertThat(flags(client)).containsExactly(0b1100_0101, 0b1011_0110);
@@ -131,14 +132,14 @@ class ExtensionsTest {
         assertThat(ask(client, new Request.CheckNotExists("/a", -1)).error()).isEqualTo(ErrorCode.OK);
         assertThat(ask(client, multi(new Request.CheckNotExists("/a", -1))).error())
                 .isEqualTo(ErrorCode.MARSHALLING_ERROR);
-        assertThat(hungUp).isFalse();
+        assertThat(disconnected).isFalse();
         assertThat(ask(client, REMOVE).error()).isEqualTo(ErrorCode.UNIMPLEMENTED);
-        assertThat(hungUp).isTrue();
+        assertThat(disconnected).isTrue();
     }
 
     /// ZooKeeper and ClickHouse Keeper encode a failed part of a multi-read differently.
     @Test
-    void aConnectionThatHasReadTheFlagsIsToldOfReadsInOtherWords() {
+    void readingTheFeatureFlagsSwitchesTheMultiReadFormat() {
         started(1, 2, 3);
         TestClient client = connected(2);
         Request missing = new Request.Watchable(OpCode.GET_DATA, "/missing", true);
@@ -167,14 +168,14 @@ class ExtensionsTest {
                 .extracting(Response.Result::error)
                 .containsExactly(ErrorCode.OK, ErrorCode.NO_NODE, ErrorCode.OK);
         assertThat(ask(client, create("/t")).error()).isEqualTo(ErrorCode.OK);
-        assertThat(client.heard)
+        assertThat(client.received)
                 .as("the watch set by a part of the multi-read")
                 .filteredOn(ServerMessage.Notification.class::isInstance)
                 .hasSize(1);
     }
 
     @Test
-    void anotherLeaderMakesAnotherOffer() {
+    void featureFlagsFollowTheCurrentLeader() {
         started(1, 2);
         assertThat(flags(connected(1))).containsExactly(0b1100_0101, 0b1011_0110);
         ensemble.crash(3);

@@ -15,6 +15,7 @@ import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnCodec;
 import io.quorate.protocol.txn.TxnHeader;
+import io.quorate.replica.roles.Replica;
 import io.quorate.zab.quorum.Configurations;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,32 +67,32 @@ final class FollowingTest {
             step(new Event.NotificationReceived(new ServerId(from), new ElectionNotification(state, vote, 2, "")));
         }
         return effects.stream()
-                .filter(Effect.DialLeader.class::isInstance)
-                .map(effect -> ((Effect.DialLeader) effect).link())
+                .filter(Effect.ConnectToLeader.class::isInstance)
+                .map(effect -> ((Effect.ConnectToLeader) effect).link())
                 .findFirst()
                 .orElseThrow();
     }
 
-    private List<PeerMessage> said() {
-        List<PeerMessage> said = effects.stream()
-                .filter(Effect.Send.class::isInstance)
-                .map(effect -> ((Effect.Send) effect).message())
+    private List<PeerMessage> sent() {
+        List<PeerMessage> sent = effects.stream()
+                .filter(Effect.SendToPeer.class::isInstance)
+                .map(effect -> ((Effect.SendToPeer) effect).message())
                 .toList();
         effects.clear();
-        return said;
+        return sent;
     }
 
-    private List<ConnectionId> welcomed() {
+    private List<ConnectionId> acceptedConnections() {
         return effects.stream()
-                .filter(effect ->
-                        effect instanceof Effect.Say(var _, var message) && message instanceof ServerMessage.Handshake)
-                .map(effect -> ((Effect.Say) effect).connection())
+                .filter(effect -> effect instanceof Effect.SendToClient(var _, var message)
+                        && message instanceof ServerMessage.Handshake)
+                .map(effect -> ((Effect.SendToClient) effect).connection())
                 .toList();
     }
 
-    private boolean isToldOfLongCounters() {
+    private boolean reportsLongCounters() {
         return effects.stream()
-                .anyMatch(effect -> effect instanceof Effect.ElectionNews(var sentence)
+                .anyMatch(effect -> effect instanceof Effect.ElectionProgress(var sentence)
                         && sentence.toString().contains("40-bit counters"));
     }
 
@@ -99,39 +100,39 @@ final class FollowingTest {
     @Test
     void aLeaderWithLongCountersIsNotFollowed() {
         LinkId link = follow();
-        step(new Event.LeaderDialled(link));
-        said();
+        step(new Event.LeaderConnected(link));
+        sent();
         step(new Event.FromLeader(link, new PeerMessage.LeaderInfo(7, 0x11000, false, true)));
-        assertThat(isToldOfLongCounters()).isTrue();
-        assertThat(effects).doesNotHaveAnyElementsOfTypes(Effect.SaveEpochs.class, Effect.Send.class);
+        assertThat(reportsLongCounters()).isTrue();
+        assertThat(effects).doesNotHaveAnyElementsOfTypes(Effect.SaveEpochs.class, Effect.SendToPeer.class);
         assertThat(follower.status().state()).isEqualTo(ServerState.LOOKING);
     }
 
     @Test
-    void aLeaderThatOnlyKnowsLongCountersIsFollowed() {
+    void leaderThatSupportsButDoesNotUseLongCountersIsFollowed() {
         LinkId link = follow();
-        step(new Event.LeaderDialled(link));
-        said();
+        step(new Event.LeaderConnected(link));
+        sent();
         step(new Event.FromLeader(link, new PeerMessage.LeaderInfo(1, 0x11000)));
-        assertThat(said()).containsExactly(new PeerMessage.AckEpoch(Zxid.ZERO, OptionalLong.of(0)));
+        assertThat(sent()).containsExactly(new PeerMessage.AckEpoch(Zxid.ZERO, OptionalLong.of(0)));
     }
 
-    private LinkId promise() {
+    private LinkId acceptEpoch() {
         LinkId link = follow();
-        step(new Event.LeaderDialled(link));
+        step(new Event.LeaderConnected(link));
         step(new Event.FromLeader(link, new PeerMessage.LeaderInfo(1, 0x10000)));
         return link;
     }
 
     private static LoggedTxn txn(long counter) {
         TxnHeader header = new TxnHeader(SESSION, 0, Zxid.of(1, counter), 0);
-        return TxnCodec.seal(header, new Txn.CreateSession(TIMEOUT_MILLIS), null);
+        return TxnCodec.toLogged(header, new Txn.CreateSession(TIMEOUT_MILLIS), null);
     }
 
     /// Only the unflushed part of a DIFF stays in memory, however long the DIFF is.
     @Test
-    void whatWasMissedIsAppliedWhileMoreIsComing() {
-        LinkId link = promise();
+    void diffIsAppliedWhileItIsReceived() {
+        LinkId link = acceptEpoch();
         step(new Event.FromLeader(link, new PeerMessage.Diff(Zxid.of(1, 9))));
         for (long counter = 1; counter <= 3; counter++) {
             step(new Event.FromLeader(link, new PeerMessage.Proposal(txn(counter))));
@@ -144,8 +145,8 @@ final class FollowingTest {
     }
 
     @Test
-    void whatDoesNotFitIntoMemoryWhileTheLogIsBeingCutIsAskedForAgain() {
-        LinkId link = promise();
+    void bufferOverflowDuringTruncationClosesTheLink() {
+        LinkId link = acceptEpoch();
         step(new Event.FromLeader(link, new PeerMessage.Trunc(Zxid.ZERO)));
         LoggedTxn small = txn(1);
         LoggedTxn large = new LoggedTxn(small.header(), small.txn(), null, new byte[4 << 20]);
@@ -155,93 +156,93 @@ final class FollowingTest {
         assertThat(follower.status().state()).isEqualTo(ServerState.FOLLOWING);
         step(new Event.FromLeader(link, new PeerMessage.Inform(large)));
         assertThat(follower.status().state()).isEqualTo(ServerState.LOOKING);
-        assertThat(effects).contains(new Effect.DropLink(link));
+        assertThat(effects).contains(new Effect.CloseLink(link));
     }
 
     /// Such a leader disconnects servers that do not support 40-bit counters. Its vote reveals that it uses them.
     @Test
-    void whoIsRefusedForLongCountersSaysSo() {
+    void rejectionBecauseOfLongCountersIsReported() {
         LinkId link = follow(new Vote(new ServerId(3), new Zxid((6L << 40) + 12), 1, 6));
-        step(new Event.LeaderDialled(link));
+        step(new Event.LeaderConnected(link));
         step(new Event.LinkLost(link));
-        assertThat(isToldOfLongCounters()).isTrue();
+        assertThat(reportsLongCounters()).isTrue();
     }
 
     /// ZooKeeper's leader pings during synchronization, but closes the link if it then receives anything other
     /// than the ACK of NEWLEADER.
     @Test
-    void onlyWhoIsUpToDateAnswersPings() {
+    void pingsAreAnsweredOnlyAfterUpToDate() {
         LinkId link = follow();
         Event ping = new Event.FromLeader(link, new PeerMessage.LeaderPing(START));
-        step(new Event.LeaderDialled(link));
+        step(new Event.LeaderConnected(link));
         step(new Event.FromLeader(link, new PeerMessage.LeaderInfo(1, 0x10000)));
         step(new Event.FromLeader(link, new PeerMessage.Diff(Zxid.ZERO)));
-        said();
+        sent();
         step(ping);
-        assertThat(said()).isEmpty();
+        assertThat(sent()).isEmpty();
 
         step(new Event.FromLeader(link, new PeerMessage.NewLeader(START, "")));
-        assertThat(said()).containsExactly(new PeerMessage.Ack(START));
+        assertThat(sent()).containsExactly(new PeerMessage.Ack(START));
 
         step(new Event.FromLeader(link, new PeerMessage.UpToDate()));
-        said();
+        sent();
         step(ping);
-        assertThat(said()).hasExactlyElementsOfTypes(PeerMessage.LearnerPing.class);
+        assertThat(sent()).hasExactlyElementsOfTypes(PeerMessage.LearnerPing.class);
     }
 
     @Test
-    void whoIsTurnedAwayPausesBeforeItLooksForALeaderAgain() {
+    void rejectedFollowerDelaysTheNextElection() {
         LinkId link = follow();
-        step(new Event.LeaderDialled(link));
+        step(new Event.LeaderConnected(link));
         effects.clear();
         step(new Event.LinkLost(link));
-        assertThat(effects).noneMatch(Effect.Notify.class::isInstance);
+        assertThat(effects).noneMatch(Effect.SendNotification.class::isInstance);
         step(new Event.Tick(follower.wakeAtNanos(), ensemble.nowMillis()));
-        assertThat(effects).anyMatch(Effect.Notify.class::isInstance);
+        assertThat(effects).anyMatch(Effect.SendNotification.class::isInstance);
     }
 
     /// The session may have moved to another server between the two revalidations.
     @Test
-    void aClientThatComesBackWaitsForTheAnswerToItsOwnQuestion() {
-        LinkId link = followInStep();
+    void reconnectedClientWaitsForItsOwnRevalidation() {
+        LinkId link = followUntilUpToDate();
         ConnectionId first = new ConnectionId(1);
         ConnectionId second = new ConnectionId(2);
         step(resumption(first));
-        step(new Event.ClientGone(first));
+        step(new Event.ClientDisconnected(first));
         step(resumption(second));
 
         Event yes = new Event.FromLeader(link, new PeerMessage.Revalidated(SESSION, true));
         step(yes);
-        assertThat(welcomed()).isEmpty();
+        assertThat(acceptedConnections()).isEmpty();
         step(yes);
-        assertThat(welcomed()).containsExactly(second);
+        assertThat(acceptedConnections()).containsExactly(second);
     }
 
     /// Another server created the session, and the client arrives here before the txn does.
     @Test
-    void theBeginningOfASessionIsNoAnswerToAClientThatWantsToGoOnWithIt() {
-        LinkId link = followInStep();
+    void createSessionTxnDoesNotCompleteAResume() {
+        LinkId link = followUntilUpToDate();
         ConnectionId client = new ConnectionId(1);
         step(resumption(client));
         Zxid zxid = START.next();
         LoggedTxn created =
-                TxnCodec.seal(new TxnHeader(SESSION, 0, zxid, 0), new Txn.CreateSession(TIMEOUT_MILLIS), null);
+                TxnCodec.toLogged(new TxnHeader(SESSION, 0, zxid, 0), new Txn.CreateSession(TIMEOUT_MILLIS), null);
         step(new Event.FromLeader(link, new PeerMessage.Proposal(created)));
         step(new Event.LogFlushed(zxid));
         step(new Event.FromLeader(link, new PeerMessage.Commit(zxid)));
         assertThat(follower.tree().sessions().get(SESSION)).isEqualTo(TIMEOUT_MILLIS);
-        assertThat(welcomed()).isEmpty();
+        assertThat(acceptedConnections()).isEmpty();
 
         step(new Event.FromLeader(link, new PeerMessage.Revalidated(SESSION, true)));
-        assertThat(welcomed()).containsExactly(client);
+        assertThat(acceptedConnections()).containsExactly(client);
     }
 
     /// The leader answers the observer's revalidation first. By then the client has reconnected to this server.
     @Test
-    void aClientThatHasComeFromAnObserverIsNotSentAwayByTheAnswerToTheObserver() {
-        LinkId link = followInStep();
+    void observersRevalidationDoesNotCloseANewerConnection() {
+        LinkId link = followUntilUpToDate();
         LinkId observer = new LinkId(100);
-        step(new Event.LearnerArrived(observer));
+        step(new Event.LearnerConnected(observer));
         for (PeerMessage.FromLearner message : List.of(
                 new PeerMessage.LearnerInfo(true, 0, new ServerId(4), 0x10000, 0),
                 new PeerMessage.AckEpoch(Zxid.ZERO, OptionalLong.empty()),
@@ -254,14 +255,14 @@ final class FollowingTest {
 
         Event yes = new Event.FromLeader(link, new PeerMessage.Revalidated(SESSION, true));
         step(yes);
-        assertThat(effects).contains(new Effect.Send(observer, new PeerMessage.Revalidated(SESSION, true)));
+        assertThat(effects).contains(new Effect.SendToPeer(observer, new PeerMessage.Revalidated(SESSION, true)));
         step(yes);
-        assertThat(welcomed()).containsExactly(client);
+        assertThat(acceptedConnections()).containsExactly(client);
     }
 
-    private LinkId followInStep() {
+    private LinkId followUntilUpToDate() {
         LinkId link = follow();
-        step(new Event.LeaderDialled(link));
+        step(new Event.LeaderConnected(link));
         for (PeerMessage.FromLeader message : List.of(
                 new PeerMessage.LeaderInfo(1, 0x10000),
                 new PeerMessage.Diff(Zxid.ZERO),

@@ -23,28 +23,28 @@ final class LargeReadThrottleTest {
     private final TestClient client = new TestClient("c");
     private final TestClient other = new TestClient("o");
     private final List<Integer> answered = new ArrayList<>();
-    private boolean room = true;
+    private boolean memoryAvailable = true;
 
     @BeforeEach
     void aServerWithTwoClients() {
-        ResponseMemory rooms = new ResponseMemory() {
+        ResponseMemory memory = new ResponseMemory() {
             @Override
             public boolean isThere() {
-                return room;
+                return memoryAvailable;
             }
 
             @Override
             public void taken(long bytes) {
-                room = false;
+                memoryAvailable = false;
             }
         };
-        ReadSettings reads = new ReadSettings(0, Long.MAX_VALUE, 1024, rooms);
+        ReadSettings reads = new ReadSettings(0, Long.MAX_VALUE, 1024, memory);
         ensemble.service = new ServiceSettings(true, false, 0, NewSessions.GLOBAL, false, Audit.NOTHING, reads);
         ensemble.startAll();
         assertThat(ensemble.runUntil(ensemble::allServe, 20)).isTrue();
-        ensemble.onSay = say -> {
-            (client.is(say.connection()) ? client : other).hear(say.message());
-            if (client.is(say.connection()) && say.message() instanceof ServerMessage.Reply reply) {
+        ensemble.onSendToClient = say -> {
+            (client.usesConnection(say.connection()) ? client : other).onMessage(say.message());
+            if (client.usesConnection(say.connection()) && say.message() instanceof ServerMessage.Reply reply) {
                 answered.add(reply.xid());
             }
         };
@@ -55,8 +55,8 @@ final class LargeReadThrottleTest {
     }
 
     @Test
-    void whatWaitsForRoomKeepsItsOrder() {
-        room = false;
+    void deferredRequestsKeepTheirOrder() {
+        memoryAvailable = false;
         int listing = client.send(LISTING);
         client.create("/a", 0);
         int after = client.send(LISTING);
@@ -64,15 +64,15 @@ final class LargeReadThrottleTest {
         ensemble.run(100);
         assertThat(answered).containsExactly(-2);
 
-        room = true;
+        memoryAvailable = true;
         ensemble.run(100);
         assertThat(answered).containsExactly(-2, listing, listing + 1, after);
         assertThat(client.inFlight()).isZero();
     }
 
     @Test
-    void othersAreAnsweredMeanwhile() {
-        room = false;
+    void otherClientsAreNotDeferred() {
+        memoryAvailable = false;
         client.send(LISTING);
         other.send(new Request.Watchable(OpCode.GET_CHILDREN, "/", false));
         other.create("/b", 0);
@@ -82,13 +82,13 @@ final class LargeReadThrottleTest {
     }
 
     @Test
-    void whoLeavesIsForgotten() {
-        room = false;
+    void disconnectDiscardsDeferredRequests() {
+        memoryAvailable = false;
         client.send(LISTING);
         ensemble.run(10);
-        client.hangUp();
+        client.disconnect();
         ensemble.run(10);
-        room = true;
+        memoryAvailable = true;
         ensemble.run(100);
         assertThat(answered).isEmpty();
     }

@@ -49,7 +49,7 @@ class LocalSessionsInEnsemblesTest {
 
     private ErrorCode answer(TestClient client, int xid) {
         ensemble.run(300);
-        return client.heard.stream()
+        return client.received.stream()
                 .filter(message -> message instanceof ServerMessage.Reply reply && reply.xid() == xid)
                 .map(message -> ((ServerMessage.Reply) message).error())
                 .findFirst()
@@ -77,7 +77,7 @@ class LocalSessionsInEnsemblesTest {
 
     @ParameterizedTest
     @ValueSource(longs = {FOLLOWER, LEADER})
-    void nobodyHearsOfALocalSession(long server) {
+    void localSessionCreatesNoTxn(long server) {
         begin(NewSessions.LOCAL);
         TestClient client = connected("c", server);
 
@@ -89,7 +89,7 @@ class LocalSessionsInEnsemblesTest {
 
     @ParameterizedTest
     @ValueSource(longs = {FOLLOWER, LEADER})
-    void itOwnsNothing(long server) {
+    void localSessionCannotOwnEphemerals(long server) {
         begin(NewSessions.LOCAL);
         TestClient client = connected("c", server);
 
@@ -101,7 +101,7 @@ class LocalSessionsInEnsemblesTest {
 
     @ParameterizedTest
     @ValueSource(longs = {FOLLOWER, LEADER})
-    void itBecomesKnownToAllRightBeforeItOwnsSomething(long server) {
+    void sessionIsUpgradedBeforeItsFirstEphemeral(long server) {
         begin(NewSessions.UPGRADABLE);
         TestClient client = connected("c", server);
         assertThat(created(client, "/p", 0)).isEqualTo(ErrorCode.OK);
@@ -123,7 +123,7 @@ class LocalSessionsInEnsemblesTest {
     }
 
     @Test
-    void anEphemeralAnywhereInAMultiIsReasonEnough() {
+    void ephemeralAnywhereInAMultiUpgradesTheSession() {
         begin(NewSessions.UPGRADABLE);
         for (int position = 0; position < 3; position++) {
             TestClient client = connected("c" + position, FOLLOWER);
@@ -140,7 +140,7 @@ class LocalSessionsInEnsemblesTest {
 
     @ParameterizedTest
     @ValueSource(longs = {FOLLOWER, LEADER})
-    void closingItIsBetweenItsClientAndItsServer(long server) {
+    void closingALocalSessionCreatesNoTxn(long server) {
         begin(NewSessions.LOCAL);
         TestClient client = connected("c", server);
         int write = client.send(creation("/a", 0));
@@ -149,7 +149,7 @@ class LocalSessionsInEnsemblesTest {
 
         assertThat(answer(client, write)).isEqualTo(ErrorCode.OK);
         assertThat(answer(client, close)).isEqualTo(ErrorCode.OK);
-        assertThat(((ServerMessage.Reply) client.heard.getLast()).xid())
+        assertThat(((ServerMessage.Reply) client.received.getLast()).xid())
                 .as("no reply to xid %d", late)
                 .isEqualTo(close);
         assertThat(client.isConnected()).isFalse();
@@ -171,7 +171,7 @@ class LocalSessionsInEnsemblesTest {
 
     @ParameterizedTest
     @ValueSource(longs = {FOLLOWER, LEADER})
-    void itsServerEndsItWhenItFallsSilent(long server) {
+    void localSessionExpiresOnItsServer(long server) {
         begin(NewSessions.LOCAL);
         TestClient client = connected("c", server);
         ensemble.run(700);
@@ -187,7 +187,7 @@ class LocalSessionsInEnsemblesTest {
     }
 
     @Test
-    void itGoesOnAtItsServerAndNowhereElse() {
+    void localSessionResumesOnlyOnItsServer() {
         begin(NewSessions.LOCAL);
         TestClient client = connected("c", FOLLOWER);
         SessionId session = client.session;
@@ -209,7 +209,7 @@ class LocalSessionsInEnsemblesTest {
     }
 
     @Test
-    void itOutlivesTheLeaderButNotItsServersProcess() {
+    void localSessionSurvivesALeaderChangeButNotARestart() {
         begin(NewSessions.LOCAL);
         TestClient client = connected("c", FOLLOWER);
         SessionId session = client.session;
@@ -222,7 +222,7 @@ class LocalSessionsInEnsemblesTest {
         assertThat(client.session).isEqualTo(session);
 
         ensemble.crash(FOLLOWER);
-        client.lost();
+        client.onConnectionLost();
         ensemble.start(FOLLOWER);
         settle();
         client.connect(ensemble.server(FOLLOWER));
@@ -232,7 +232,7 @@ class LocalSessionsInEnsemblesTest {
 
     /// The leader must remember closed sessions to distinguish them from local sessions of other servers.
     @Test
-    void whatAnUpgradedSessionAskedIsRefusedOnceItIsOver() {
+    void writesOfAClosedUpgradedSessionAreRejected() {
         begin(NewSessions.UPGRADABLE);
         TestClient client = connected("c", FOLLOWER);
         assertThat(created(client, "/e", 1)).isEqualTo(ErrorCode.OK);
@@ -245,18 +245,18 @@ class LocalSessionsInEnsemblesTest {
         Request write = new Request.Delete("/e", -1);
         SessionId global = client.session;
         SessionId local = new SessionId(global.value() + 1);
-        sessions.begin(leader.running().tree());
+        sessions.start(leader.running().tree());
 
-        assertThat(sessions.objection(global, write, there)).isEqualTo(ErrorCode.OK);
-        assertThat(sessions.objection(local, write, there)).isEqualTo(ErrorCode.OK);
-        assertThat(sessions.objection(local, write, new GlobalSessions.Origin(ensemble.server(OTHER).id, 6)))
+        assertThat(sessions.checkWrite(global, write, there)).isEqualTo(ErrorCode.OK);
+        assertThat(sessions.checkWrite(local, write, there)).isEqualTo(ErrorCode.OK);
+        assertThat(sessions.checkWrite(local, write, new GlobalSessions.Origin(ensemble.server(OTHER).id, 6)))
                 .as("a local session of another server")
                 .isEqualTo(ErrorCode.SESSION_EXPIRED);
         sessions.setClosing(global);
-        assertThat(sessions.objection(global, write, there)).isEqualTo(ErrorCode.SESSION_EXPIRED);
-        sessions.closed(global);
-        assertThat(sessions.objection(global, write, there)).isEqualTo(ErrorCode.SESSION_EXPIRED);
-        assertThat(sessions.objection(local, new Request.Bare(OpCode.CLOSE_SESSION), there))
+        assertThat(sessions.checkWrite(global, write, there)).isEqualTo(ErrorCode.SESSION_EXPIRED);
+        sessions.onClosed(global);
+        assertThat(sessions.checkWrite(global, write, there)).isEqualTo(ErrorCode.SESSION_EXPIRED);
+        assertThat(sessions.checkWrite(local, new Request.Bare(OpCode.CLOSE_SESSION), there))
                 .as("local sessions are not closed by txns")
                 .isEqualTo(ErrorCode.SESSION_EXPIRED);
     }

@@ -7,6 +7,7 @@ import io.quorate.auth.Schemes;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.peer.ServerState;
+import io.quorate.replica.roles.Replica;
 import io.quorate.tree.Tree;
 import io.quorate.zab.quorum.ConfigLines;
 import io.quorate.zab.quorum.Configurations;
@@ -28,23 +29,23 @@ import org.junit.jupiter.api.Test;
 /// configuration agree on it and have all acknowledged writes.
 class MembershipSchedulesTest {
     private static final int POOL = 6;
-    private static final int MOST_VOTERS = 5;
+    private static final int MAX_VOTERS = 5;
 
     @Test
-    void nothingAcknowledgedIsLostWhileMembersComeAndGo() {
-        live(30);
+    void noAcknowledgedWriteIsLostDuringReconfigurations() {
+        run(30);
     }
 
     @Tag("long")
     @Test
-    void norInThousandsOfSchedules() {
-        live(600);
+    void noAcknowledgedWriteIsLostInManySchedules() {
+        run(600);
     }
 
-    private static void live(int seeds) {
+    private static void run(int seeds) {
         Map<String, Integer> seen = new TreeMap<>();
         for (int seed = 1; seed <= seeds; seed++) {
-            new Life(seed, seen).live();
+            new Schedule(seed, seen).run();
         }
         assertThat(seen)
                 .hasEntrySatisfying("acknowledged", count -> assertThat(count).isGreaterThan(10 * seeds))
@@ -54,7 +55,7 @@ class MembershipSchedulesTest {
     }
 
     /// One schedule, from the initial configuration to the last.
-    private static final class Life {
+    private static final class Schedule {
         private final int seed;
         private final Map<String, Integer> seen;
         private final Random random;
@@ -65,7 +66,7 @@ class MembershipSchedulesTest {
         private final Map<String, EnsembleConfig> texts = new TreeMap<>();
         private EnsembleConfig newest;
 
-        Life(int seed, Map<String, Integer> seen) {
+        Schedule(int seed, Map<String, Integer> seen) {
             this.seed = seed;
             this.seen = seen;
             random = new Random(seed * 77L);
@@ -79,19 +80,19 @@ class MembershipSchedulesTest {
             for (int i = 0; i < 3; i++) {
                 clients.add(new TestClient("c" + i));
             }
-            ensemble.onSay = say -> clients.stream()
-                    .filter(client -> client.is(say.connection()))
-                    .forEach(client -> client.hear(say.message()));
-            ensemble.onHangUp = hangUp -> clients.stream()
-                    .filter(client -> client.is(hangUp.connection()))
-                    .forEach(TestClient::lost);
+            ensemble.onSendToClient = say -> clients.stream()
+                    .filter(client -> client.usesConnection(say.connection()))
+                    .forEach(client -> client.onMessage(say.message()));
+            ensemble.onCloseConnection = closeConnection -> clients.stream()
+                    .filter(client -> client.usesConnection(closeConnection.connection()))
+                    .forEach(TestClient::onConnectionLost);
         }
 
-        void live() {
+        void run() {
             ensemble.startAll();
             for (int i = 0; i < 8000; i++) {
                 ensemble.step();
-                note();
+                checkConfigurations();
                 act();
             }
             ensemble.heal();
@@ -103,46 +104,46 @@ class MembershipSchedulesTest {
             assertThat(ensemble.runUntil(this::converged, 200))
                     .as("seed %d converges:\n%s", seed, tail())
                     .isTrue();
-            judge();
+            checkFinalState();
             count();
         }
 
         private void act() {
             TestClient client = clients.get(random.nextInt(clients.size()));
-            long anyone = 1L + random.nextInt(POOL);
-            TestEnsemble.Server server = ensemble.servers.get(anyone);
-            int what = random.nextInt(1000);
-            if (what < 1 && server != null) {
-                crash(anyone);
-            } else if (what < 5 && server != null && server.replica == null) {
-                ensemble.start(anyone);
-            } else if (what < 6 && server != null) {
-                ensemble.isolate(anyone);
-            } else if (what < 12) {
+            long randomId = 1L + random.nextInt(POOL);
+            TestEnsemble.Server server = ensemble.servers.get(randomId);
+            int roll = random.nextInt(1000);
+            if (roll < 1 && server != null) {
+                crash(randomId);
+            } else if (roll < 5 && server != null && server.replica == null) {
+                ensemble.start(randomId);
+            } else if (roll < 6 && server != null) {
+                ensemble.isolate(randomId);
+            } else if (roll < 12) {
                 ensemble.heal();
-            } else if (what < 15 && server == null) {
-                ensemble.start(anyone, withRole(anyone, random.nextBoolean() ? Role.OBSERVER : Role.PARTICIPANT));
-            } else if (what < 100 && server != null) {
+            } else if (roll < 15 && server == null) {
+                ensemble.start(randomId, withRole(randomId, random.nextBoolean() ? Role.OBSERVER : Role.PARTICIPANT));
+            } else if (roll < 100 && server != null) {
                 if (!client.isConnected()) {
                     client.connect(server);
                 } else if (client.inFlight() < 5) {
                     client.create();
                 }
-            } else if (what < 112 && client.isConnected()) {
-                client.send(change(anyone));
-            } else if (what < 130 && client.isConnected()) {
+            } else if (roll < 112 && client.isConnected()) {
+                client.send(change(randomId));
+            } else if (roll < 130 && client.isConnected()) {
                 client.ping();
             }
         }
 
         private Request change(long id) {
             ServerId server = new ServerId(id);
-            int what = random.nextInt(4);
-            if (what == 0 && newest.members().size() > 1) {
+            int roll = random.nextInt(4);
+            if (roll == 0 && newest.members().size() > 1) {
                 return new Request.Reconfig(null, String.valueOf(id), null, -1);
             }
-            boolean joins = newest.isVoter(server) || newest.voters() < MOST_VOTERS;
-            Role role = joins && what < 3 ? Role.PARTICIPANT : Role.OBSERVER;
+            boolean joins = newest.isVoter(server) || newest.voters() < MAX_VOTERS;
+            Role role = joins && roll < 3 ? Role.PARTICIPANT : Role.OBSERVER;
             String line = "server." + id + "=" + TestEnsemble.member(id, role).specification();
             return random.nextInt(4) == 0
                     ? new Request.Reconfig(
@@ -158,11 +159,13 @@ class MembershipSchedulesTest {
 
         private void crash(long id) {
             ensemble.crash(id);
-            clients.stream().filter(TestClient::isConnected).forEach(client -> client.lostWith(ensemble.server(id)));
+            clients.stream()
+                    .filter(TestClient::isConnected)
+                    .forEach(client -> client.onServerCrash(ensemble.server(id)));
         }
 
         /// A server that installs a snapshot must have saved the snapshot's configuration first.
-        private void noteState(TestEnsemble.Server server) {
+        private void checkInstalledSnapshot(TestEnsemble.Server server) {
             Tree base = server.disk.base();
             if (base.equals(bases.put(server.id.value(), base))) {
                 return;
@@ -179,9 +182,9 @@ class MembershipSchedulesTest {
         }
 
         /// Checks that a version identifies the same configuration on all servers, and tracks the newest one.
-        private void note() {
+        private void checkConfigurations() {
             for (TestEnsemble.Server server : ensemble.servers.values()) {
-                noteState(server);
+                checkInstalledSnapshot(server);
                 if (server.replica == null) {
                     continue;
                 }
@@ -217,7 +220,7 @@ class MembershipSchedulesTest {
         }
 
         private boolean converged() {
-            note();
+            checkConfigurations();
             for (ServerId id : newest.members().keySet()) {
                 if (!ensemble.servers.containsKey(id.value())) {
                     ensemble.start(id.value(), newest);
@@ -225,7 +228,7 @@ class MembershipSchedulesTest {
             }
             return ensemble.leader() != null
                     && newest.isVoter(ensemble.leader().id)
-                    && members().stream().allMatch(this::isInStep)
+                    && members().stream().allMatch(this::isSynchronized)
                     && members().stream()
                                     .map(server -> server.disk.last())
                                     .distinct()
@@ -238,14 +241,14 @@ class MembershipSchedulesTest {
                             == 1;
         }
 
-        private boolean isInStep(TestEnsemble.Server server) {
+        private boolean isSynchronized(TestEnsemble.Server server) {
             Replica replica = server.replica;
             return replica != null
                     && replica.status().serving()
                     && parsed(replica.status().configText()).version() == newest.version();
         }
 
-        private void judge() {
+        private void checkFinalState() {
             Tree tree = members().getFirst().disk.recover().tree();
             for (TestClient client : clients) {
                 for (String path : client.acknowledged) {

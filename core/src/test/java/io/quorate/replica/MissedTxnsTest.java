@@ -22,17 +22,17 @@ class MissedTxnsTest {
     private final List<Effect.SendLog> rounds = new ArrayList<>();
     private long away;
 
-    private void oneIsAwayWhileMuchIsWritten() {
-        oneIsAwayWhileMuchIsWritten(100);
+    private void crashFollowerAndWrite() {
+        crashFollowerAndWrite(100);
     }
 
-    private void oneIsAwayWhileMuchIsWritten(double logFactor) {
+    private void crashFollowerAndWrite(double logFactor) {
         ensemble.recentTxns = 2;
         ensemble.peers = PeerLimits.DEFAULT.with(new SyncLimits(false, 10, 100, 1, logFactor));
         ensemble.onSendLog = rounds::add;
-        ensemble.onSay = say -> {
-            if (client.is(say.connection())) {
-                client.hear(say.message());
+        ensemble.onSendToClient = say -> {
+            if (client.usesConnection(say.connection())) {
+                client.onMessage(say.message());
             }
         };
         ensemble.startAll();
@@ -56,22 +56,22 @@ class MissedTxnsTest {
     }
 
     @Test
-    void getsJustThatFromTheLogFiles() {
-        oneIsAwayWhileMuchIsWritten();
-        comesBack();
-        assertThat(how()).endsWith("in the log files").startsWith("diff");
+    void getsADiffFromTheLogFiles() {
+        crashFollowerAndWrite();
+        restartAndCatchUp();
+        assertThat(syncDescription()).endsWith("in the log files").startsWith("diff");
     }
 
     @Test
-    void getsTheRestInFurtherRoundsWhileTheOthersGoOn() {
-        oneIsAwayWhileMuchIsWritten();
-        ensemble.learnersHaveRead =
+    void getsConcurrentWritesInFurtherRounds() {
+        crashFollowerAndWrite();
+        ensemble.logTransfersComplete =
                 () -> rounds.size() > 3 || client.acknowledged.size() >= 3 + MISSED + 5 * rounds.size();
         ensemble.start(away);
         for (int i = 0; i < 15; i++) {
             client.create();
         }
-        comesBack();
+        restartAndCatchUp();
         assertThat(rounds).hasSizeGreaterThan(1);
         for (int i = 1; i < rounds.size(); i++) {
             assertThat(rounds.get(i).from()).isEqualTo(rounds.get(i - 1).upTo());
@@ -80,65 +80,65 @@ class MissedTxnsTest {
 
     @Test
     void getsASnapshotIfTheLogFilesBeginTooLate() {
-        oneIsAwayWhileMuchIsWritten();
+        crashFollowerAndWrite();
         ensemble.servers.values().forEach(server -> {
             if (server.replica != null) {
-                server.disk.order(new Effect.TakeSnapshot(server.running().tree()));
+                server.disk.submit(new Effect.TakeSnapshot(server.running().tree()));
             }
         });
         assertThat(ensemble.runUntil(
                         () -> ensemble.servers.values().stream().allMatch(server -> server.disk.isIdle()), 5))
                 .isTrue();
-        comesBack();
+        restartAndCatchUp();
         assertThat(rounds).isEmpty();
-        assertThat(how()).isEqualTo("snap because the log begins later");
+        assertThat(syncDescription()).isEqualTo("snap because the log begins later");
     }
 
     @Test
-    void getsASnapshotIfThatIsShorter() {
-        oneIsAwayWhileMuchIsWritten(0.01);
-        comesBack();
-        assertThat(how()).isEqualTo("snap because it is longer");
+    void getsASnapshotIfItIsSmallerThanTheDiff() {
+        crashFollowerAndWrite(0.01);
+        restartAndCatchUp();
+        assertThat(syncDescription()).isEqualTo("snap because it is longer");
     }
 
     @Test
-    void getsASnapshotIfTheLogFilesAreNotToBeRead() {
-        oneIsAwayWhileMuchIsWritten(-1);
-        comesBack();
-        assertThat(how()).isEqualTo("snap");
+    void getsASnapshotIfLogSyncIsDisabled() {
+        crashFollowerAndWrite(-1);
+        restartAndCatchUp();
+        assertThat(syncDescription()).isEqualTo("snap");
     }
 
     @Test
     void getsASnapshotIfTheLogFilesTakeTooLong() {
-        oneIsAwayWhileMuchIsWritten();
-        ensemble.stuckSurveys = true;
-        comesBack();
-        assertThat(how()).isEqualTo("snap because the log files took too long to read");
+        crashFollowerAndWrite();
+        ensemble.stuckLogSearches = true;
+        restartAndCatchUp();
+        assertThat(syncDescription()).isEqualTo("snap because the log files took too long to read");
     }
 
     @Test
-    void getsASnapshotAtTheNextTryIfTheLogFilesBreakOff() {
-        oneIsAwayWhileMuchIsWritten();
+    void getsASnapshotAfterALogTransferFails() {
+        crashFollowerAndWrite();
         ensemble.logsAreDamaged = true;
-        comesBack();
+        restartAndCatchUp();
         assertThat(rounds).hasSize(1);
-        assertThat(how()).isEqualTo("snap");
+        assertThat(syncDescription()).isEqualTo("snap");
     }
 
     @Test
     void aBackupGetsTheLogFilesAlthoughAServerGotASnapshot() {
-        oneIsAwayWhileMuchIsWritten(0.01);
-        comesBack();
-        backupArrives();
+        crashFollowerAndWrite(0.01);
+        restartAndCatchUp();
+        connectBackup();
         assertThat(ensemble.runUntil(() -> !rounds.isEmpty(), 5)).isTrue();
         assertThat(rounds.getFirst().from()).isEqualTo(Zxid.of(1, 2));
     }
 
     @Test
     void aBackupWaitsForTheLogFilesHoweverLongTheyTake() {
-        oneIsAwayWhileMuchIsWritten();
-        ensemble.stuckSurveys = true;
-        backupArrives();
+        crashFollowerAndWrite();
+        ensemble.stuckLogSearches = true;
+        connectBackup();
         assertThat(ensemble.runUntil(
                         () -> ensemble.trace.stream()
                                 .anyMatch(line -> line.contains(" 1000000") || line.contains("=1000000")),
@@ -148,27 +148,27 @@ class MissedTxnsTest {
     }
 
     @Test
-    void aBackupGetsASnapshotAtTheNextTryIfTheLogFilesBreakOff() {
-        oneIsAwayWhileMuchIsWritten();
+    void backupGetsASnapshotAfterALogTransferFails() {
+        crashFollowerAndWrite();
         ensemble.logsAreDamaged = true;
-        backupArrives();
+        connectBackup();
         assertThat(ensemble.runUntil(() -> false, 1)).isFalse();
-        backupArrives();
+        connectBackup();
         away = Learner.FIRST_BACKUP_ID;
-        assertThat(ensemble.runUntil(() -> how().equals("snap"), 5)).isTrue();
+        assertThat(ensemble.runUntil(() -> syncDescription().equals("snap"), 5)).isTrue();
         assertThat(rounds).hasSize(1);
     }
 
-    private void backupArrives() {
+    private void connectBackup() {
         TestEnsemble.Server leader = Objects.requireNonNull(ensemble.leader());
         LinkId link = new LinkId(1000 + ensemble.trace.size());
         var id = new ServerId(Learner.FIRST_BACKUP_ID);
-        leader.post(new Event.LearnerArrived(link));
+        leader.post(new Event.LearnerConnected(link));
         leader.post(new Event.FromLearner(link, new PeerMessage.LearnerInfo(true, 0, id, Learner.PROTOCOL_VERSION, 0)));
         leader.post(new Event.FromLearner(link, new PeerMessage.AckEpoch(Zxid.of(1, 2), OptionalLong.empty())));
     }
 
-    private void comesBack() {
+    private void restartAndCatchUp() {
         if (ensemble.server(away).replica == null) {
             ensemble.start(away);
         }
@@ -185,11 +185,11 @@ class MissedTxnsTest {
     }
 
     /// The leader's description of the follower's last synchronization.
-    private String how() {
-        return ensemble.reports(Effect.Synchronised.class).stream()
+    private String syncDescription() {
+        return ensemble.reports(Effect.LearnerSynchronized.class).stream()
                 .filter(each ->
                         each.report().learner().value() == away && each.server().value() != away)
-                .map(each -> each.report().how())
+                .map(each -> each.report().description())
                 .reduce("", (one, next) -> next);
     }
 }

@@ -13,29 +13,29 @@ import org.junit.jupiter.api.Test;
 
 class ObserverMasterChoiceTest {
     /// The masters that an observer tries, in order, if the last server leads.
-    private static List<ServerId> turns(int servers, int count) {
+    private static List<ServerId> attempts(int servers, int count) {
         EnsembleConfig config = new TestEnsemble(servers, new Random(1)).config;
         var masters = new ObserverMasterChoice(new SplittableRandom(1));
-        var turns = new ArrayList<ServerId>();
+        var attempts = new ArrayList<ServerId>();
         for (int i = 0; i < count; i++) {
-            turns.add(masters.next(config, new ServerId(servers)));
+            attempts.add(masters.next(config, new ServerId(servers)));
         }
-        return turns;
+        return attempts;
     }
 
     /// No follower serves observers until the leader has a quorum. The quorum may need this observer, if a missed
     /// reconfiguration made it a voter.
     @Test
-    void theLeaderHasItsTurnWhenNoFollowerWasOfUse() {
-        List<ServerId> turns = turns(3, 6);
-        assertThat(turns.subList(0, 2)).containsExactlyInAnyOrder(new ServerId(1), new ServerId(2));
-        assertThat(turns.get(2)).isEqualTo(new ServerId(3));
-        assertThat(turns.subList(3, 5)).containsExactlyInAnyOrder(new ServerId(1), new ServerId(2));
-        assertThat(turns.get(5)).isEqualTo(new ServerId(3));
+    void leaderIsTriedAfterAllFollowers() {
+        List<ServerId> attempts = attempts(3, 6);
+        assertThat(attempts.subList(0, 2)).containsExactlyInAnyOrder(new ServerId(1), new ServerId(2));
+        assertThat(attempts.get(2)).isEqualTo(new ServerId(3));
+        assertThat(attempts.subList(3, 5)).containsExactlyInAnyOrder(new ServerId(1), new ServerId(2));
+        assertThat(attempts.get(5)).isEqualTo(new ServerId(3));
     }
 
     @Test
-    void whereNobodyFollowsThereIsTheLeader() {
-        assertThat(turns(1, 3)).containsOnly(new ServerId(1));
+    void leaderIsChosenIfThereAreNoFollowers() {
+        assertThat(attempts(1, 3)).containsOnly(new ServerId(1));
     }
 }

@@ -29,7 +29,7 @@ class ObserverMastersTest {
     private TestEnsemble ensemble = new TestEnsemble(3, new Random(7));
 
     @Test
-    void observersTurnToFollowersAndLeaveTheLeaderAlone() throws MalformedConfigException {
+    void observersConnectToFollowersNotToTheLeader() throws MalformedConfigException {
         for (int seed = 0; seed < 20; seed++) {
             begin(LINES, seed);
             assertThat(masterOf(4)).isNotEqualTo(leader());
@@ -47,18 +47,18 @@ class ObserverMastersTest {
     }
 
     @Test
-    void whatIsWrittenThroughAnObserverIsEverywhere() throws MalformedConfigException {
+    void writesThroughAnObserverReachAllServers() throws MalformedConfigException {
         begin(LINES, 1);
         TestClient client = connected("c", 4);
         for (int i = 0; i < 20; i++) {
             client.create();
         }
         assertThat(ensemble.runUntil(() -> client.acknowledged.size() == 20, 5)).isTrue();
-        assertThat(ensemble.runUntil(this::areAlike, 5)).isTrue();
+        assertThat(ensemble.runUntil(this::haveSameState, 5)).isTrue();
     }
 
     @Test
-    void anObserverThatWasAwayGetsWhatItMissed() throws MalformedConfigException {
+    void restartedObserverCatchesUp() throws MalformedConfigException {
         for (int recent : new int[] {1, 500}) {
             begin(LINES, recent, recent);
             ensemble.crash(4);
@@ -71,7 +71,7 @@ class ObserverMastersTest {
             ensemble.start(4);
             settle();
             client.create();
-            assertThat(ensemble.runUntil(() -> client.acknowledged.size() == 21 && areAlike(), 5))
+            assertThat(ensemble.runUntil(() -> client.acknowledged.size() == 21 && haveSameState(), 5))
                     .isTrue();
         }
     }
@@ -93,7 +93,7 @@ class ObserverMastersTest {
     }
 
     @Test
-    void observersFollowTheLeaderWhereNobodyElseVotes() throws MalformedConfigException {
+    void observersConnectToTheLeaderIfItIsTheOnlyVoter() throws MalformedConfigException {
         begin("""
                 server.1=h1:2881:3881
                 server.4=h4:2881:3881:observer
@@ -102,7 +102,7 @@ class ObserverMastersTest {
     }
 
     @Test
-    void aSyncAtAnObserverIsAnsweredInItsPlace() throws MalformedConfigException {
+    void readAfterSyncOnAnObserverSeesEarlierWrites() throws MalformedConfigException {
         for (int seed = 0; seed < 20; seed++) {
             begin(LINES, seed);
             TestClient writer = connected("w", leader());
@@ -126,7 +126,7 @@ class ObserverMastersTest {
         int written = 0;
         for (long next : new long[] {masterOf(4), 4, 5, leader(), 5, masterOf(5), 4}) {
             // A server rejects a client that has seen a newer zxid.
-            assertThat(ensemble.runUntil(this::areAlike, 5)).isTrue();
+            assertThat(ensemble.runUntil(this::haveSameState, 5)).isTrue();
             client.connect(ensemble.server(next));
             assertThat(ensemble.runUntil(() -> hasHandshakes(client), 5)).isTrue();
             client.create();
@@ -139,7 +139,7 @@ class ObserverMastersTest {
     }
 
     @Test
-    void whatASessionSaidBeforeItMovedIsNotDoneLater() throws MalformedConfigException {
+    void writeThroughThePreviousObserverIsDropped() throws MalformedConfigException {
         begin("""
                 server.1=h1:2881:3881
                 server.2=h2:2881:3881
@@ -151,12 +151,12 @@ class ObserverMastersTest {
         TestClient client = connected("c", 4);
         TestClient shadow = new TestClient("shadow");
         shadow.takeOver(client);
-        assertThat(ensemble.runUntil(this::areAlike, 5)).isTrue();
+        assertThat(ensemble.runUntil(this::haveSameState, 5)).isTrue();
         client.connect(ensemble.server(5));
         assertThat(ensemble.runUntil(() -> hasHandshakes(client), 5)).isTrue();
         shadow.create("/late", 0);
         client.create();
-        assertThat(ensemble.runUntil(() -> client.acknowledged.size() == 1 && areAlike(), 5))
+        assertThat(ensemble.runUntil(() -> client.acknowledged.size() == 1 && haveSameState(), 5))
                 .isTrue();
         assertThat(ensemble.server(4).running().tree().find("/late")).isNull();
     }
@@ -164,7 +164,7 @@ class ObserverMastersTest {
     /// A client tries in vain to resume the first observer's local session on another observer. Meanwhile the
     /// master holds back the session's writes, but not its syncs.
     @Test
-    void aSyncIsAnsweredAlsoWhenItIsDoneBeforeAnEarlierWrite() throws MalformedConfigException {
+    void syncThatOvertakesAHeldWriteIsAnswered() throws MalformedConfigException {
         for (int seed = 0; seed < 50; seed++) {
             begin("""
                     server.1=h1:2881:3881
@@ -188,7 +188,7 @@ class ObserverMastersTest {
     }
 
     @Test
-    void aSessionLivesAsLongAsItsClientAtAnObserver() throws MalformedConfigException {
+    void pingsAtAnObserverKeepTheSessionAlive() throws MalformedConfigException {
         begin(LINES, 5);
         TestClient client = connected("c", 4);
         for (int i = 0; i < 30; i++) {
@@ -201,7 +201,7 @@ class ObserverMastersTest {
     }
 
     private static List<ServerMessage> handshakes(TestClient client) {
-        return client.heard.stream()
+        return client.received.stream()
                 .filter(ServerMessage.Handshake.class::isInstance)
                 .toList();
     }
@@ -212,7 +212,7 @@ class ObserverMastersTest {
     }
 
     private static @Nullable ErrorCode answerTo(TestClient client, int xid) {
-        return client.heard.stream()
+        return client.received.stream()
                 .filter(message -> message instanceof ServerMessage.Reply reply && reply.xid() == xid)
                 .map(message -> ((ServerMessage.Reply) message).error())
                 .findFirst()
@@ -246,7 +246,7 @@ class ObserverMastersTest {
         return ensemble.server(server).running().status().serving();
     }
 
-    private boolean areAlike() {
+    private boolean haveSameState() {
         return ensemble.servers.values().stream()
                         .map(server -> server.running().tree().zxid() + " "
                                 + server.running().tree().digest())
@@ -266,9 +266,9 @@ class ObserverMastersTest {
 
     private TestClient connected(String name, long to) {
         TestClient client = new TestClient(name);
-        ensemble.onSay = ensemble.onSay.andThen(say -> {
-            if (client.is(say.connection())) {
-                client.hear(say.message());
+        ensemble.onSendToClient = ensemble.onSendToClient.andThen(say -> {
+            if (client.usesConnection(say.connection())) {
+                client.onMessage(say.message());
             }
         });
         client.connect(ensemble.server(to));

@@ -61,7 +61,7 @@ class ObserversTest {
     }
 
     @Test
-    void anObserverThatWasAwayGetsWhatItMissed() throws MalformedConfigException {
+    void restartedObserverCatchesUp() throws MalformedConfigException {
         for (int recent : new int[] {1, 500}) {
             begin("""
                     server.1=h1:2881:3881
@@ -100,7 +100,7 @@ class ObserversTest {
     /// For example, a former voter that crashed while it started an epoch. It could not follow a leader of a
     /// lower epoch.
     @Test
-    void theLeaderGivesWayToAnObserverThatHasPromisedALaterEpoch() throws MalformedConfigException {
+    void leaderStepsDownForAnObserverWithAHigherAcceptedEpoch() throws MalformedConfigException {
         begin("""
                 server.1=h1:2881:3881
                 server.2=h2:2881:3881
@@ -109,8 +109,8 @@ class ObserversTest {
                 """);
         settle();
         ensemble.crash(4);
-        ensemble.server(4).disk.order(new Effect.SaveEpochs(1_000, 0));
-        Event _ = ensemble.server(4).disk.work(1);
+        ensemble.server(4).disk.submit(new Effect.SaveEpochs(1_000, 0));
+        Event _ = ensemble.server(4).disk.executeNext(1);
         ensemble.start(4);
         assertThat(ensemble.runUntil(() -> ensemble.allServe() && ensemble.leaders.containsKey(1_001L), 20))
                 .as(String.join("\n", ensemble.trace))
@@ -118,7 +118,7 @@ class ObserversTest {
     }
 
     @Test
-    void aSyncAtAnObserverIsAnsweredInItsPlace() throws MalformedConfigException {
+    void readAfterSyncOnAnObserverSeesEarlierWrites() throws MalformedConfigException {
         begin("""
                 server.1=h1:2881:3881
                 server.2=h2:2881:3881
@@ -133,7 +133,7 @@ class ObserversTest {
         reader.send(new Request.PathOnly(OpCode.SYNC, "/a"));
         int read = reader.send(new Request.Watchable(OpCode.GET_DATA, "/a", false));
         ensemble.run(500);
-        assertThat(reader.heard)
+        assertThat(reader.received)
                 .anySatisfy(message -> assertThat(message).isInstanceOfSatisfying(ServerMessage.Reply.class, reply -> {
                     assertThat(reply.xid()).isEqualTo(read);
                     assertThat(reply.error()).isEqualTo(ErrorCode.OK);
@@ -141,7 +141,7 @@ class ObserversTest {
     }
 
     @Test
-    void moreThanHalfOfTheGroupsDecide() throws MalformedConfigException {
+    void majorityOfGroupsIsAQuorum() throws MalformedConfigException {
         begin("""
                 server.1=h1:2881:3881
                 server.2=h2:2881:3881
@@ -170,7 +170,7 @@ class ObserversTest {
     }
 
     @Test
-    void whoHasNoWeightFollowsAndNeverLeads() throws MalformedConfigException {
+    void serverWithoutWeightNeverLeads() throws MalformedConfigException {
         begin("""
                 server.1=h1:2881:3881
                 server.2=h2:2881:3881

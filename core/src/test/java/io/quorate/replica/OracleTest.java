@@ -23,16 +23,16 @@ class OracleTest {
 
     private void listen(TestEnsemble to) {
         ensemble = to;
-        ensemble.onSay = say -> {
-            if (client.is(say.connection())) {
-                client.hear(say.message());
+        ensemble.onSendToClient = say -> {
+            if (client.usesConnection(say.connection())) {
+                client.onMessage(say.message());
             }
         };
     }
 
     @Test
-    void aLeaderGoesOnAloneIfItMay() {
-        tell(false, true);
+    void leaderContinuesAloneIfPermitted() {
+        permit(false, true);
         startBoth();
         connect(2);
         long epoch = ensemble.server(2).disk.recover().currentEpoch();
@@ -56,8 +56,8 @@ class OracleTest {
     }
 
     @Test
-    void aFollowerLeadsAloneIfItMay() {
-        tell(true, false);
+    void followerLeadsAloneIfPermitted() {
+        permit(true, false);
         startBoth();
         assertThat(leader()).isEqualTo(2);
         ensemble.crash(2);
@@ -70,8 +70,8 @@ class OracleTest {
     }
 
     @Test
-    void whoMayNotDoesNothingAlone() {
-        tell(false, false);
+    void serverWithoutPermissionDoesNotLeadAlone() {
+        permit(false, false);
         startBoth();
         ensemble.crash(1);
         assertThat(ensemble.runUntil(() -> ensemble.leader() == null, 20)).isTrue();
@@ -80,10 +80,10 @@ class OracleTest {
     }
 
     @Test
-    void aPermissionThatIsTakenBackOrNotRepeatedEnds() {
+    void permissionEndsIfRevokedOrNotRenewed() {
         for (Map<Long, Boolean> later : List.of(Map.of(1L, false, 2L, false), Map.<Long, Boolean>of())) {
             listen(new TestEnsemble(2, new Random(5)));
-            tell(false, true);
+            permit(false, true);
             startBoth();
             ensemble.crash(1);
             ensemble.run(1_000);
@@ -97,8 +97,8 @@ class OracleTest {
     }
 
     @Test
-    void nothingIsDecidedAloneWhileBothAreInStep() {
-        tell(false, true);
+    void commitsNeedBothServersWhileBothAreSynchronized() {
+        permit(false, true);
         startBoth();
         connect(2);
         ensemble.stuckDisks.add(1L);
@@ -110,8 +110,8 @@ class OracleTest {
     }
 
     @Test
-    void epochsThatTwoServersBeginAloneDiffer() {
-        tell(true, true);
+    void serversThatLeadAloneUseDifferentEpochs() {
+        permit(true, true);
         startBoth();
         ensemble.isolate(1);
         assertThat(ensemble.runUntil(
@@ -129,15 +129,15 @@ class OracleTest {
         }
         // TestEnsemble fails if two servers lead in the same epoch.
         ensemble.run(5_000);
-        tell(false, false);
+        permit(false, false);
         ensemble.heal();
         assertThat(ensemble.runUntil(ensemble::allServe, 60)).as(trace()).isTrue();
     }
 
     @Test
-    void threeServersDoNotListenToIt() {
+    void ensembleOfThreeIgnoresTheOracle() {
         listen(new TestEnsemble(3, new Random(5)));
-        tell(true, true, true);
+        permit(true, true, true);
         ensemble.startAll();
         assertThat(ensemble.runUntil(ensemble::allServe, 20)).isTrue();
         ensemble.crash(1);
@@ -146,9 +146,9 @@ class OracleTest {
         assertThat(ensemble.leader()).isNull();
     }
 
-    private void tell(boolean... mayGoOnAlone) {
-        for (int i = 0; i < mayGoOnAlone.length; i++) {
-            ensemble.oracle.put(i + 1L, mayGoOnAlone[i]);
+    private void permit(boolean... mayLeadAlone) {
+        for (int i = 0; i < mayLeadAlone.length; i++) {
+            ensemble.oracle.put(i + 1L, mayLeadAlone[i]);
         }
     }
 

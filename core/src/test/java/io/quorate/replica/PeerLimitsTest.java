@@ -16,20 +16,20 @@ class PeerLimitsTest {
     private TestEnsemble ensemble = new TestEnsemble(3, new Random(7));
 
     @Test
-    void everyLearnerGetsTheWholeStateIfThatIsAskedFor() {
+    void snapshotsOnlySendsEveryLearnerASnapshot() {
         ensemble.peers = with(-1, new SyncLimits(true, 10, 100, 8 << 20, 1));
         ensemble.startAll();
         assertThat(ensemble.runUntil(ensemble::allServe, 20)).isTrue();
         ensemble.crash(1);
         ensemble.start(1);
         assertThat(ensemble.runUntil(ensemble::allServe, 20)).isTrue();
-        assertThat(synchronisations())
+        assertThat(synchronizations())
                 .hasSizeGreaterThanOrEqualTo(3)
-                .allMatch(sync -> sync.how().contains("snap"));
+                .allMatch(sync -> sync.description().contains("snap"));
     }
 
     @Test
-    void observersWaitForTheirTurnAndVotersDoNot() {
+    void observersAreThrottledButVotersAreNot() {
         EnsembleConfig config = TestEnsemble.participants(3);
         var members = new TreeMap<>(config.members());
         for (long id = 4; id <= 6; id++) {
@@ -44,10 +44,11 @@ class PeerLimitsTest {
         assertThat(ensemble.runUntil(() -> ensemble.server(4).disk.recover().acceptedEpoch() > 0, 20))
                 .isTrue();
         ensemble.stuckDisks.add(4L);
-        assertThat(ensemble.runUntil(() -> synchronised(4), 20)).isTrue();
+        assertThat(ensemble.runUntil(() -> wasSynchronized(4), 20)).isTrue();
         ensemble.start(5);
-        assertThat(ensemble.runUntil(() -> has("Rejected observer 5"), 5)).isTrue();
-        assertThat(synchronised(5)).isFalse();
+        assertThat(ensemble.runUntil(() -> traceContains("Rejected observer 5"), 5))
+                .isTrue();
+        assertThat(wasSynchronized(5)).isFalse();
         ensemble.crash(1);
         ensemble.start(1);
         assertThat(ensemble.runUntil(() -> serves(1), 5)).as("a voter").isTrue();
@@ -57,7 +58,7 @@ class PeerLimitsTest {
     }
 
     @Test
-    void aLeaderDoesNotWaitForWhoLooksForAnotherOne() {
+    void leaderDoesNotWaitForAVoterThatIsLookingAgain() {
         for (int waitMillis : new int[] {-1, 100}) {
             ensemble = new TestEnsemble(2, new Random(7));
             ensemble.peers = with(waitMillis, SyncLimits.DEFAULT);
@@ -68,8 +69,9 @@ class PeerLimitsTest {
             ensemble.crash(1);
             ensemble.start(1);
             assertThat(ensemble.runUntil(ensemble::allServe, 20)).isTrue();
-            assertThat(has("voted for it, but is looking for a leader again")).isEqualTo(waitMillis >= 0);
-            assertThat(has("no quorum of followers synchronized within initLimit"))
+            assertThat(traceContains("voted for it, but is looking for a leader again"))
+                    .isEqualTo(waitMillis >= 0);
+            assertThat(traceContains("no quorum of followers synchronized within initLimit"))
                     .isEqualTo(waitMillis < 0);
         }
     }
@@ -82,17 +84,17 @@ class PeerLimitsTest {
         return ensemble.server(id).running().status().serving();
     }
 
-    private boolean synchronised(long id) {
-        return synchronisations().stream().anyMatch(sync -> sync.learner().value() == id);
+    private boolean wasSynchronized(long id) {
+        return synchronizations().stream().anyMatch(sync -> sync.learner().value() == id);
     }
 
-    private List<Effect.Synchronised> synchronisations() {
-        return ensemble.reports(Effect.Synchronised.class).stream()
+    private List<Effect.LearnerSynchronized> synchronizations() {
+        return ensemble.reports(Effect.LearnerSynchronized.class).stream()
                 .map(TestEnsemble.Reported::report)
                 .toList();
     }
 
-    private boolean has(String words) {
+    private boolean traceContains(String words) {
         return ensemble.trace.stream().anyMatch(line -> line.contains(words));
     }
 }

@@ -13,7 +13,6 @@ import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnHeader;
 import io.quorate.replica.state.PeerTxnLimits;
 import io.quorate.tree.Tree;
-import io.quorate.zab.election.TxnLimits;
 import io.quorate.zab.quorum.Configurations;
 import java.util.List;
 import java.util.Map;
@@ -24,11 +23,11 @@ import org.junit.jupiter.api.Test;
 /// No txn is proposed that exceeds the size limit of any server. A server that reports no limit stands in for
 /// ZooKeeper.
 class PeerTxnLimitsTest {
-    private static final int USUAL = 10_000;
+    private static final int DEFAULT = 10_000;
     private static final int LARGE = 40_000;
 
     /// `jute.maxbuffer` is set in the configuration file, where ZooKeeper ignores it.
-    private static final TxnLimits BY_FILE = new TxnLimits(LARGE, LARGE, USUAL);
+    private static final TxnLimits BY_FILE = new TxnLimits(LARGE, LARGE, DEFAULT);
 
     /// `jute.maxbuffer` is set as a JVM option, which ZooKeeper also has.
     private static final TxnLimits BY_OPTION = new TxnLimits(LARGE, LARGE, LARGE);
@@ -59,22 +58,22 @@ class PeerTxnLimitsTest {
 
     /// The result of a large write by a client of `server`.
     private ErrorCode write(long server) {
-        return ask(server, new Request.SetData("/", new byte[2 * USUAL], -1));
+        return ask(server, new Request.SetData("/", new byte[2 * DEFAULT], -1));
     }
 
     private ErrorCode ask(long server, Request request) {
         TestClient client = new TestClient("c");
-        ensemble.onSay = say -> {
-            if (client.is(say.connection())) {
-                client.hear(say.message());
+        ensemble.onSendToClient = say -> {
+            if (client.usesConnection(say.connection())) {
+                client.onMessage(say.message());
             }
         };
         client.connect(ensemble.server(server));
         assertThat(ensemble.runUntil(client::isConnected, 5)).isTrue();
         int xid = client.send(request);
-        assertThat(ensemble.runUntil(() -> client.heard.getLast() instanceof ServerMessage.Reply, 5))
+        assertThat(ensemble.runUntil(() -> client.received.getLast() instanceof ServerMessage.Reply, 5))
                 .isTrue();
-        ServerMessage.Reply reply = (ServerMessage.Reply) client.heard.getLast();
+        ServerMessage.Reply reply = (ServerMessage.Reply) client.received.getLast();
         assertThat(reply.xid()).isEqualTo(xid);
         return reply.error();
     }
@@ -84,17 +83,17 @@ class PeerTxnLimitsTest {
     }
 
     @Test
-    void whatAZooKeeperCannotReadIsRefused() {
+    void txnAboveZooKeepersLimitIsRejected() {
         start(ZOOKEEPER, BY_FILE, BY_FILE);
         assertThat(leader()).isEqualTo(3);
         assertThat(write(3)).isEqualTo(ErrorCode.MARSHALLING_ERROR);
         assertThat(write(2)).isEqualTo(ErrorCode.MARSHALLING_ERROR);
         assertThat(ensemble.reports(Effect.TxnTooLarge.class))
-                .anyMatch(each -> each.report().reader().value() == 1);
+                .anyMatch(each -> each.report().limitedBy().value() == 1);
     }
 
     @Test
-    void whoseOptionsAreAlikeReadAlike() {
+    void jvmOptionIsAssumedToApplyToZooKeeper() {
         start(ZOOKEEPER, BY_OPTION, BY_OPTION);
         assertThat(write(3)).isEqualTo(ErrorCode.OK);
         assertThat(write(1)).isEqualTo(ErrorCode.OK);
@@ -102,14 +101,14 @@ class PeerTxnLimitsTest {
 
     /// ZooKeeper's leader would close the link to the follower that forwards the request.
     @Test
-    void whatALeaderCannotReadIsNotSentThere() {
+    void requestAboveTheLeadersLimitIsNotForwarded() {
         start(BY_FILE, BY_FILE, ZOOKEEPER);
         assertThat(leader()).isEqualTo(3);
         assertThat(write(1)).isEqualTo(ErrorCode.MARSHALLING_ERROR);
     }
 
     @Test
-    void whatAServerHasSaidCountsWhileItIsAway() {
+    void reportedLimitAppliesWhileTheServerIsDown() {
         start(BY_FILE, BY_FILE, BY_FILE);
         assertThat(write(3)).isEqualTo(ErrorCode.OK);
         ensemble.crash(3);
@@ -125,7 +124,7 @@ class PeerTxnLimitsTest {
     }
 
     @Test
-    void whoHasNeverBeenHeardMayBeAZooKeeper() {
+    void unknownServerIsAssumedToHaveZooKeepersLimit() {
         ensemble.txns.put(1L, BY_FILE);
         ensemble.txns.put(2L, BY_FILE);
         ensemble.start(1);
@@ -140,9 +139,9 @@ class PeerTxnLimitsTest {
 
     /// ZooKeeper's stack would overflow when it writes a snapshot, and again at each start.
     @Test
-    void treesGetNoDeeperThanAZooKeeperBears() {
+    void treeDepthIsLimitedWhileAMemberMayRunZooKeeper() {
         String deepest = "/a".repeat(1500);
-        Tree tree = Tree.fresh();
+        Tree tree = Tree.initial();
         for (int end = 2; end <= deepest.length(); end += 2) {
             TxnHeader header = new TxnHeader(SessionId.NONE, 0, tree.zxid().next(), 0);
             String path = deepest.substring(0, end);
@@ -150,8 +149,8 @@ class PeerTxnLimitsTest {
                     .tree();
         }
         for (TestEnsemble.Server server : ensemble.servers.values()) {
-            server.disk.order(new Effect.InstallSnapshot(tree));
-            server.disk.work(1);
+            server.disk.submit(new Effect.InstallSnapshot(tree));
+            server.disk.executeNext(1);
         }
         Request deeper = new Request.Create(OpCode.CREATE, deepest + "/a", null, Acl.OPEN, 0, 0);
         start(ZOOKEEPER, BY_OPTION, BY_OPTION);
@@ -167,24 +166,24 @@ class PeerTxnLimitsTest {
 
     /// A new server follows before it becomes a member. It could never join after a txn that it cannot read.
     @Test
-    void whoFollowsCountsBeforeItIsAMember() {
+    void limitOfANonMemberFollowerApplies() {
         Configurations members = Configurations.of(TestEnsemble.participants(3));
         ServerId newcomer = new ServerId(4);
-        PeerTxnLimits readers =
+        PeerTxnLimits limits =
                 new PeerTxnLimits(new ServerId(1), BY_FILE, Map.of(new ServerId(2), LARGE, new ServerId(3), LARGE));
-        assertThat(readers.leastBytes(members)).isEqualTo(LARGE);
-        assertThat(readers.silent(members)).isNull();
-        readers.followedBy(List.of(new ServerId(2), newcomer));
-        assertThat(readers.leastBytes(members)).isEqualTo(USUAL);
-        assertThat(readers.silent(members)).isEqualTo(newcomer);
-        readers.followedBy(List.of(new ServerId(2)));
-        assertThat(readers.leastBytes(members)).isEqualTo(LARGE);
-        assertThat(readers.silent(members)).isNull();
+        assertThat(limits.minBytes(members)).isEqualTo(LARGE);
+        assertThat(limits.possibleZooKeeper(members)).isNull();
+        limits.setFollowers(List.of(new ServerId(2), newcomer));
+        assertThat(limits.minBytes(members)).isEqualTo(DEFAULT);
+        assertThat(limits.possibleZooKeeper(members)).isEqualTo(newcomer);
+        limits.setFollowers(List.of(new ServerId(2)));
+        assertThat(limits.minBytes(members)).isEqualTo(LARGE);
+        assertThat(limits.possibleZooKeeper(members)).isNull();
     }
 
     /// For example, after a rollback to ZooKeeper.
     @Test
-    void whoComesBackReadingLessIsHeard() {
+    void lowerLimitAfterARestartApplies() {
         start(BY_FILE, BY_FILE, BY_FILE);
         ensemble.crash(1);
         ensemble.txns.put(1L, ZOOKEEPER);
@@ -194,6 +193,6 @@ class PeerTxnLimitsTest {
         ensemble.crash(1);
         settle();
         assertThat(write(3)).isEqualTo(ErrorCode.MARSHALLING_ERROR);
-        assertThat(ensemble.server(3).disk.recover().readers()).containsEntry(new ServerId(1), 0);
+        assertThat(ensemble.server(3).disk.recover().peerTxnLimits()).containsEntry(new ServerId(1), 0);
     }
 }

@@ -12,7 +12,7 @@ final class PendingQueueTest {
     private static final int MANY = 16 * 1024;
 
     @Test
-    void whatWaitsKeepsItsOrder() {
+    void elementsKeepTheirOrder() {
         PendingQueue<Integer> pending = new PendingQueue<>();
         pending.addAll(List.of(2, 3));
         pending.addFirst(1);
@@ -30,7 +30,7 @@ final class PendingQueueTest {
     }
 
     @Test
-    void connectionsThatOnceAskedForMuchKeepNoRoomForIt() {
+    void capacityIsReleasedAfterABurst() {
         long before = liveBytes();
         List<PendingQueue<Integer>> connections =
                 Stream.generate(PendingQueueTest::afterABurst).limit(1000).toList();

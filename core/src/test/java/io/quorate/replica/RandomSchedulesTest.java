@@ -20,20 +20,20 @@ class RandomSchedulesTest {
     @ParameterizedTest
     @ValueSource(ints = {3, 5})
     void nothingAcknowledgedIsLostAndAllServersAgree(int size) {
-        live(size, SEEDS_PER_TEST);
+        run(size, SEEDS_PER_TEST);
     }
 
     @Tag("long")
     @ParameterizedTest
     @ValueSource(ints = {3, 5, 7})
     void nothingAcknowledgedIsLostInThousandsOfSchedules(int size) {
-        live(size, 2_000);
+        run(size, 2_000);
     }
 
-    private static void live(int size, int seeds) {
+    private static void run(int size, int seeds) {
         Map<String, Integer> seen = new TreeMap<>();
         for (int seed = 1; seed <= seeds; seed++) {
-            live(size, seed, seen);
+            run(size, seed, seen);
         }
         assertThat(seen)
                 .as("the schedules reach every way to synchronise")
@@ -42,7 +42,7 @@ class RandomSchedulesTest {
                 .hasEntrySatisfying("leaders", count -> assertThat(count).isGreaterThan(3 * seeds));
     }
 
-    private static void live(int size, int seed, Map<String, Integer> seen) {
+    private static void run(int size, int seed, Map<String, Integer> seen) {
         Random random = new Random(seed * 31L + size);
         TestEnsemble ensemble = new TestEnsemble(size, random);
         ensemble.recentTxns = 5 + random.nextInt(40);
@@ -52,12 +52,12 @@ class RandomSchedulesTest {
         for (int i = 0; i < 3; i++) {
             clients.add(new TestClient("c" + i));
         }
-        ensemble.onSay = say -> clients.stream()
-                .filter(client -> client.is(say.connection()))
-                .forEach(client -> client.hear(say.message()));
-        ensemble.onHangUp = hangUp -> clients.stream()
-                .filter(client -> client.is(hangUp.connection()))
-                .forEach(TestClient::lost);
+        ensemble.onSendToClient = say -> clients.stream()
+                .filter(client -> client.usesConnection(say.connection()))
+                .forEach(client -> client.onMessage(say.message()));
+        ensemble.onCloseConnection = closeConnection -> clients.stream()
+                .filter(client -> client.usesConnection(closeConnection.connection()))
+                .forEach(TestClient::onConnectionLost);
         ensemble.startAll();
         for (int i = 0; i < 6000; i++) {
             ensemble.step();
@@ -83,8 +83,8 @@ class RandomSchedulesTest {
         }
         clients.forEach(client -> seen.merge("acknowledged", client.acknowledged.size(), Integer::sum));
         seen.merge("leaders", ensemble.leaders.size(), Integer::sum);
-        ensemble.reports(Effect.Synchronised.class).forEach(each -> {
-            String how = each.report().how();
+        ensemble.reports(Effect.LearnerSynchronized.class).forEach(each -> {
+            String how = each.report().description();
             seen.merge(how.startsWith("snap") ? "SNAP" : how.startsWith("trunc") ? "TRUNC" : "DIFF", 1, Integer::sum);
         });
         ensemble.servers
@@ -110,38 +110,38 @@ class RandomSchedulesTest {
 
     private static void act(TestEnsemble ensemble, List<TestClient> clients, Random random) {
         TestClient client = clients.get(random.nextInt(clients.size()));
-        long anyone = 1L + random.nextInt(ensemble.servers.size());
-        int what = random.nextInt(1000);
-        if (what < 2) {
-            crash(ensemble, clients, anyone);
-        } else if (what < 3) {
+        long randomId = 1L + random.nextInt(ensemble.servers.size());
+        int roll = random.nextInt(1000);
+        if (roll < 2) {
+            crash(ensemble, clients, randomId);
+        } else if (roll < 3) {
             // A power failure; some servers restart immediately.
             ensemble.servers.keySet().forEach(id -> crash(ensemble, clients, id));
             ensemble.servers.keySet().stream()
                     .filter(_ -> random.nextInt(3) > 0)
                     .forEach(ensemble::start);
-        } else if (what < 8) {
-            if (ensemble.server(anyone).replica == null) {
-                ensemble.start(anyone);
+        } else if (roll < 8) {
+            if (ensemble.server(randomId).replica == null) {
+                ensemble.start(randomId);
             }
-        } else if (what < 10) {
-            ensemble.isolate(anyone);
-        } else if (what < 14) {
+        } else if (roll < 10) {
+            ensemble.isolate(randomId);
+        } else if (roll < 14) {
             ensemble.heal();
-        } else if (what < 100) {
+        } else if (roll < 100) {
             if (!client.isConnected()) {
-                client.connect(ensemble.server(anyone));
+                client.connect(ensemble.server(randomId));
             } else if (client.inFlight() < 5) {
                 client.create();
             }
-        } else if (what < 120 && client.isConnected()) {
+        } else if (roll < 120 && client.isConnected()) {
             client.ping();
         }
     }
 
     private static void crash(TestEnsemble ensemble, List<TestClient> clients, long id) {
         ensemble.crash(id);
-        clients.stream().filter(TestClient::isConnected).forEach(client -> client.lostWith(ensemble.server(id)));
+        clients.stream().filter(TestClient::isConnected).forEach(client -> client.onServerCrash(ensemble.server(id)));
     }
 
     private static String tail(TestEnsemble ensemble) {

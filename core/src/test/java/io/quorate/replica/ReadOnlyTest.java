@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /// Three servers commit a write; then servers 2 and 3 crash, and server 1 has no quorum.
 class ReadOnlyTest {
-    private static final long LEFT = 1;
+    private static final long SURVIVOR = 1;
     private static final int GRACE_MILLIS = 2000;
 
     private final TestEnsemble ensemble = new TestEnsemble(3, new Random(13));
@@ -37,7 +37,7 @@ class ReadOnlyTest {
         written = status().zxid();
     }
 
-    private void leaveAlone() {
+    private void loseQuorum() {
         ensemble.crash(2);
         ensemble.crash(3);
         assertThat(ensemble.runUntil(() -> status().readOnly(), 10)).isTrue();
@@ -50,7 +50,7 @@ class ReadOnlyTest {
     }
 
     private Status status() {
-        return ensemble.server(LEFT).running().status();
+        return ensemble.server(SURVIVOR).running().status();
     }
 
     private TestClient client(String name, boolean readOnly) {
@@ -68,13 +68,13 @@ class ReadOnlyTest {
 
     private ServerMessage.Reply reply(TestClient client, Request request) {
         int xid = client.send(request);
-        ServerMessage.Reply last = (ServerMessage.Reply) client.heard.getLast();
+        ServerMessage.Reply last = (ServerMessage.Reply) client.received.getLast();
         assertThat(last.xid()).isEqualTo(xid);
         return last;
     }
 
     private static ConnectResponse handshake(TestClient client) {
-        return ((ServerMessage.Handshake) client.heard.getFirst()).response();
+        return ((ServerMessage.Handshake) client.received.getFirst()).response();
     }
 
     private static Request creation(String path, int flags) {
@@ -86,19 +86,19 @@ class ReadOnlyTest {
     }
 
     @Test
-    void aServerThatIsLeftAloneServesNobodyUnlessItIsToldTo() {
+    void readOnlyModeMustBeEnabled() {
         begin(NewSessions.LOCAL, false);
         ensemble.crash(2);
         ensemble.crash(3);
         ensemble.run(10_000);
         assertThat(status().readOnly()).isFalse();
         TestClient reader = client("r", true);
-        reader.connect(ensemble.server(LEFT));
-        assertThat(reader.heard).isEmpty();
+        reader.connect(ensemble.server(SURVIVOR));
+        assertThat(reader.received).isEmpty();
     }
 
     @Test
-    void itOffersReadsAfterHavingSearchedForTwoSeconds() {
+    void readOnlyModeStartsAfterTwoSecondsOfElection() {
         begin(NewSessions.LOCAL, true);
         ensemble.crash(2);
         ensemble.crash(3);
@@ -112,31 +112,31 @@ class ReadOnlyTest {
     }
 
     @Test
-    void itHasToSearchForAsLongWhenItHasJustBeenStarted() {
+    void gracePeriodAlsoAppliesAfterARestart() {
         begin(NewSessions.LOCAL, true);
-        leaveAlone();
-        ensemble.crash(LEFT);
-        ensemble.start(LEFT);
+        loseQuorum();
+        ensemble.crash(SURVIVOR);
+        ensemble.start(SURVIVOR);
         ensemble.run(GRACE_MILLIS - 100);
         assertThat(status().readOnly()).isFalse();
         assertThat(ensemble.runUntil(() -> status().readOnly(), 1)).isTrue();
     }
 
     @Test
-    void aServerWithoutAHistoryHasNothingToShow() {
+    void serverWithoutHistoryDoesNotEnterReadOnlyMode() {
         ensemble.service = new ServiceSettings(true, false, 0, NewSessions.LOCAL, true);
-        ensemble.server(LEFT).disk.mayVote = false;
-        ensemble.start(LEFT);
+        ensemble.server(SURVIVOR).disk.mayVote = false;
+        ensemble.start(SURVIVOR);
         ensemble.run(10_000);
         assertThat(status().readOnly()).isFalse();
     }
 
     @ParameterizedTest
     @EnumSource
-    void whoIsContentToReadReads(NewSessions kind) {
+    void readOnlyClientCanRead(NewSessions kind) {
         begin(kind, true);
-        leaveAlone();
-        TestClient reader = connected("r", LEFT, true);
+        loseQuorum();
+        TestClient reader = connected("r", SURVIVOR, true);
 
         assertThat(handshake(reader).readOnly()).isTrue();
         ServerMessage.Reply found = reply(reader, exists("/a"));
@@ -145,16 +145,16 @@ class ReadOnlyTest {
         assertThat(found.zxid()).isEqualTo(written);
         assertThat(reply(reader, new Request.Bare(OpCode.WHO_AM_I)).error()).isEqualTo(ErrorCode.OK);
         reader.ping();
-        assertThat(((ServerMessage.Reply) reader.heard.getLast()).error()).isEqualTo(ErrorCode.OK);
+        assertThat(((ServerMessage.Reply) reader.received.getLast()).error()).isEqualTo(ErrorCode.OK);
     }
 
     @ParameterizedTest
     @EnumSource
-    void whateverNeedsALeaderIsRefusedAndNothingChanges(NewSessions kind) {
+    void writesAndSyncsAreRejected(NewSessions kind) {
         begin(kind, true);
-        leaveAlone();
-        TestClient reader = connected("r", LEFT, true);
-        List<Request> wishes = List.of(
+        loseQuorum();
+        TestClient reader = connected("r", SURVIVOR, true);
+        List<Request> requests = List.of(
                 creation("/b", 0),
                 creation("/e", 1),
                 new Request.Delete("/a", -1),
@@ -164,36 +164,36 @@ class ReadOnlyTest {
                 new Request.Malformed(OpCode.CREATE, "made so"),
                 new Request.Reconfig(null, null, null, -1),
                 new Request.PathOnly(OpCode.SYNC, "/"));
-        for (Request wish : wishes) {
-            ServerMessage.Reply refusal = reply(reader, wish);
-            assertThat(refusal.error()).as(wish.toString()).isEqualTo(ErrorCode.NOT_READ_ONLY);
+        for (Request request : requests) {
+            ServerMessage.Reply refusal = reply(reader, request);
+            assertThat(refusal.error()).as(request.toString()).isEqualTo(ErrorCode.NOT_READ_ONLY);
             assertThat(refusal.zxid()).isEqualTo(written);
         }
         ensemble.run(500);
         assertThat(status().zxid()).isEqualTo(written);
-        assertThat(ensemble.server(LEFT).disk.recover().tree().zxid()).isEqualTo(written);
+        assertThat(ensemble.server(SURVIVOR).disk.recover().tree().zxid()).isEqualTo(written);
     }
 
     @Test
-    void whoWantsMoreIsTurnedAwayWithoutAWord() {
+    void readWriteClientIsDisconnectedWithoutAReply() {
         begin(NewSessions.LOCAL, true);
-        leaveAlone();
+        loseQuorum();
         TestClient writer = client("w2", false);
-        writer.connect(ensemble.server(LEFT));
+        writer.connect(ensemble.server(SURVIVOR));
         ensemble.run(10);
-        assertThat(writer.heard).isEmpty();
+        assertThat(writer.received).isEmpty();
         assertThat(writer.isConnected()).isFalse();
     }
 
     @ParameterizedTest
     @EnumSource
-    void aSessionThatMayLiveElsewhereIsNotToldThatItIsOver(NewSessions kind) {
+    void globalSessionIsNotReportedAsExpired(NewSessions kind) {
         begin(kind, true);
-        TestClient client = connected("c", LEFT, true);
+        TestClient client = connected("c", SURVIVOR, true);
         client.create("/e", kind == NewSessions.LOCAL ? 0 : 1);
         ensemble.run(300);
-        leaveAlone();
-        client.connect(ensemble.server(LEFT));
+        loseQuorum();
+        client.connect(ensemble.server(SURVIVOR));
         ensemble.run(10);
         assertThat(client.expired).isZero();
         assertThat(client.isConnected())
@@ -204,22 +204,22 @@ class ReadOnlyTest {
     @Test
     void anUnknownSessionWithTheRightPasswordIsExpiredWhereSessionsAreLocal() {
         begin(NewSessions.LOCAL, true);
-        leaveAlone();
+        loseQuorum();
         TestClient stranger = client("s", true);
         stranger.session = new SessionId(0x0200_0000_0000_4711L);
-        stranger.connect(ensemble.server(LEFT));
+        stranger.connect(ensemble.server(SURVIVOR));
         ensemble.run(10);
         assertThat(stranger.expired).isOne();
         assertThat(handshake(stranger).readOnly()).isTrue();
     }
 
     @Test
-    void sessionsBegunNowAreClosedAndResumedHere() {
+    void readOnlySessionsCanBeResumedAndClosed() {
         begin(NewSessions.GLOBAL, true);
-        leaveAlone();
-        TestClient reader = connected("r", LEFT, true);
+        loseQuorum();
+        TestClient reader = connected("r", SURVIVOR, true);
         SessionId session = reader.session;
-        reader.connect(ensemble.server(LEFT));
+        reader.connect(ensemble.server(SURVIVOR));
         assertThat(reader.session).isEqualTo(session);
         assertThat(reply(reader, new Request.Bare(OpCode.CLOSE_SESSION)).error())
                 .isEqualTo(ErrorCode.OK);
@@ -231,14 +231,14 @@ class ReadOnlyTest {
     @EnumSource
     void allConnectionsEndWhenThereIsALeader(NewSessions kind) {
         begin(kind, true);
-        leaveAlone();
-        TestClient reader = connected("r", LEFT, true);
+        loseQuorum();
+        TestClient reader = connected("r", SURVIVOR, true);
         SessionId session = reader.session;
         ensemble.start(2);
         assertThat(ensemble.runUntil(() -> !status().readOnly(), 20)).isTrue();
         assertThat(reader.isConnected()).isFalse();
         assertThat(ensemble.runUntil(() -> status().serving(), 20)).isTrue();
-        reader.connect(ensemble.server(LEFT));
+        reader.connect(ensemble.server(SURVIVOR));
         ensemble.run(200);
         if (kind == NewSessions.GLOBAL) {
             assertThat(reader.expired).isOne();
@@ -251,7 +251,7 @@ class ReadOnlyTest {
     }
 
     @Test
-    void whatNobodyElseHasIsNoReasonToTurnAClientAwayLater() {
+    void clientThatSawAnUncommittedTxnCanConnectToTheNextLeader() {
         begin(NewSessions.LOCAL, true);
         // Server 1 logs a txn that the leader neither commits nor flushes, and shows it in read-only mode.
         TestClient writer = connected("w3", 3, false);
@@ -259,14 +259,14 @@ class ReadOnlyTest {
         ensemble.stuckDisks.add(3L);
         writer.create("/lost", 0);
         assertThat(ensemble.runUntil(
-                        () -> ensemble.server(LEFT).disk.recover().tree().find("/lost") != null, 5))
+                        () -> ensemble.server(SURVIVOR).disk.recover().tree().find("/lost") != null, 5))
                 .isTrue();
-        leaveAlone();
-        TestClient reader = connected("r", LEFT, true);
+        loseQuorum();
+        TestClient reader = connected("r", SURVIVOR, true);
         assertThat(reply(reader, exists("/lost")).error()).isEqualTo(ErrorCode.OK);
 
-        ensemble.crash(LEFT);
-        reader.lost();
+        ensemble.crash(SURVIVOR);
+        reader.onConnectionLost();
         reader.session = SessionId.NONE;
         ensemble.stuckDisks.clear();
         ensemble.heal();

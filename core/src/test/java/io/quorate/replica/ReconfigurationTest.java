@@ -16,7 +16,7 @@ import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.peer.Vote;
 import io.quorate.replica.leader.Learner;
-import io.quorate.zab.election.TxnLimits;
+import io.quorate.replica.roles.Replica;
 import io.quorate.zab.quorum.Configurations;
 import io.quorate.zab.quorum.EnsembleConfig;
 import io.quorate.zab.quorum.Member;
@@ -48,7 +48,7 @@ class ReconfigurationTest {
     void theFirstEpochGivesTheConfigurationItsVersion() {
         ensemble.startAll();
         settle(1, 2, 3);
-        sameEverywhere(1, 2, 3);
+        awaitSameState(1, 2, 3);
         assertThat(text(1)).endsWith("\nversion=100000000");
         assertThat(saved(1)).isEqualTo(text(1));
     }
@@ -67,13 +67,13 @@ class ReconfigurationTest {
                 .contains("server.4=127.0.0.1:2884:3884:participant;127.0.0.1:2184");
         assertThat(ensemble.runUntil(() -> serves(4) && state(4) == ServerState.FOLLOWING, 20))
                 .isTrue();
-        sameEverywhere(1, 2, 3, 4);
+        awaitSameState(1, 2, 3, 4);
         ensemble.crash(1);
         create(4, "/with-three-of-four");
     }
 
     @Test
-    void aServerThatFollowsWithoutAVoteCountsForTheConfigurationInWhichItHasOne() {
+    void nonVotingFollowerCountsForTheNewQuorum() {
         ensemble.startAll();
         settle(1, 2, 3);
         ensemble.start(4, with(ensemble.config, 4, Role.PARTICIPANT));
@@ -81,7 +81,7 @@ class ReconfigurationTest {
         settle(4, 5);
         assertThat(state(4)).isEqualTo(ServerState.FOLLOWING);
         reconfig(2, joining(4, Role.PARTICIPANT) + "," + joining(5, Role.PARTICIPANT), null);
-        sameEverywhere(1, 2, 3, 4, 5);
+        awaitSameState(1, 2, 3, 4, 5);
         ensemble.crash(1);
         ensemble.crash(2);
         create(5, "/with-three-of-five");
@@ -104,16 +104,17 @@ class ReconfigurationTest {
 
     /// Server 1 may reach the former leader at the new leader's address, and must not follow it again.
     @Test
-    void whoeverLeavesALeaderForOneThatTakesItsPlaceIsDoneWithItsEpoch() {
+    void followerFencesOffTheOldEpochIfLeadersSwapAddresses() {
         ensemble.startAll();
         settle(1, 2, 3);
         assertThat(leader()).isEqualTo(3);
         String exchanged = ensemble.config.lines().replace(":2882:", ":x:").replace(":2883:", ":2882:");
-        ServerMessage.Reply reply = asked(3, new Request.Reconfig(null, null, exchanged.replace(":x:", ":2883:"), -1));
+        ServerMessage.Reply reply =
+                replyTo(3, new Request.Reconfig(null, null, exchanged.replace(":x:", ":2883:"), -1));
         assertThat(reply.error()).isEqualTo(ErrorCode.OK);
         assertThat(ensemble.runUntil(() -> leader() == 2 && serves(1) && serves(3), 20))
                 .isTrue();
-        sameEverywhere(1, 2, 3);
+        awaitSameState(1, 2, 3);
         assertThat(ensemble.server(1).running().status().epoch())
                 .as("epoch 2 was skipped to fence off the former leader")
                 .isEqualTo(3);
@@ -132,17 +133,17 @@ class ReconfigurationTest {
             reconfig(1, joining(id, Role.PARTICIPANT), null);
             create(id, "/at-" + id);
         }
-        sameEverywhere(1, 2, 3, 4, 5);
+        awaitSameState(1, 2, 3, 4, 5);
         reconfig(3, null, "1,2");
         assertThat(ensemble.runUntil(() -> leader() >= 3, 20)).isTrue();
         ensemble.crash(1);
         ensemble.crash(2);
         create(4, "/by-three");
-        sameEverywhere(3, 4, 5);
+        awaitSameState(3, 4, 5);
     }
 
     @Test
-    void whatCannotBeIsRefused() {
+    void invalidRequestsAreRejected() {
         ensemble.startAll();
         settle(1, 2, 3);
         assertThat(error(1, joining(4, Role.PARTICIPANT) + "," + joining(5, Role.PARTICIPANT), "1,2", null, -1))
@@ -167,7 +168,7 @@ class ReconfigurationTest {
 
     /// Servers without `multiAddress.enabled` could not parse such a configuration.
     @Test
-    void severalAddressesAreRefusedWhereTheyAreNotExpected() {
+    void severalAddressesNeedMultiAddressEnabled() {
         String two = "server.1=a:1:2|b:1:2;3,server.2=127.0.0.1:2882:3882;2182,server.3=127.0.0.1:2883:3883;2183";
         ensemble.membership = new MembershipSettings(true, false, false, ObserverSettings.DEFAULT);
         ensemble.startAll();
@@ -188,7 +189,7 @@ class ReconfigurationTest {
         ensemble.startAll();
         settle(1, 2, 3);
         assertThat(reconfig(1, line, null)).contains(":participant;0.0.0.0:2182;0.0.0.0:2282\n");
-        sameEverywhere(1, 2, 3);
+        awaitSameState(1, 2, 3);
 
         ensemble = withOneThatMayBeAZooKeeper();
         ensemble.startAll();
@@ -207,14 +208,14 @@ class ReconfigurationTest {
 
     private static TestEnsemble withOneThatMayBeAZooKeeper() {
         TestEnsemble ensemble = reconfigurable(3, 7);
-        int bytes = WriteContext.USUAL_MAX_TXN_BYTES;
+        int bytes = WriteContext.DEFAULT_MAX_TXN_BYTES;
         ensemble.txns.put(1L, new TxnLimits(bytes, 0, bytes));
         return ensemble;
     }
 
     /// This also holds if reconfiguration is enabled.
     @Test
-    void aServerAloneKeepsNoConfiguration() {
+    void standaloneServerKeepsNoConfiguration() {
         ensemble = reconfigurable(1, 3);
         ensemble.membership = new MembershipSettings(true, true, false, ObserverSettings.DEFAULT);
         ensemble.startAll();
@@ -224,7 +225,7 @@ class ReconfigurationTest {
     }
 
     @Test
-    void whoHasBeenSilentDoesNotCountForTheNewConfiguration() {
+    void unresponsiveFollowerDoesNotCountForTheNewQuorum() {
         ensemble.startAll();
         settle(1, 2, 3);
         ensemble.mute.add(1L);
@@ -236,7 +237,7 @@ class ReconfigurationTest {
     }
 
     @Test
-    void whereItIsNotEnabledNothingChanges() {
+    void reconfigIsRejectedIfDisabled() {
         ensemble.membership = MembershipSettings.DEFAULT;
         ensemble.startAll();
         settle(1, 2, 3);
@@ -245,7 +246,7 @@ class ReconfigurationTest {
     }
 
     @Test
-    void aServerThatWasAwayHearsOfTheConfigurationWhenItComesBack() {
+    void restartedServerLearnsTheNewConfiguration() {
         ensemble.startAll();
         settle(1, 2, 3);
         ensemble.crash(1);
@@ -254,13 +255,13 @@ class ReconfigurationTest {
         reconfig(2, joining(4, Role.PARTICIPANT), null);
         ensemble.start(1);
         settle(1);
-        sameEverywhere(1, 2, 3, 4);
+        awaitSameState(1, 2, 3, 4);
     }
 
     /// NEWLEADER may carry a configuration that is only proposed. A server that activated it would advertise it
     /// as committed in elections.
     @Test
-    void aServerThatIsBroughtIntoStepDuringAChangeWaitsForItsCommit() {
+    void serverSynchronizedDuringAReconfigWaitsForItsCommit() {
         ensemble.startAll();
         settle(1, 2, 3);
         String before = text(3);
@@ -276,13 +277,13 @@ class ReconfigurationTest {
                 .isTrue();
         assertThat(text(1)).isEqualTo(before);
         ensemble.stuckDisks.clear();
-        sameEverywhere(1, 2, 3);
+        awaitSameState(1, 2, 3);
     }
 
     /// The leader crashes when only some servers have logged the reconfiguration. The next leader either has it
     /// and commits it, or does not have it, and all servers discard it.
     @Test
-    void aChangeThatItsLeaderDidNotFinishIsFinishedOrForgotten() {
+    void interruptedReconfigIsCommittedOrDiscarded() {
         for (int seed = 1; seed <= 30; seed++) {
             ensemble = reconfigurable(3, seed);
             ensemble.startAll();
@@ -295,17 +296,17 @@ class ReconfigurationTest {
                 ensemble.step();
             }
             ensemble.crash(3);
-            settleOrJoinless();
+            awaitLeaderAndFollowers();
             ensemble.start(3);
             settle(1, 2, 3);
             create(1, "/later");
-            sameEverywhere(1, 2, 3);
+            awaitSameState(1, 2, 3);
         }
     }
 
     /// The joining server does not know yet that its vote is needed, and is in a later round.
     @Test
-    void whoIsAboutToGetAVoteHelpsToElectTheLeaderWhoKnows() {
+    void joiningVoterHelpsToElectTheLeader() {
         for (int seed = 1; seed <= 20; seed++) {
             ensemble = reconfigurable(1, seed);
             ensemble.startAll();
@@ -328,7 +329,7 @@ class ReconfigurationTest {
     /// The only voter is adding a second one, which has logged more txns when the power fails. These txns cannot
     /// be committed, because every quorum includes the first voter.
     @Test
-    void whatTheOnlyVoterDoesNotHoldIsGivenUp() {
+    void txnsThatTheOnlyVoterLacksAreDiscarded() {
         for (int seed = 1; seed <= 20; seed++) {
             ensemble = reconfigurable(1, seed);
             ensemble.startAll();
@@ -353,14 +354,14 @@ class ReconfigurationTest {
             ensemble.start(1);
             ensemble.start(4);
             settle(1, 4);
-            sameEverywhere(1, 4);
+            awaitSameState(1, 4);
         }
     }
 
     /// Server 2 was once the only voter and was removed later. It restarts with a new configuration file, and an
     /// outdated server sends it that old configuration. Its own history contains a newer one.
     @Test
-    void whatItsHistoryHasReplacedLetsNobodyLeadAlone() {
+    void outdatedConfigurationDoesNotLetAServerLeadAlone() {
         ensemble = reconfigurable(1, 5);
         ensemble.startAll();
         settle(1);
@@ -376,7 +377,7 @@ class ReconfigurationTest {
         assertThat(ensemble.runUntil(() -> leader() == 1 && serves(2), 20)).isTrue();
         ensemble.crash(2);
         ensemble.isolate(2);
-        ensemble.server(2).disk.forgetConfigurations();
+        ensemble.server(2).disk.deleteConfigurations();
         ensemble.start(2, with(ensemble.config, 2, Role.PARTICIPANT));
         Vote forNobody = new Vote(new ServerId(Long.MIN_VALUE), new Zxid(Long.MIN_VALUE), 1, Long.MIN_VALUE);
         ensemble.server(2)
@@ -392,7 +393,7 @@ class ReconfigurationTest {
     /// The configuration files are written before the reconfig txn. Without the txn, this server has acknowledged
     /// nothing, and as a leader it must not activate a configuration that is in no history.
     @Test
-    void aChangeWhoseTxnNeverCameIsForgottenAtTheNextStart() {
+    void proposedConfigurationWithoutItsTxnIsDiscardedAtStartup() {
         ensemble.startAll();
         settle(1, 2, 3);
         TestDisk disk = ensemble.server(3).disk;
@@ -410,23 +411,23 @@ class ReconfigurationTest {
         assertThat(Objects.requireNonNull(disk.configurations()).isChanging()).isFalse();
         ensemble.heal();
         settle(1, 2, 3);
-        sameEverywhere(1, 2, 3);
+        awaitSameState(1, 2, 3);
     }
 
     /// The learner has activated the configuration, and the power failed before the leader had saved it as active.
     @Test
-    void aLeaderTakesInWhoeverKnowsAChangeThatItKnowsAsProposed() {
+    void leaderAcceptsALearnerThatActivatedItsProposedConfiguration() {
         ServerId leader = new ServerId(3);
         EnsembleConfig change = ensemble.config.withVersion(Zxid.of(1, 2).value());
         var known = new Configurations(ensemble.config, change);
         var learner = new Learner(new LinkId(1), 0);
-        assertThat(learner.objection(introduction(change.version()), leader, known))
+        assertThat(learner.rejectionReason(learnerInfo(change.version()), leader, known))
                 .isNull();
-        assertThat(learner.objection(introduction(change.version() + 1), leader, known))
+        assertThat(learner.rejectionReason(learnerInfo(change.version() + 1), leader, known))
                 .contains("newer configuration");
     }
 
-    private static PeerMessage.LearnerInfo introduction(long configVersion) {
+    private static PeerMessage.LearnerInfo learnerInfo(long configVersion) {
         return new PeerMessage.LearnerInfo(false, 1, new ServerId(1), Learner.PROTOCOL_VERSION, configVersion);
     }
 
@@ -443,7 +444,7 @@ class ReconfigurationTest {
     }
 
     @Test
-    void norDoesOneThatWasAboutToLoseItsWeight() {
+    void leaderThatWasAboutToLoseItsWeightDoesNotLeadForLong() {
         String weighted = ensemble.config.lines() + "group.1=1:2\ngroup.2=3\nweight.1=1\nweight.2=1\nweight.3=0\n";
         doesNotLeadForLongAfter(new Request.Reconfig(null, null, weighted, -1));
     }
@@ -467,7 +468,7 @@ class ReconfigurationTest {
     }
 
     /// Waits for a leader, whether or not server 4 has become a member.
-    private void settleOrJoinless() {
+    private void awaitLeaderAndFollowers() {
         assertThat(ensemble.runUntil(() -> leader() > 0 && serves(1) && serves(2), 60))
                 .as("%s", String.join("\n", ensemble.trace))
                 .isTrue();
@@ -515,14 +516,14 @@ class ReconfigurationTest {
 
     private TestClient connected(long to) {
         TestClient client = new TestClient("c" + to);
-        ensemble.onSay = say -> {
-            if (client.is(say.connection())) {
-                client.hear(say.message());
+        ensemble.onSendToClient = say -> {
+            if (client.usesConnection(say.connection())) {
+                client.onMessage(say.message());
             }
         };
-        ensemble.onHangUp = hangUp -> {
-            if (client.is(hangUp.connection())) {
-                client.lost();
+        ensemble.onCloseConnection = closeConnection -> {
+            if (client.usesConnection(closeConnection.connection())) {
+                client.onConnectionLost();
             }
         };
         assertThat(ensemble.runUntil(
@@ -553,7 +554,7 @@ class ReconfigurationTest {
 
     /// @return the configuration text in the reply
     private String reconfig(long at, @Nullable String joining, @Nullable String leaving) {
-        ServerMessage.Reply reply = asked(at, new Request.Reconfig(joining, leaving, null, -1));
+        ServerMessage.Reply reply = replyTo(at, new Request.Reconfig(joining, leaving, null, -1));
         assertThat(reply.error()).as("%s", String.join("\n", ensemble.trace)).isEqualTo(ErrorCode.OK);
         assertThat(reply.body()).isInstanceOf(Response.Data.class);
         return new String(Objects.requireNonNull(((Response.Data) reply.body()).data()), StandardCharsets.UTF_8);
@@ -561,11 +562,11 @@ class ReconfigurationTest {
 
     private ErrorCode error(
             long at, @Nullable String joining, @Nullable String leaving, @Nullable String members, long version) {
-        return asked(at, new Request.Reconfig(joining, leaving, members, version))
+        return replyTo(at, new Request.Reconfig(joining, leaving, members, version))
                 .error();
     }
 
-    private ServerMessage.Reply asked(long at, Request request) {
+    private ServerMessage.Reply replyTo(long at, Request request) {
         TestClient client = connected(at);
         int xid = client.send(request);
         assertThat(ensemble.runUntil(() -> reply(client, xid) != null, 10))
@@ -575,7 +576,7 @@ class ReconfigurationTest {
     }
 
     private static ServerMessage.@Nullable Reply reply(TestClient client, int xid) {
-        return client.heard.stream()
+        return client.received.stream()
                 .filter(ServerMessage.Reply.class::isInstance)
                 .map(ServerMessage.Reply.class::cast)
                 .filter(reply -> reply.xid() == xid)
@@ -583,7 +584,7 @@ class ReconfigurationTest {
                 .orElse(null);
     }
 
-    private void sameEverywhere(long... ids) {
+    private void awaitSameState(long... ids) {
         List<Long> all = LongStream.of(ids).boxed().toList();
         assertThat(ensemble.runUntil(
                         () -> all.stream().allMatch(this::serves)

@@ -50,7 +50,7 @@ class ReplicaTest {
     }
 
     @Test
-    void aLoneServerServesThroughTheSamePath() {
+    void standaloneServerServes() {
         TestEnsemble alone = new TestEnsemble(1, new Random(1));
         alone.startAll();
         assertThat(alone.runUntil(alone::allServe, 5)).isTrue();
@@ -58,7 +58,7 @@ class ReplicaTest {
     }
 
     @Test
-    void whatOneServerAcknowledgesIsReadFromAnotherAfterASync() {
+    void readAfterSyncSeesAWriteThroughAnotherServer() {
         ensemble.startAll();
         settle();
         TestClient writer = connected("w", 1);
@@ -68,7 +68,7 @@ class ReplicaTest {
         int sync = reader.send(new Request.PathOnly(OpCode.SYNC, "/a"));
         int read = reader.send(new Request.Watchable(OpCode.GET_DATA, "/a", false));
         ensemble.run(500);
-        List<ServerMessage> replies = reader.heard.stream()
+        List<ServerMessage> replies = reader.received.stream()
                 .filter(ServerMessage.Reply.class::isInstance)
                 .toList();
         assertThat(replies).hasSize(2);
@@ -80,24 +80,24 @@ class ReplicaTest {
 
     /// Runs many event orders: on a standalone server, on a leader with followers, and on a follower.
     @Test
-    void whatASessionWritesAfterASyncIsAnsweredAfterItAndNotSeenBefore() {
+    void writeAfterASyncDoesNotOvertakeIt() {
         for (int seed = 0; seed < 60; seed++) {
             ensemble = new TestEnsemble(seed % 3 == 0 ? 1 : 3, new Random(seed));
             ensemble.startAll();
             settle();
             TestClient client = connected("c", seed % 3 == 2 ? 1 : ensemble.servers.size());
             List<Integer> asked = new ArrayList<>();
-            List<Integer> blind = new ArrayList<>();
+            List<Integer> earlyReads = new ArrayList<>();
             for (String path : List.of("/a", "/b", "/c")) {
                 asked.add(client.send(new Request.PathOnly(OpCode.SYNC, "/")));
                 int read = client.send(new Request.Watchable(OpCode.EXISTS, path, false));
                 asked.add(read);
-                blind.add(read);
+                earlyReads.add(read);
                 asked.add(
                         client.send(new Request.Create(OpCode.CREATE, path, new byte[0], List.copyOf(Acl.OPEN), 0, 0)));
             }
             ensemble.run(1_000);
-            List<ServerMessage.Reply> replies = client.heard.stream()
+            List<ServerMessage.Reply> replies = client.received.stream()
                     .filter(ServerMessage.Reply.class::isInstance)
                     .map(ServerMessage.Reply.class::cast)
                     .toList();
@@ -106,14 +106,14 @@ class ReplicaTest {
                     .extracting(ServerMessage.Reply::xid)
                     .containsExactlyElementsOf(asked);
             assertThat(replies)
-                    .filteredOn(reply -> blind.contains(reply.xid()))
+                    .filteredOn(reply -> earlyReads.contains(reply.xid()))
                     .as("seed %d", seed)
                     .allMatch(reply -> reply.error() == ErrorCode.NO_NODE);
         }
     }
 
     @Test
-    void aFollowerThatReturnsKeepsWhatIsCommittedAndNotYetOnTheLeadersDisk() {
+    void reconnectingFollowerKeepsCommittedTxnsThatTheLeaderHasNotFlushed() {
         ensemble.startAll();
         settle();
         TestClient client = connected("c", 1);
@@ -124,10 +124,10 @@ class ReplicaTest {
         ensemble.isolate(2);
         ensemble.heal();
         assertThat(ensemble.runUntil(() -> !ensemble.allServe(), 5)).isTrue();
-        BooleanSupplier givesUp = () -> ensemble.server(2).disk.last().value() < kept.value();
-        assertThat(ensemble.runUntil(() -> givesUp.getAsBoolean() || ensemble.allServe(), 1))
+        BooleanSupplier hasTruncated = () -> ensemble.server(2).disk.last().value() < kept.value();
+        assertThat(ensemble.runUntil(() -> hasTruncated.getAsBoolean() || ensemble.allServe(), 1))
                 .isTrue();
-        assertThat(givesUp.getAsBoolean())
+        assertThat(hasTruncated.getAsBoolean())
                 .as("the server that held %s beside server 1 gives it up", kept)
                 .isFalse();
         ensemble.stuckDisks.clear();
@@ -136,7 +136,7 @@ class ReplicaTest {
     }
 
     @Test
-    void aFollowerThatReturnsServesOnlyOnceWhatItHoldsIsCommitted() {
+    void reconnectingFollowerServesOnlyWhenItsTxnsAreCommitted() {
         ensemble.startAll();
         settle();
         TestClient client = connected("c", 3);
@@ -169,32 +169,32 @@ class ReplicaTest {
         TestClient client = connected("c", 3);
         client.send(new Request.Delete("/none", -1));
         ensemble.run(300);
-        ServerMessage.Reply reply = (ServerMessage.Reply) client.heard.getLast();
+        ServerMessage.Reply reply = (ServerMessage.Reply) client.received.getLast();
         assertThat(reply.error()).isEqualTo(ErrorCode.NO_NODE);
         assertThat(reply.zxid()).isEqualTo(Zxid.of(1, 2));
     }
 
     @Test
-    void aMultiThatCannotBeReadTakesAZxidAndOtherSuchRequestsDoNot() {
+    void onlyAMalformedMultiConsumesAZxid() {
         ensemble.startAll();
         settle();
         TestClient client = connected("c", 1);
         for (OpCode op : List.of(OpCode.CREATE, OpCode.MULTI, OpCode.GET_DATA)) {
             int xid = client.send(new Request.Malformed(op, "for a test"));
             ensemble.run(300);
-            assertThat(client.heard.getLast()).isInstanceOfSatisfying(ServerMessage.Reply.class, reply -> {
+            assertThat(client.received.getLast()).isInstanceOfSatisfying(ServerMessage.Reply.class, reply -> {
                 assertThat(reply.xid()).isEqualTo(xid);
                 assertThat(reply.error()).isEqualTo(ErrorCode.MARSHALLING_ERROR);
             });
         }
-        assertThat(client.heard)
+        assertThat(client.received)
                 .filteredOn(ServerMessage.Reply.class::isInstance)
                 .extracting(reply -> ((ServerMessage.Reply) reply).zxid().counter())
                 .containsExactly(1L, 2L, 2L);
     }
 
     @Test
-    void credentialsThatCannotBeReadEndTheConnection() {
+    void malformedCredentialsCloseTheConnection() {
         ensemble.startAll();
         settle();
         TestClient client = connected("c", 1);
@@ -203,7 +203,7 @@ class ReplicaTest {
     }
 
     @Test
-    void aWatcherHearsOfAChangeBeforeItCanSeeIt() {
+    void watchEventPrecedesRepliesThatShowTheChange() {
         ensemble.startAll();
         settle();
         TestClient client = connected("c", 1);
@@ -213,7 +213,7 @@ class ReplicaTest {
         client.send(new Request.SetData("/a", new byte[] {2}, -1));
         client.send(new Request.Watchable(OpCode.GET_DATA, "/a", false));
         ensemble.run(500);
-        List<ServerMessage> last = client.heard.subList(client.heard.size() - 4, client.heard.size());
+        List<ServerMessage> last = client.received.subList(client.received.size() - 4, client.received.size());
         assertThat(last.get(0)).isInstanceOf(ServerMessage.Reply.class);
         assertThat(last.get(1)).isEqualTo(new ServerMessage.Notification(EventType.DATA_CHANGED, "/a", Zxid.of(1, 3)));
         assertThat(((ServerMessage.Reply) last.get(2)).body()).isInstanceOf(Response.StatOnly.class);
@@ -221,7 +221,7 @@ class ReplicaTest {
     }
 
     @Test
-    void whoIsConnectedWhereIsKnownThereAndWhenSessionsEndAtTheLeader() {
+    void watchesAreListedLocallyAndExpiriesOnTheLeader() {
         ensemble.startAll();
         settle();
         TestClient client = connected("c", 1);
@@ -230,10 +230,10 @@ class ReplicaTest {
         client.send(new Request.Watchable(OpCode.GET_DATA, "/mine", true));
         ensemble.run(100);
 
-        Survey atFollower = ensemble.server(1).running().survey();
-        Survey atLeader = ensemble.server(3).running().survey();
+        SessionsAndWatches atFollower = ensemble.server(1).running().sessionsAndWatches();
+        SessionsAndWatches atLeader = ensemble.server(3).running().sessionsAndWatches();
 
-        assertThat(atFollower.watches()).containsExactly(new Survey.Watch(client.session, "/mine"));
+        assertThat(atFollower.watches()).containsExactly(new SessionsAndWatches.Watch(client.session, "/mine"));
         assertThat(atFollower.expiries()).isNull();
         assertThat(atFollower.tree().ephemeralOwners()).containsExactly(client.session);
         assertThat(atLeader.watches()).isEmpty();
@@ -277,17 +277,17 @@ class ReplicaTest {
         client.send(new Request.Watchable(OpCode.EXISTS, "/", false));
         ensemble.run(500);
         assertThat(client.isConnected()).isFalse();
-        assertThat(((ServerMessage.Reply) client.heard.getLast()).xid()).isEqualTo(close);
+        assertThat(((ServerMessage.Reply) client.received.getLast()).xid()).isEqualTo(close);
     }
 
     @Test
-    void aSilentSessionEndsOnAllServersAndItsEphemeralsGo() {
+    void expiredSessionAndItsEphemeralsAreRemovedOnAllServers() {
         ensemble.startAll();
         settle();
         TestClient client = connected("c", 1);
         client.create("/mine", 1);
         await(client);
-        ensemble.server(1).post(new Event.ClientGone(new ConnectionId(-1)));
+        ensemble.server(1).post(new Event.ClientDisconnected(new ConnectionId(-1)));
         ensemble.run(500);
         assertThat(ensemble.server(2).running().status().counts().ephemerals()).isEqualTo(1);
         ensemble.run(3000);
@@ -300,7 +300,7 @@ class ReplicaTest {
     }
 
     @Test
-    void aLeaderThatWasAsleepHearsItsClientsBeforeItExpiresThem() {
+    void pausedLeaderReadsPingsBeforeItExpiresSessions() {
         ensemble.startAll();
         settle();
         TestClient client = connected("c", 3);
@@ -317,7 +317,7 @@ class ReplicaTest {
     }
 
     @Test
-    void aWriteThatComesThroughTheServerTheSessionHasLeftIsRefused() {
+    void writeThroughTheSessionsPreviousServerIsRejected() {
         ensemble.startAll();
         settle();
         TestClient client = connected("c", 1);
@@ -360,12 +360,12 @@ class ReplicaTest {
         ensemble.isolate(3);
         int sync = behind.send(new Request.PathOnly(OpCode.SYNC, "/"));
         ensemble.run(2000);
-        assertThat(behind.heard)
+        assertThat(behind.received)
                 .noneMatch(message -> message instanceof ServerMessage.Reply reply && reply.xid() == sync);
     }
 
     @Test
-    void anUncommittedTailIsCutWhenItsOwnerReturns() {
+    void uncommittedTxnsAreTruncatedWhenTheOldLeaderReturns() {
         ensemble.startAll();
         settle();
         TestClient client = connected("c", 3);
@@ -391,7 +391,7 @@ class ReplicaTest {
 
     /// As with the data directory of a server that did not record its start time.
     @Test
-    void idsBeginBehindThoseOfSessionsThatAreStillThere() {
+    void newSessionIdsSkipThoseOfLiveSessions() {
         TestEnsemble alone = new TestEnsemble(1, new Random(1));
         long began = alone.nowMillis();
         alone.startAll();
@@ -404,7 +404,7 @@ class ReplicaTest {
 
     private static SessionId connected(TestEnsemble alone) {
         TestClient client = new TestClient("c");
-        alone.onSay = say -> client.hear(say.message());
+        alone.onSendToClient = say -> client.onMessage(say.message());
         assertThat(alone.runUntil(alone::allServe, 10)).isTrue();
         client.connect(alone.server(1));
         assertThat(alone.runUntil(client::isConnected, 10)).isTrue();
@@ -413,7 +413,7 @@ class ReplicaTest {
 
     /// An accepted epoch can be far ahead after a failed election, or because its file is corrupt.
     @Test
-    void aLeaderThatStepsDownForAPromiseKnowsItNextTime() {
+    void leaderRemembersTheAcceptedEpochThatMadeItStepDown() {
         for (int seed = 0; seed < 50; seed++) {
             TestEnsemble one = new TestEnsemble(3, new Random(seed));
             one.startAll();
@@ -422,8 +422,8 @@ class ReplicaTest {
             long follower = leader == 1 ? 2 : 1;
             int established = one.leaders.size();
             one.crash(follower);
-            one.server(follower).disk.order(new Effect.SaveEpochs(1_000, 0));
-            Event _ = one.server(follower).disk.work(1);
+            one.server(follower).disk.submit(new Effect.SaveEpochs(1_000, 0));
+            Event _ = one.server(follower).disk.executeNext(1);
             one.start(follower);
             assertThat(one.runUntil(() -> one.allServe() && one.leaders.containsKey(1_001L), 20))
                     .as("seed %s:\n%s", seed, String.join("\n", one.trace))

@@ -29,9 +29,10 @@ class RestorationTest {
 
     /// Connects and waits until the session is accepted or reported as expired.
     private void connect(TestClient client, long to) {
-        int heard = client.heard.size();
+        int received = client.received.size();
         client.connect(ensemble.server(to));
-        assertThat(ensemble.runUntil(() -> client.heard.size() > heard, 5)).isTrue();
+        assertThat(ensemble.runUntil(() -> client.received.size() > received, 5))
+                .isTrue();
     }
 
     private void create(TestClient client, String path, int flags) {
@@ -44,7 +45,7 @@ class RestorationTest {
     }
 
     private void restore(long server, Tree tree) {
-        ensemble.server(server).post(new Event.RestoreWanted(tree));
+        ensemble.server(server).post(new Event.RestoreRequested(tree));
     }
 
     private void settle() {
@@ -62,7 +63,7 @@ class RestorationTest {
     }
 
     @Test
-    void whatWasWrittenSinceIsGoneAndTheRestoredStateIsTheLatest() {
+    void restoreDiscardsLaterWritesAndGetsTheHighestZxid() {
         ensemble.startAll();
         settle();
         TestClient writer = connected("writer", 1);
@@ -87,7 +88,7 @@ class RestorationTest {
     }
 
     @Test
-    void sessionsGoOnUnlessTheirEphemeralZnodesAreOthersNow() {
+    void sessionsSurviveUnlessTheirEphemeralsChange() {
         ensemble.startAll();
         settle();
         TestClient keeper = connected("keeper", 1);
@@ -115,7 +116,7 @@ class RestorationTest {
     }
 
     @Test
-    void aWatcherHearsThatItsZnodeMayHaveGoneBack() {
+    void watchesFireAfterARestore() {
         ensemble.startAll();
         settle();
         TestClient watcher = connected("watcher", 1);
@@ -129,7 +130,7 @@ class RestorationTest {
         connect(watcher, 1);
         watcher.send(new Request.SetWatches(
                 OpCode.SET_WATCHES, seen, List.of("/config"), List.of(), List.of("/config"), List.of(), List.of()));
-        assertThat(watcher.heard)
+        assertThat(watcher.received)
                 .filteredOn(ServerMessage.Notification.class::isInstance)
                 .extracting(message -> ((ServerMessage.Notification) message).type())
                 .containsExactlyInAnyOrder(EventType.DATA_CHANGED, EventType.CHILDREN_CHANGED);
@@ -162,7 +163,7 @@ class RestorationTest {
     /// The leader crashes after it has saved the snapshot, but before any follower has it. The snapshot's own
     /// zxid is of a later epoch than the followers' history.
     @Test
-    void aRestorationThatCameToNothingDoesNotComeBack() {
+    void failedRestoreDoesNotReappear() {
         ensemble = new TestEnsemble(3, new Random(5));
         ensemble.startAll();
         settle();
@@ -170,7 +171,7 @@ class RestorationTest {
         create(writer, "/kept", 0);
         TestEnsemble.Server leader = Objects.requireNonNull(ensemble.leader());
         assertThat(leader.id.value()).isNotEqualTo(1);
-        leader.post(new Event.RestoreWanted(Tree.fresh().as(Zxid.of(9, 1))));
+        leader.post(new Event.RestoreRequested(Tree.initial().withZxid(Zxid.of(9, 1))));
         assertThat(ensemble.runUntil(leader.disk::isIdle, 5)).isTrue();
         assertThat(children(leader.disk.base())).isEmpty();
         ensemble.crash(leader.id.value());
@@ -188,14 +189,14 @@ class RestorationTest {
     }
 
     @Test
-    void aFollowerChangesNothing() {
+    void followerRejectsARestore() {
         ensemble = new TestEnsemble(3, new Random(5));
         ensemble.startAll();
         settle();
         TestClient writer = connected("writer", 1);
         create(writer, "/kept", 0);
         long leader = Objects.requireNonNull(ensemble.leader()).id.value();
-        restore(leader == 1 ? 2 : 1, Tree.fresh());
+        restore(leader == 1 ? 2 : 1, Tree.initial());
         ensemble.run(500);
         assertThat(children(tree(leader))).containsExactly("/kept");
         assertThat(writer.isConnected()).isTrue();

@@ -29,9 +29,9 @@ final class RoundTripsTest {
 
     private TestEnsemble connect(int voters, int server) {
         var ensemble = new TestEnsemble(config(voters), new Random(1));
-        ensemble.onSay = said -> {
-            if (client.is(said.connection())) {
-                client.hear(said.message());
+        ensemble.onSendToClient = send -> {
+            if (client.usesConnection(send.connection())) {
+                client.onMessage(send.message());
             }
         };
         ensemble.startAll();
@@ -46,7 +46,7 @@ final class RoundTripsTest {
     private int tripsOf(Request request, TestEnsemble ensemble) {
         int xid = client.send(request);
         return ensemble.tripsUntil(
-                () -> client.heard.stream()
+                () -> client.received.stream()
                         .anyMatch(message -> message instanceof ServerMessage.Reply reply && reply.xid() == xid),
                 20);
     }
@@ -68,7 +68,7 @@ final class RoundTripsTest {
     }
 
     @Test
-    void aReadTakesNone() {
+    void aReadTakesNoRoundTrip() {
         TestEnsemble ensemble = connect(3, 4);
         assertThat(tripsOf(new Request.Watchable(OpCode.EXISTS, "/", false), ensemble))
                 .isZero();

@@ -95,7 +95,7 @@ final class ScenarioCommands {
     private void crash(long id) {
         ensemble.crash(id);
         transcript.onCrash(ensemble.server(id));
-        clients.values().forEach(client -> client.lostWith(ensemble.server(id)));
+        clients.values().forEach(client -> client.onServerCrash(ensemble.server(id)));
         ensemble.servers.values().forEach(server -> server.post(new Event.PeerLost(new ServerId(id))));
     }
 
@@ -106,7 +106,7 @@ final class ScenarioCommands {
                 transcript.onConnect(name);
                 client.connect(ensemble.server(Long.parseLong(arguments.getFirst())));
             }
-            case "disconnect" -> client.hangUp();
+            case "disconnect" -> client.disconnect();
             case "create" -> client.create(arguments.getFirst(), PERSISTENT);
             case "create-ephemeral" -> client.create(arguments.getFirst(), EPHEMERAL);
             case "exists" -> client.send(new Request.Watchable(OpCode.EXISTS, arguments.getFirst(), false));

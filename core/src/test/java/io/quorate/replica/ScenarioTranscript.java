@@ -105,19 +105,20 @@ final class ScenarioTranscript {
 
     void onEffect(Server server, Effect effect) {
         switch (effect) {
-            case Effect.Notify(ServerId to, ElectionNotification notification) ->
+            case Effect.SendNotification(ServerId to, ElectionNotification notification) ->
                 printMessage(Kind.NOTIFICATIONS, server, to.toString(), describe(notification));
-            case Effect.DialLeader(LinkId link, ServerId leader, long _) ->
+            case Effect.ConnectToLeader(LinkId link, ServerId leader, long _) ->
                 peers.put(new LinkEnd(server.id, link), leader);
-            case Effect.Send(LinkId link, PeerMessage message) -> {
+            case Effect.SendToPeer(LinkId link, PeerMessage message) -> {
                 boolean ping = message instanceof PeerMessage.LeaderPing || message instanceof PeerMessage.LearnerPing;
                 printMessage(ping ? Kind.PINGS : Kind.PACKETS, server, peer(server, link), describe(message));
             }
             case Effect.SendSnapshot(LinkId link, var tree, var _) ->
                 printMessage(Kind.PACKETS, server, peer(server, link), "(the tree at " + tree.zxid() + ")");
-            case Effect.DropLink(LinkId link) -> printLinkEnd(server, link, "closes its link to ");
-            case Effect.Say(ConnectionId connection, ServerMessage message) -> printReply(server, connection, message);
-            case Effect.HangUp(ConnectionId connection, var _, var _) ->
+            case Effect.CloseLink(LinkId link) -> printLinkEnd(server, link, "closes its link to ");
+            case Effect.SendToClient(ConnectionId connection, ServerMessage message) ->
+                printReply(server, connection, message);
+            case Effect.CloseConnection(ConnectionId connection, var _, var _) ->
                 print(Kind.REPLIES, server, "disconnects client " + client(connection));
             case Effect.StateChanged(var state, String detail) ->
                 // The detail is ZooKeeper's peer state, such as "following - broadcast".
@@ -234,7 +235,7 @@ final class ScenarioTranscript {
                 "PING activeSessions=" + ping.touched().size();
             case PeerMessage.Revalidate _ -> "REVALIDATE";
             case PeerMessage.Revalidated(var _, boolean valid) -> "REVALIDATE valid=" + valid;
-            case PeerMessage.Unrecognised(int type) -> "packet of type " + type;
+            case PeerMessage.Unrecognized(int type) -> "packet of type " + type;
         };
     }
 

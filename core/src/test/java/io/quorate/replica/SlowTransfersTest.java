@@ -9,6 +9,7 @@ import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.peer.Vote;
 import io.quorate.replica.leader.Learner;
+import io.quorate.replica.roles.Replica;
 import io.quorate.zab.quorum.Configurations;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,34 +58,34 @@ final class SlowTransfersTest {
     }
 
     /// Advances time by `ticks`, and delivers `events` four times per tick.
-    private void pass(Replica replica, int ticks, Event... signs) {
+    private void pass(Replica replica, int ticks, Event... events) {
         for (int i = 0; i < 4 * ticks; i++) {
             nowNanos += TestEnsemble.TICK_MILLIS * 1_000_000L / 4;
             step(replica, tick());
-            for (Event sign : signs) {
-                step(replica, sign);
+            for (Event event : events) {
+                step(replica, event);
             }
         }
     }
 
-    private void notice(Replica replica, long own, ServerState state) {
+    private void deliverVotes(Replica replica, long own, ServerState state) {
         int highest = ensemble.config.members().size();
         Vote vote = new Vote(new ServerId(highest), Zxid.ZERO, 1, 0);
         for (long from = 1; from <= highest; from++) {
             if (from != own) {
-                ServerState said = from == highest ? ServerState.LEADING : state;
+                ServerState senderState = from == highest ? ServerState.LEADING : state;
                 step(
                         replica,
                         new Event.NotificationReceived(
-                                new ServerId(from), new ElectionNotification(said, vote, 1, "")));
+                                new ServerId(from), new ElectionNotification(senderState, vote, 1, "")));
             }
         }
     }
 
-    private <T extends PeerMessage> List<T> said(LinkId link, Class<T> kind) {
+    private <T extends PeerMessage> List<T> sent(LinkId link, Class<T> kind) {
         return effects.stream()
-                .filter(effect -> effect instanceof Effect.Send(LinkId to, var _) && to.equals(link))
-                .map(effect -> ((Effect.Send) effect).message())
+                .filter(effect -> effect instanceof Effect.SendToPeer(LinkId to, var _) && to.equals(link))
+                .map(effect -> ((Effect.SendToPeer) effect).message())
                 .filter(kind::isInstance)
                 .map(kind::cast)
                 .toList();
@@ -94,26 +95,26 @@ final class SlowTransfersTest {
 
     private Replica beingSentSnapshot() {
         Replica learner = started(1);
-        notice(learner, 1, ServerState.FOLLOWING);
-        LinkId link = dialled();
-        step(learner, new Event.LeaderDialled(link));
+        deliverVotes(learner, 1, ServerState.FOLLOWING);
+        LinkId link = leaderLink();
+        step(learner, new Event.LeaderConnected(link));
         step(learner, new Event.FromLeader(link, new PeerMessage.LeaderInfo(1, Learner.PROTOCOL_VERSION)));
         step(learner, new Event.FromLeader(link, new PeerMessage.Snap(START)));
         return learner;
     }
 
-    private LinkId dialled() {
+    private LinkId leaderLink() {
         return effects.stream()
-                .filter(Effect.DialLeader.class::isInstance)
-                .map(effect -> ((Effect.DialLeader) effect).link())
+                .filter(Effect.ConnectToLeader.class::isInstance)
+                .map(effect -> ((Effect.ConnectToLeader) effect).link())
                 .findFirst()
                 .orElseThrow();
     }
 
     @Test
-    void learnerWaitsForASnapshotAsLongAsItComesIn() {
+    void learnerWaitsForASnapshotWhileItMakesProgress() {
         Replica learner = beingSentSnapshot();
-        pass(learner, 50, new Event.BytesMoved(dialled()));
+        pass(learner, 50, new Event.TransferProgress(leaderLink()));
         assertThat(learner.status().state()).isEqualTo(ServerState.FOLLOWING);
 
         pass(learner, 11);
@@ -121,9 +122,9 @@ final class SlowTransfersTest {
     }
 
     @Test
-    void whatMovesOnAnotherLinkIsNoSignOfTheLeader() {
+    void progressOnAnotherLinkDoesNotResetTheTimeout() {
         Replica learner = beingSentSnapshot();
-        pass(learner, 11, new Event.BytesMoved(FIRST));
+        pass(learner, 11, new Event.TransferProgress(FIRST));
         assertThat(learner.status().state()).isEqualTo(ServerState.LOOKING);
     }
 
@@ -132,86 +133,86 @@ final class SlowTransfersTest {
     private Replica elected() {
         int highest = ensemble.config.members().size();
         Replica leader = started(highest);
-        notice(leader, highest, ServerState.LOOKING);
+        deliverVotes(leader, highest, ServerState.LOOKING);
         pass(leader, 3);
         assertThat(leader.status().state()).isEqualTo(ServerState.LEADING);
         return leader;
     }
 
-    private void bringHistory(Replica leader, LinkId link, long server) {
-        introduce(leader, link, server);
-        promise(leader, link);
-        assertThat(said(link, PeerMessage.NewLeader.class)).hasSize(1);
+    private void synchronize(Replica leader, LinkId link, long server) {
+        sendLearnerInfo(leader, link, server);
+        sendAckEpoch(leader, link);
+        assertThat(sent(link, PeerMessage.NewLeader.class)).hasSize(1);
     }
 
-    private void introduce(Replica leader, LinkId link, long server) {
-        step(leader, new Event.LearnerArrived(link));
+    private void sendLearnerInfo(Replica leader, LinkId link, long server) {
+        step(leader, new Event.LearnerConnected(link));
         PeerMessage.FromLearner info =
                 new PeerMessage.LearnerInfo(false, 0, new ServerId(server), Learner.PROTOCOL_VERSION, 0);
         step(leader, new Event.FromLearner(link, info));
     }
 
-    private void promise(Replica leader, LinkId link) {
+    private void sendAckEpoch(Replica leader, LinkId link) {
         step(leader, new Event.FromLearner(link, new PeerMessage.AckEpoch(Zxid.ZERO, OptionalLong.of(0))));
     }
 
     @Test
-    void newLeaderWaitsForItsQuorumAsLongAsTheHistoryMoves() {
+    void newLeaderWaitsWhileASynchronizationMakesProgress() {
         Replica leader = elected();
-        bringHistory(leader, FIRST, 1);
-        pass(leader, 50, new Event.BytesMoved(FIRST));
+        synchronize(leader, FIRST, 1);
+        pass(leader, 50, new Event.TransferProgress(FIRST));
         assertThat(leader.status().state()).isEqualTo(ServerState.LEADING);
 
         step(leader, new Event.FromLearner(FIRST, new PeerMessage.Ack(START)));
-        assertThat(said(FIRST, PeerMessage.UpToDate.class)).hasSize(1);
+        assertThat(sent(FIRST, PeerMessage.UpToDate.class)).hasSize(1);
     }
 
     @Test
-    void newLeaderDoesNotWaitForWhoeverHasStopped() {
+    void newLeaderTimesOutIfASynchronizationStalls() {
         Replica leader = elected();
-        bringHistory(leader, FIRST, 1);
-        pass(leader, 20, new Event.BytesMoved(FIRST));
+        synchronize(leader, FIRST, 1);
+        pass(leader, 20, new Event.TransferProgress(FIRST));
         pass(leader, 11);
         assertThat(leader.status().state()).isEqualTo(ServerState.LOOKING);
     }
 
     /// Without pings the learner would time out, because the leader has nothing else to send.
     @Test
-    void whoIsLoadingHearsThatTheLeaderIsThere() {
+    void synchronizingLearnerIsPinged() {
         Replica leader = elected();
-        bringHistory(leader, FIRST, 1);
+        synchronize(leader, FIRST, 1);
         pass(leader, 9);
-        assertThat(said(FIRST, PeerMessage.LeaderPing.class)).hasSizeBetween(15, 20);
+        assertThat(sent(FIRST, PeerMessage.LeaderPing.class)).hasSizeBetween(15, 20);
     }
 
     private Replica leading() {
         Replica leader = elected();
-        bringHistory(leader, FIRST, 1);
+        synchronize(leader, FIRST, 1);
         step(leader, new Event.FromLearner(FIRST, new PeerMessage.Ack(START)));
         assertThat(leader.status().serving()).isTrue();
         return leader;
     }
 
-    private static Event answer(LinkId link) {
+    private static Event pingReply(LinkId link) {
         return new Event.FromLearner(link, new PeerMessage.LearnerPing(START, Map.of()));
     }
 
     @Test
-    void learnerMayTakeInItsHistorySlowlyButNotStop() {
+    void slowLearnerIsKeptAndStalledLearnerIsDropped() {
         Replica leader = leading();
-        bringHistory(leader, SECOND, 2);
-        pass(leader, 50, answer(FIRST), new Event.BytesMoved(SECOND));
-        assertThat(effects).doesNotContain(new Effect.DropLink(SECOND));
+        synchronize(leader, SECOND, 2);
+        pass(leader, 50, pingReply(FIRST), new Event.TransferProgress(SECOND));
+        assertThat(effects).doesNotContain(new Effect.CloseLink(SECOND));
 
-        pass(leader, 17, answer(FIRST));
-        assertThat(effects).contains(new Effect.DropLink(SECOND));
+        pass(leader, 17, pingReply(FIRST));
+        assertThat(effects).contains(new Effect.CloseLink(SECOND));
         assertThat(leader.status().serving()).isTrue();
     }
 
     @Test
-    void followerIsAliveWhileItTakesInOneLongTxn() {
+    void followerDoesNotTimeOutWhileItReceivesALargeTxn() {
         Replica leader = leading();
-        pass(leader, 20, new Event.BytesMoved(FIRST));
+        pass(leader, 20, new Event.TransferProgress(FIRST));
         assertThat(leader.status().serving()).isTrue();
 
         pass(leader, 7);
@@ -220,20 +221,20 @@ final class SlowTransfersTest {
 
     /// The first follower acknowledged NEWLEADER long before the second, and may follow another leader by now.
     @Test
-    void newLeaderAnswersClientsOnceItsQuorumIsHeardOf() {
+    void newLeaderServesOnlyAfterRecentContactWithAQuorum() {
         ensemble = new TestEnsemble(5, new Random(1));
         Replica leader = elected();
-        introduce(leader, FIRST, 1);
-        introduce(leader, SECOND, 2);
-        promise(leader, FIRST);
-        promise(leader, SECOND);
+        sendLearnerInfo(leader, FIRST, 1);
+        sendLearnerInfo(leader, SECOND, 2);
+        sendAckEpoch(leader, FIRST);
+        sendAckEpoch(leader, SECOND);
         step(leader, new Event.FromLearner(FIRST, new PeerMessage.Ack(START)));
-        pass(leader, 20, new Event.BytesMoved(SECOND));
+        pass(leader, 20, new Event.TransferProgress(SECOND));
         step(leader, new Event.FromLearner(SECOND, new PeerMessage.Ack(START)));
-        assertThat(said(FIRST, PeerMessage.UpToDate.class)).hasSize(1);
+        assertThat(sent(FIRST, PeerMessage.UpToDate.class)).hasSize(1);
         assertThat(leader.status().serving()).isFalse();
 
-        step(leader, answer(FIRST));
+        step(leader, pingReply(FIRST));
         assertThat(leader.status().serving()).isTrue();
     }
 }

@@ -23,86 +23,87 @@ class SnapshotScheduleTest {
     }
 
     @Test
-    void orAfterARandomNumberOfBytesIfThatIsSooner() {
+    void byteLimitAppliesIfItIsReachedFirst() {
         List<Integer> distances = distances(new SnapshotLimits(100_000, 100_000), 1);
         assertThat(distances).allMatch(distance -> distance >= 500 && distance <= 1001);
         assertThat(distances.stream().distinct().count()).isGreaterThan(20);
     }
 
     @Test
-    void serversOfAnEnsembleTakeTheirsAtDifferentTimes() {
+    void serversTakeSnapshotsAtDifferentTimes() {
         assertThat(distances(new SnapshotLimits(100_000, 100_000), 1))
                 .isNotEqualTo(distances(new SnapshotLimits(100_000, 100_000), 2));
     }
 
     @Test
-    void noneIsDueWhileOneIsBeingTaken() {
-        SnapshotSchedule pace = pace(new SnapshotLimits(10, 1000), Replayed.NOTHING);
+    void noSnapshotIsDueWhileOneIsInProgress() {
+        SnapshotSchedule schedule = schedule(new SnapshotLimits(10, 1000), Replayed.NOTHING);
         int due = 0;
         for (int i = 1; i <= 100; i++) {
-            due += pace.isDue(Zxid.of(1, i), 10, (long) i * BYTES_OF_A_TXN, NOW) ? 1 : 0;
+            due += schedule.isDue(Zxid.of(1, i), 10, (long) i * BYTES_OF_A_TXN, NOW) ? 1 : 0;
         }
         assertThat(due).isEqualTo(1);
-        pace.taken(NOW);
-        assertThat(pace.isDue(Zxid.of(1, 101), 10, 101 * BYTES_OF_A_TXN, NOW)).isTrue();
+        schedule.onSnapshotTaken(NOW);
+        assertThat(schedule.isDue(Zxid.of(1, 101), 10, 101 * BYTES_OF_A_TXN, NOW))
+                .isTrue();
     }
 
     @Test
-    void afterASnapshotTheDiskRestsForThreeTimesAsLongAsThatTook() {
-        SnapshotSchedule pace = pace(SnapshotLimits.txns(2), Replayed.NOTHING);
-        assertThat(pace.isDue(Zxid.of(1, 2), 10, 0, 1000)).isTrue();
-        pace.taken(1100);
-        assertThat(pace.isDue(Zxid.of(1, 9), 10, 0, 1399)).isFalse();
+    void pauseAfterASnapshotIsThreeTimesItsDuration() {
+        SnapshotSchedule schedule = schedule(SnapshotLimits.txns(2), Replayed.NOTHING);
+        assertThat(schedule.isDue(Zxid.of(1, 2), 10, 0, 1000)).isTrue();
+        schedule.onSnapshotTaken(1100);
+        assertThat(schedule.isDue(Zxid.of(1, 9), 10, 0, 1399)).isFalse();
         // There is no new txn, but the snapshot is still due.
-        assertThat(pace.isDue(Zxid.of(1, 9), 10, 0, 1400)).isTrue();
+        assertThat(schedule.isDue(Zxid.of(1, 9), 10, 0, 1400)).isTrue();
     }
 
     @Test
-    void whatAStartHadToReplayCounts() {
-        assertThat(firstDue(pace(new SnapshotLimits(1000, 0), new Replayed(1000, 1))))
+    void txnsReplayedAtStartupCount() {
+        assertThat(firstDue(schedule(new SnapshotLimits(1000, 0), new Replayed(1000, 1))))
                 .isEqualTo(1);
-        assertThat(firstDue(pace(new SnapshotLimits(1000, 0), new Replayed(400, 1))))
+        assertThat(firstDue(schedule(new SnapshotLimits(1000, 0), new Replayed(400, 1))))
                 .isBetween(100, 600);
-        assertThat(firstDue(pace(new SnapshotLimits(100_000, 1000), new Replayed(1, 1000))))
+        assertThat(firstDue(schedule(new SnapshotLimits(100_000, 1000), new Replayed(1, 1000))))
                 .isEqualTo(1);
     }
 
     @Test
     void aLargeTreeTakesMoreTxnsUnlessTheOperatorHasSetTheirNumber() {
-        SnapshotLimits usual = SnapshotLimits.txns(SnapshotLimits.USUAL_TXNS);
-        assertThat(txnsUntilDue(usual, 30_000_000)).isBetween(500_000, 1_000_000);
-        assertThat(txnsUntilDue(usual, 300_000)).isBetween(50_000, 100_000);
+        SnapshotLimits defaults = SnapshotLimits.txns(SnapshotLimits.USUAL_TXNS);
+        assertThat(txnsUntilDue(defaults, 30_000_000)).isBetween(500_000, 1_000_000);
+        assertThat(txnsUntilDue(defaults, 300_000)).isBetween(50_000, 100_000);
         assertThat(txnsUntilDue(SnapshotLimits.txns(1000), 30_000_000)).isBetween(500, 1000);
     }
 
     private static int txnsUntilDue(SnapshotLimits limits, int znodes) {
-        SnapshotSchedule pace = new SnapshotSchedule(limits, znodes, Replayed.NOTHING, new SplittableRandom(1));
+        SnapshotSchedule schedule = new SnapshotSchedule(limits, znodes, Replayed.NOTHING, new SplittableRandom(1));
         int txn = 1;
-        while (!pace.isDue(Zxid.of(1, txn), znodes, 0, NOW)) {
+        while (!schedule.isDue(Zxid.of(1, txn), znodes, 0, NOW)) {
             txn++;
         }
         return txn;
     }
 
-    private static int firstDue(SnapshotSchedule pace) {
+    private static int firstDue(SnapshotSchedule schedule) {
         int txn = 1;
-        while (!pace.isDue(Zxid.of(1, txn), 10, (long) txn * BYTES_OF_A_TXN, NOW)) {
+        while (!schedule.isDue(Zxid.of(1, txn), 10, (long) txn * BYTES_OF_A_TXN, NOW)) {
             txn++;
         }
         return txn;
     }
 
-    private static SnapshotSchedule pace(SnapshotLimits limits, Replayed replayed) {
+    private static SnapshotSchedule schedule(SnapshotLimits limits, Replayed replayed) {
         return new SnapshotSchedule(limits, 10, replayed, new SplittableRandom(1));
     }
 
     private static List<Integer> distances(SnapshotLimits limits, long seed) {
-        SnapshotSchedule pace = new SnapshotSchedule(limits, 10, Replayed.NOTHING, new SplittableRandom(seed));
+        SnapshotSchedule schedule = new SnapshotSchedule(limits, 10, Replayed.NOTHING, new SplittableRandom(seed));
         List<Integer> distances = new ArrayList<>();
         int last = 0;
         for (int i = 1; i <= 40_000; i++) {
-            if (pace.isDue(Zxid.of(1, i), 10, (long) i * BYTES_OF_A_TXN, NOW)) {
-                pace.taken(NOW);
+            if (schedule.isDue(Zxid.of(1, i), 10, (long) i * BYTES_OF_A_TXN, NOW)) {
+                schedule.onSnapshotTaken(NOW);
                 distances.add(i - last);
                 last = i;
             }

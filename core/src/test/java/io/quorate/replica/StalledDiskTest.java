@@ -56,7 +56,7 @@ final class StalledDiskTest {
         Effects effects = new Effects();
         ensemble.server(leader).running().step(new Event.NotificationReceived(new ServerId(1), looking(1)), effects);
 
-        assertThat(effects.drain()).noneMatch(Effect.Notify.class::isInstance);
+        assertThat(effects.drain()).noneMatch(Effect.SendNotification.class::isInstance);
     }
 
     @ParameterizedTest
@@ -102,7 +102,7 @@ final class StalledDiskTest {
             client.create();
             client.create();
             ensemble.run(SYNC_LIMIT_MILLIS - TestEnsemble.TICK_MILLIS);
-            leader.post(Objects.requireNonNull(leader.disk.work(1)));
+            leader.post(Objects.requireNonNull(leader.disk.executeNext(1)));
         }
 
         assertThat(client.acknowledged).hasSize(40);
@@ -124,7 +124,7 @@ final class StalledDiskTest {
     }
 
     private void startWithClientAt(long server) {
-        ensemble.onSay = say -> client.hear(say.message());
+        ensemble.onSendToClient = say -> client.onMessage(say.message());
         ensemble.startAll();
         assertThat(ensemble.runUntil(ensemble::allServe, 20)).isTrue();
         client.connect(ensemble.server(server));

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// A client that creates znodes and records which creates were acknowledged.
 final class TestClient {
     final List<String> acknowledged = new ArrayList<>();
-    final List<ServerMessage> heard = new ArrayList<>();
+    final List<ServerMessage> received = new ArrayList<>();
     SessionId session = SessionId.NONE;
     int expired;
     int connects;
@@ -42,7 +42,7 @@ final class TestClient {
         return connection != null && !session.equals(SessionId.NONE);
     }
 
-    boolean is(ConnectionId other) {
+    boolean usesConnection(ConnectionId other) {
         return other.equals(connection);
     }
 
@@ -70,27 +70,27 @@ final class TestClient {
     }
 
     /// Disconnects without waiting for outstanding replies.
-    void hangUp() {
+    void disconnect() {
         if (server != null && connection != null) {
-            server.post(new Event.ClientGone(connection));
+            server.post(new Event.ClientDisconnected(connection));
         }
-        lost();
+        onConnectionLost();
     }
 
-    void lost() {
+    void onConnectionLost() {
         connection = null;
         inFlight.clear();
     }
 
     /// Loses the connection if it is to the crashed server.
-    void lostWith(TestEnsemble.Server crashed) {
+    void onServerCrash(TestEnsemble.Server crashed) {
         if (server == crashed) {
-            lost();
+            onConnectionLost();
         }
     }
 
-    void hear(ServerMessage message) {
-        heard.add(message);
+    void onMessage(ServerMessage message) {
+        received.add(message);
         switch (message) {
             case ServerMessage.Handshake(var response) -> {
                 if (response.timeoutMillis() == 0) {
@@ -101,11 +101,11 @@ final class TestClient {
                     session = response.session();
                 }
             }
-            case ServerMessage.Reply(int of, Zxid zxid, ErrorCode error, Response _) -> {
+            case ServerMessage.Reply(int replyXid, Zxid zxid, ErrorCode error, Response _) -> {
                 if (zxid.isAfter(seen)) {
                     seen = zxid;
                 }
-                String path = inFlight.remove(of);
+                String path = inFlight.remove(replyXid);
                 if (path != null && error == ErrorCode.OK) {
                     acknowledged.add(path);
                 }

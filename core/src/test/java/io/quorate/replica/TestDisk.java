@@ -16,29 +16,29 @@ final class TestDisk {
     /// False simulates an empty data directory that was not initialized for a new server.
     boolean mayVote = true;
 
-    private Tree base = Tree.fresh();
+    private Tree base = Tree.initial();
     private final List<LoggedTxn> log = new ArrayList<>();
     private long acceptedEpoch;
     private long currentEpoch;
     private @Nullable Configurations configurations;
-    private Map<ServerId, Integer> readers = Map.of();
-    private final ArrayDeque<Effect.StorageOrder> waiting = new ArrayDeque<>();
+    private Map<ServerId, Integer> peerTxnLimits = Map.of();
+    private final ArrayDeque<Effect.StorageCommand> queued = new ArrayDeque<>();
 
-    void order(Effect.StorageOrder order) {
-        if (order instanceof Effect.SaveReaders(var bytes)) {
+    void submit(Effect.StorageCommand command) {
+        if (command instanceof Effect.SavePeerTxnLimits(var bytes)) {
             // This command has no completion event.
-            readers = bytes;
+            peerTxnLimits = bytes;
         } else {
-            waiting.add(order);
+            queued.add(command);
         }
     }
 
     boolean isIdle() {
-        return waiting.isEmpty();
+        return queued.isEmpty();
     }
 
     void crash() {
-        waiting.clear();
+        queued.clear();
     }
 
     Zxid last() {
@@ -62,20 +62,21 @@ final class TestDisk {
                 .toList();
     }
 
-    Event survey(Effect.SurveyLog order) {
-        List<LoggedTxn> missed = history(order.learners(), order.upTo());
-        if (missed.isEmpty() || base.zxid().isAfter(order.learners())) {
-            return new Event.LogUnproven(order.link(), "the log begins later");
+    Event search(Effect.SearchLog command) {
+        List<LoggedTxn> missed = history(command.learnerZxid(), command.upTo());
+        if (missed.isEmpty() || base.zxid().isAfter(command.learnerZxid())) {
+            return new Event.LogUnavailable(command.link(), "the log begins later");
         }
         int bytes = missed.stream().mapToInt(txn -> txn.encoded().length).sum();
-        if (bytes > order.mostBytes()) {
-            return new Event.LogUnproven(order.link(), "it is longer");
+        if (bytes > command.maxBytes()) {
+            return new Event.LogUnavailable(command.link(), "it is longer");
         }
         Zxid before = log.stream()
                 .map(LoggedTxn::zxid)
-                .filter(zxid -> zxid.isAtMost(order.learners()))
+                .filter(zxid -> zxid.isAtMost(command.learnerZxid()))
                 .reduce(base.zxid(), (one, next) -> next);
-        return new Event.LogSurveyed(order.link(), before, missed.getFirst().zxid());
+        return new Event.LogPositionFound(
+                command.link(), before, missed.getFirst().zxid());
     }
 
     /// The saved configurations, or the `written` ones from the operator's files if none were saved.
@@ -87,13 +88,19 @@ final class TestDisk {
     }
 
     /// Simulates an operator who deletes the saved configuration, so that the next start uses a new one.
-    void forgetConfigurations() {
+    void deleteConfigurations() {
         configurations = null;
     }
 
     Recovered recover() {
         return new Recovered(
-                tree(), List.copyOf(log), acceptedEpoch, currentEpoch, mayVote, Recovered.Replayed.NOTHING, readers);
+                tree(),
+                List.copyOf(log),
+                acceptedEpoch,
+                currentEpoch,
+                mayVote,
+                Recovered.Replayed.NOTHING,
+                peerTxnLimits);
     }
 
     private Tree tree() {
@@ -106,14 +113,14 @@ final class TestDisk {
 
     /// Executes the oldest command. Up to `batch` consecutive appends share one flush.
     @Nullable
-    Event work(int batch) {
-        return switch (waiting.removeFirst()) {
+    Event executeNext(int batch) {
+        return switch (queued.removeFirst()) {
             case Effect.Append(LoggedTxn first) -> {
                 log.add(first);
                 while (log.size() < Integer.MAX_VALUE
                         && --batch > 0
-                        && waiting.peek() instanceof Effect.Append(LoggedTxn txn)) {
-                    waiting.removeFirst();
+                        && queued.peek() instanceof Effect.Append(LoggedTxn txn)) {
+                    queued.removeFirst();
                     log.add(txn);
                 }
                 yield new Event.LogFlushed(last());
@@ -127,7 +134,7 @@ final class TestDisk {
                 configurations = saved;
                 yield null;
             }
-            case Effect.SaveReaders _ -> null;
+            case Effect.SavePeerTxnLimits _ -> null;
             case Effect.TruncateLog(Zxid zxid) -> truncate(zxid);
             case Effect.InstallSnapshot(Tree tree) -> {
                 base = tree;

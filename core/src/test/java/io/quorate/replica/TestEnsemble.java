@@ -8,7 +8,7 @@ import io.quorate.operation.WriteSettings;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.txn.LoggedTxn;
-import io.quorate.zab.election.TxnLimits;
+import io.quorate.replica.roles.Replica;
 import io.quorate.zab.quorum.Configurations;
 import io.quorate.zab.quorum.EnsembleConfig;
 import io.quorate.zab.quorum.Member;
@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 final class TestEnsemble {
     static final int TICK_MILLIS = 100;
 
-    private static final long DIALLING_NANOS = 400_000_000L;
+    private static final long CONNECT_TIMEOUT_NANOS = 400_000_000L;
 
     /// A replica and its disk. The replica is null while the server is down.
     final class Server {
@@ -47,7 +47,7 @@ final class TestEnsemble {
 
         boolean acceptsLearners;
         boolean acceptsObservers;
-        int life;
+        int incarnation;
 
         Server(long id) {
             this.id = new ServerId(id);
@@ -65,13 +65,13 @@ final class TestEnsemble {
             Effects effects = new Effects();
             replica.step(new Event.Tick(nowNanos, nowMillis()), effects);
             replica.step(event, effects);
-            carryOut(this, effects.drain());
+            execute(this, effects.drain());
             onStep.accept(this);
         }
     }
 
     /// One end of a link between a learner and a leader.
-    private record End(Server server, int life, LinkId link) {}
+    private record End(Server server, int incarnation, LinkId link) {}
 
     record Reported<T extends Effect.Report>(long atMillis, ServerId server, T report) {}
 
@@ -82,10 +82,10 @@ final class TestEnsemble {
     BiConsumer<Server, Event> onEvent = (_, _) -> {};
     BiConsumer<Server, Effect> onEffect = (_, _) -> {};
     Consumer<Server> onStep = _ -> {};
-    Consumer<Effect.Say> onSay = _ -> {};
-    Consumer<Effect.HangUp> onHangUp = _ -> {};
-    Consumer<Effect.Negotiate> onNegotiate = _ -> {};
-    final List<ConnectionId> negotiationsEnded = new ArrayList<>();
+    Consumer<Effect.SendToClient> onSendToClient = _ -> {};
+    Consumer<Effect.CloseConnection> onCloseConnection = _ -> {};
+    Consumer<Effect.EvaluateSaslToken> onSaslToken = _ -> {};
+    final List<ConnectionId> endedSaslExchanges = new ArrayList<>();
     int snapCount = 100_000;
     int recentTxns = 500;
     PeerLimits peers = PeerLimits.DEFAULT;
@@ -98,10 +98,10 @@ final class TestEnsemble {
     Consumer<Effect.SendLog> onSendLog = _ -> {};
 
     /// While this is false, no transfer from the log files completes.
-    BooleanSupplier learnersHaveRead = () -> true;
+    BooleanSupplier logTransfersComplete = () -> true;
 
     /// If set, no search of the log files completes.
-    boolean stuckSurveys;
+    boolean stuckLogSearches;
 
     /// If set, a search of the log files succeeds, but sending the txns fails.
     boolean logsAreDamaged;
@@ -126,7 +126,7 @@ final class TestEnsemble {
     /// The links that were closed while they were connecting.
     private final Set<End> dropped = new HashSet<>();
 
-    private final Set<Long> cut = new TreeSet<>();
+    private final Set<Long> isolated = new TreeSet<>();
 
     /// The servers whose links stay open but carry no more packets from them, as after a power failure.
     final Set<Long> mute = new TreeSet<>();
@@ -164,14 +164,14 @@ final class TestEnsemble {
     /// Creates a client that receives this ensemble's replies and notices when its connection is closed.
     TestClient client(String name) {
         TestClient client = new TestClient(name);
-        onSay = onSay.andThen(say -> {
-            if (client.is(say.connection())) {
-                client.hear(say.message());
+        onSendToClient = onSendToClient.andThen(send -> {
+            if (client.usesConnection(send.connection())) {
+                client.onMessage(send.message());
             }
         });
-        onHangUp = onHangUp.andThen(hangUp -> {
-            if (client.is(hangUp.connection())) {
-                client.lost();
+        onCloseConnection = onCloseConnection.andThen(closeConnection -> {
+            if (client.usesConnection(closeConnection.connection())) {
+                client.onConnectionLost();
             }
         });
         return client;
@@ -206,12 +206,12 @@ final class TestEnsemble {
     /// @param config the configuration in the server's files; used unless the server has saved another one
     void start(long id, EnsembleConfig config) {
         Server server = servers.computeIfAbsent(id, Server::new);
-        server.life++;
+        server.incarnation++;
         Configurations configurations = server.disk.configurations(Configurations.of(config));
         server.replica = new Replica(settings(server.id), configurations, server.disk.recover(), nowMillis());
         Effects effects = new Effects();
         server.running().start(new Event.Tick(nowNanos, nowMillis()), effects);
-        carryOut(server, effects.drain());
+        execute(server, effects.drain());
     }
 
     Settings settings(ServerId self) {
@@ -227,7 +227,7 @@ final class TestEnsemble {
                 SnapshotLimits.txns(snapCount),
                 recentTxns,
                 Settings.MIN_TXN_CACHE_BYTES,
-                txns.getOrDefault(self.value(), TxnLimits.everywhere(WriteContext.USUAL_MAX_TXN_BYTES)),
+                txns.getOrDefault(self.value(), TxnLimits.uniform(WriteContext.DEFAULT_MAX_TXN_BYTES)),
                 service,
                 auth,
                 writes,
@@ -251,7 +251,7 @@ final class TestEnsemble {
 
     /// Partitions the server from all others until {@link #heal}.
     void isolate(long id) {
-        cut.add(id);
+        isolated.add(id);
         links.keySet().stream()
                 .filter(end -> end.server().id.value() == id)
                 .toList()
@@ -259,7 +259,7 @@ final class TestEnsemble {
     }
 
     void heal() {
-        cut.clear();
+        isolated.clear();
     }
 
     // ---- running
@@ -308,7 +308,7 @@ final class TestEnsemble {
         for (Server server : servers.values()) {
             if (!server.disk.isIdle() && !stuckDisks.contains(server.id.value()) && random.nextInt(diskSlowness) == 0) {
                 possible.add(() -> {
-                    Event event = server.disk.work(1 + random.nextInt(5));
+                    Event event = server.disk.executeNext(1 + random.nextInt(5));
                     if (event != null) {
                         server.post(event);
                     }
@@ -325,15 +325,15 @@ final class TestEnsemble {
     /// Runs with disks and CPUs that take no time, and with the same delay for every message.
     ///
     /// @return the number of consecutive one-way trips until `done`, at most `max`
-    int tripsUntil(BooleanSupplier done, int most) {
+    int tripsUntil(BooleanSupplier done, int max) {
         int trips = 0;
         finishDisks();
-        while (!done.getAsBoolean() && trips < most) {
+        while (!done.getAsBoolean() && trips < max) {
             trips++;
-            List<Runnable> underWay =
+            List<Runnable> inFlight =
                     channels.values().stream().flatMap(ArrayDeque::stream).toList();
             channels.clear();
-            underWay.forEach(Runnable::run);
+            inFlight.forEach(Runnable::run);
             finishDisks();
         }
         return trips;
@@ -342,7 +342,7 @@ final class TestEnsemble {
     private void finishDisks() {
         for (Server server : servers.values()) {
             while (!server.disk.isIdle() && !stuckDisks.contains(server.id.value())) {
-                Event event = server.disk.work(1);
+                Event event = server.disk.executeNext(1);
                 if (event != null) {
                     server.post(event);
                 }
@@ -358,9 +358,9 @@ final class TestEnsemble {
                 .orElse(Long.MAX_VALUE);
         nowNanos = idle ? Math.max(nowNanos + 1_000_000, Math.min(next, nowNanos + 50_000_000)) : nowNanos + 1_000_000;
         for (Server server : servers.values()) {
-            Boolean mayGoOnAlone = oracle.get(server.id.value());
-            if (mayGoOnAlone != null) {
-                server.post(new Event.OracleSpoke(mayGoOnAlone, nowNanos));
+            Boolean mayLeadAlone = oracle.get(server.id.value());
+            if (mayLeadAlone != null) {
+                server.post(new Event.OracleRead(mayLeadAlone, nowNanos));
             }
             if (server.replica != null && nowNanos >= server.replica.wakeAtNanos()) {
                 server.post(new Event.Tick(nowNanos, nowMillis()));
@@ -370,15 +370,15 @@ final class TestEnsemble {
 
     // ---- executing effects
 
-    private void carryOut(Server server, List<Effect> effects) {
+    private void execute(Server server, List<Effect> effects) {
         for (Effect effect : effects) {
             onEffect.accept(server, effect);
             switch (effect) {
-                case Effect.Say say -> onSay.accept(say);
-                case Effect.HangUp hangUp -> onHangUp.accept(hangUp);
-                case Effect.Negotiate negotiate -> onNegotiate.accept(negotiate);
-                case Effect.EndNegotiation(ConnectionId connection) -> negotiationsEnded.add(connection);
-                case Effect.Notify(ServerId to, var notification) -> {
+                case Effect.SendToClient send -> onSendToClient.accept(send);
+                case Effect.CloseConnection closeConnection -> onCloseConnection.accept(closeConnection);
+                case Effect.EvaluateSaslToken negotiate -> onSaslToken.accept(negotiate);
+                case Effect.EndSaslExchange(ConnectionId connection) -> endedSaslExchanges.add(connection);
+                case Effect.SendNotification(ServerId to, var notification) -> {
                     Server other = servers.get(to.value());
                     if (other != null) {
                         send(
@@ -388,61 +388,66 @@ final class TestEnsemble {
                                 () -> other.post(new Event.NotificationReceived(server.id, notification)));
                     }
                 }
-                case Effect.DialLeader(LinkId link, ServerId leader, long _) ->
-                    dial(server, link, leader, () -> server(leader.value()).acceptsLearners, nowNanos + DIALLING_NANOS);
-                case Effect.DialObserverMaster(LinkId link, ServerId master, long _) ->
-                    dial(
+                case Effect.ConnectToLeader(LinkId link, ServerId leader, long _) ->
+                    connect(
+                            server,
+                            link,
+                            leader,
+                            () -> server(leader.value()).acceptsLearners,
+                            nowNanos + CONNECT_TIMEOUT_NANOS);
+                case Effect.ConnectToObserverMaster(LinkId link, ServerId master, long _) ->
+                    connect(
                             server,
                             link,
                             master,
                             () -> server(master.value()).acceptsObservers,
-                            nowNanos + DIALLING_NANOS);
+                            nowNanos + CONNECT_TIMEOUT_NANOS);
                 case Effect.AcceptObservers(boolean open) -> server.acceptsObservers = open;
                 case Effect.AcceptLearners(boolean open) -> server.acceptsLearners = open;
-                case Effect.Send(LinkId link, PeerMessage message) -> sendOn(server, link, message);
+                case Effect.SendToPeer(LinkId link, PeerMessage message) -> sendOn(server, link, message);
                 case Effect.SendSnapshot(LinkId link, var tree, var _) ->
                     deliver(server, link, to -> new Event.SnapshotReceived(to, tree));
-                case Effect.SurveyLog order -> {
-                    if (!stuckSurveys) {
-                        inTime(server, () -> server.disk.survey(order));
+                case Effect.SearchLog command -> {
+                    if (!stuckLogSearches) {
+                        postLater(server, () -> server.disk.search(command));
                     }
                 }
-                case Effect.SendLog order -> sendLog(server, order);
-                case Effect.DropLink(LinkId link) -> drop(new End(server, server.life, link));
-                case Effect.StorageOrder order -> server.disk.order(order);
+                case Effect.SendLog command -> sendLog(server, command);
+                case Effect.CloseLink(LinkId link) -> drop(new End(server, server.incarnation, link));
+                case Effect.StorageCommand command -> server.disk.submit(command);
                 case Effect.Report report -> report(server, report);
             }
         }
     }
 
     /// Delivers the result of a background thread in a later step.
-    private void inTime(Server server, Supplier<Event> answer) {
-        int life = server.life;
+    private void postLater(Server server, Supplier<Event> answer) {
+        int incarnation = server.incarnation;
         channel("log of " + server.id).add(() -> {
-            if (server.life == life) {
+            if (server.incarnation == incarnation) {
                 server.post(answer.get());
             }
         });
     }
 
-    private void sendLog(Server server, Effect.SendLog order) {
-        onSendLog.accept(order);
+    private void sendLog(Server server, Effect.SendLog command) {
+        onSendLog.accept(command);
         if (logsAreDamaged) {
-            inTime(server, () -> new Event.LogUnproven(order.link(), "it is damaged"));
+            postLater(server, () -> new Event.LogUnavailable(command.link(), "it is damaged"));
             return;
         }
-        for (LoggedTxn txn : server.disk.history(order.from(), order.upTo())) {
-            sendOn(server, order.link(), new PeerMessage.Proposal(txn));
-            sendOn(server, order.link(), new PeerMessage.Commit(txn.zxid()));
+        for (LoggedTxn txn : server.disk.history(command.from(), command.upTo())) {
+            sendOn(server, command.link(), new PeerMessage.Proposal(txn));
+            sendOn(server, command.link(), new PeerMessage.Commit(txn.zxid()));
         }
-        sent(server, order.link());
+        completeLogTransfer(server, command.link());
     }
 
-    private void sent(Server server, LinkId link) {
+    private void completeLogTransfer(Server server, LinkId link) {
         channel("log of " + server.id).add(() -> {
-            if (!learnersHaveRead.getAsBoolean()) {
-                sent(server, link);
-            } else if (links.containsKey(new End(server, server.life, link))) {
+            if (!logTransfersComplete.getAsBoolean()) {
+                completeLogTransfer(server, link);
+            } else if (links.containsKey(new End(server, server.incarnation, link))) {
                 server.post(new Event.LogSent(link));
             }
         });
@@ -466,7 +471,7 @@ final class TestEnsemble {
     }
 
     private void send(Server from, Server to, String kind, Runnable delivery) {
-        if (cut.contains(from.id.value()) || cut.contains(to.id.value())) {
+        if (isolated.contains(from.id.value()) || isolated.contains(to.id.value())) {
             return;
         }
         channel(kind + " " + from.id + " to " + to.id).add(delivery);
@@ -478,31 +483,33 @@ final class TestEnsemble {
 
     /// Retries for a while, as the transport does, because the leader may finish its election later than the
     /// follower.
-    private void dial(Server learner, LinkId link, ServerId leaderId, BooleanSupplier accepts, long untilNanos) {
+    private void connect(Server learner, LinkId link, ServerId leaderId, BooleanSupplier accepts, long untilNanos) {
         Server leader = server(leaderId.value());
-        int life = learner.life;
+        int incarnation = learner.incarnation;
         channel("dial " + learner.id + " " + link.value()).add(() -> {
-            if (learner.life != life || learner.replica == null || dropped.remove(new End(learner, life, link))) {
+            if (learner.incarnation != incarnation
+                    || learner.replica == null
+                    || dropped.remove(new End(learner, incarnation, link))) {
                 return;
             }
             boolean reachable = leader.replica != null
                     && accepts.getAsBoolean()
-                    && !cut.contains(learner.id.value())
-                    && !cut.contains(leaderId.value());
+                    && !isolated.contains(learner.id.value())
+                    && !isolated.contains(leaderId.value());
             if (!reachable && nowNanos < untilNanos) {
-                dial(learner, link, leaderId, accepts, untilNanos);
+                connect(learner, link, leaderId, accepts, untilNanos);
                 return;
             }
             if (!reachable) {
                 learner.post(new Event.LinkLost(link));
                 return;
             }
-            End near = new End(learner, learner.life, link);
-            End far = new End(leader, leader.life, new LinkId(++nextLink));
+            End near = new End(learner, learner.incarnation, link);
+            End far = new End(leader, leader.incarnation, new LinkId(++nextLink));
             links.put(near, far);
             links.put(far, near);
-            leader.post(new Event.LearnerArrived(far.link()));
-            learner.post(new Event.LeaderDialled(link));
+            leader.post(new Event.LearnerConnected(far.link()));
+            learner.post(new Event.LeaderConnected(link));
         });
     }
 
@@ -515,12 +522,12 @@ final class TestEnsemble {
     }
 
     private void deliver(Server from, LinkId link, java.util.function.Function<LinkId, Event> event) {
-        End near = new End(from, from.life, link);
+        End near = new End(from, from.incarnation, link);
         End far = links.get(near);
         if (far != null && !mute.contains(from.id.value())) {
-            channel("link " + near.server().id + " " + near.life() + " " + link.value())
+            channel("link " + near.server().id + " " + near.incarnation() + " " + link.value())
                     .add(() -> {
-                        if (links.get(far) != null && far.server().life == far.life()) {
+                        if (links.get(far) != null && far.server().incarnation == far.incarnation()) {
                             far.server().post(event.apply(far.link()));
                         }
                     });
@@ -544,7 +551,7 @@ final class TestEnsemble {
         links.remove(far);
         for (End end : List.of(near, far)) {
             channel("lost " + end.server().id + " " + end.link().value()).add(() -> {
-                if (end.server().life == end.life()) {
+                if (end.server().incarnation == end.incarnation()) {
                     end.server().post(new Event.LinkLost(end.link()));
                 }
             });

@@ -29,7 +29,7 @@ class WholeStepsTest {
     }
 
     @Test
-    void aServerAloneAnswersSyncsAndLinearizableReadsAtOnce() {
+    void standaloneServerAnswersSyncsAndLinearizableReadsInTheSameStep() {
         TestEnsemble ensemble = new TestEnsemble(1, new Random(1));
         ensemble.service = linearizable(NewSessions.GLOBAL);
         ensemble.startAll();
@@ -39,7 +39,7 @@ class WholeStepsTest {
         assertThat(ensemble.runUntil(client::isConnected, 5)).isTrue();
         for (Request request : List.of(SYNC, READ)) {
             int xid = client.send(request);
-            assertThat(client.heard.getLast())
+            assertThat(client.received.getLast())
                     .isInstanceOfSatisfying(
                             ServerMessage.Reply.class,
                             reply -> assertThat(reply.xid()).isEqualTo(xid));
@@ -69,7 +69,7 @@ class WholeStepsTest {
                         .as("%s, server %s", schedule, server.id)
                         .isEmpty();
             };
-            live(ensemble, random);
+            run(ensemble, random);
         }
     }
 
@@ -82,7 +82,7 @@ class WholeStepsTest {
         return new EnsembleConfig(members, 0);
     }
 
-    private static void live(TestEnsemble ensemble, Random random) {
+    private static void run(TestEnsemble ensemble, Random random) {
         List<TestClient> clients = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
             clients.add(ensemble.client("c" + i));
@@ -91,15 +91,15 @@ class WholeStepsTest {
         for (int i = 0; i < 4000; i++) {
             ensemble.step();
             TestClient client = clients.get(random.nextInt(clients.size()));
-            long anyone = 1L + random.nextInt(ensemble.servers.size());
-            int what = random.nextInt(1000);
-            if (what < 2) {
-                ensemble.isolate(anyone);
-            } else if (what < 10) {
+            long randomId = 1L + random.nextInt(ensemble.servers.size());
+            int roll = random.nextInt(1000);
+            if (roll < 2) {
+                ensemble.isolate(randomId);
+            } else if (roll < 10) {
                 ensemble.heal();
-            } else if (what < 100 && !client.isConnected()) {
-                client.connect(ensemble.server(anyone));
-            } else if (what < 100) {
+            } else if (roll < 100 && !client.isConnected()) {
+                client.connect(ensemble.server(randomId));
+            } else if (roll < 100) {
                 client.send(request(random));
             }
         }

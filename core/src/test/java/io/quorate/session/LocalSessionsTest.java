@@ -14,8 +14,8 @@ class LocalSessionsTest {
     private final LocalSessions sessions = new LocalSessions(1000);
 
     @Test
-    void aSessionIsLocalUntilItsTimeIsUp() {
-        sessions.begin(A, 4000, 10_300);
+    void aSessionIsLocalUntilItExpires() {
+        sessions.add(A, 4000, 10_300);
 
         assertThat(sessions.contains(A)).isTrue();
         assertThat(sessions.nextExpiryMillis()).isEqualTo(15_000);
@@ -26,8 +26,8 @@ class LocalSessionsTest {
     }
 
     @Test
-    void aSignOfLifeGivesAWholeTimeout() {
-        sessions.begin(A, 4000, 10_300);
+    void aTouchRestartsTheTimeout() {
+        sessions.add(A, 4000, 10_300);
 
         assertThat(sessions.touch(A, 8000, 14_900)).isTrue();
         assertThat(sessions.touch(B, 8000, 14_900)).isFalse();
@@ -35,8 +35,8 @@ class LocalSessionsTest {
     }
 
     @Test
-    void whatIsUpgradedIsLocalNoMoreAndKeepsTheTimeoutItBeganWith() {
-        sessions.begin(A, 4000, 10_000);
+    void upgradeRemovesTheSessionAndReturnsItsOriginalTimeout() {
+        sessions.add(A, 4000, 10_000);
         sessions.touch(A, 8000, 11_000);
 
         assertThat(sessions.upgrade(A)).isEqualTo(4000);
@@ -46,9 +46,9 @@ class LocalSessionsTest {
     }
 
     @Test
-    void whoWasAsleepGivesClientsATickToBeHeard() {
-        sessions.begin(A, 4000, 10_300);
-        sessions.begin(B, 4000, 10_300);
+    void expiryIsPostponedByATickAfterAPause() {
+        sessions.add(A, 4000, 10_300);
+        sessions.add(B, 4000, 10_300);
 
         assertThat(sessions.expire(17_500)).isEmpty();
         assertThat(sessions.touch(B, 4000, 17_600)).isTrue();
@@ -57,20 +57,20 @@ class LocalSessionsTest {
     }
 
     @Test
-    void allCanBeGivenTheirWholeTime() {
-        sessions.begin(A, 4000, 10_300);
-        sessions.begin(B, 8000, 10_300);
-        sessions.renewAll(50_300);
+    void touchAllRestartsAllTimeouts() {
+        sessions.add(A, 4000, 10_300);
+        sessions.add(B, 8000, 10_300);
+        sessions.touchAll(50_300);
 
         assertThat(sessions.expire(55_000)).containsExactly(A);
         assertThat(sessions.expire(59_000)).containsExactly(B);
     }
 
     @Test
-    void allCanEndAtOnce() {
-        sessions.begin(A, 4000, 10_000);
-        sessions.begin(B, 4000, 10_000);
-        sessions.endAll();
+    void clearRemovesAllSessions() {
+        sessions.add(A, 4000, 10_000);
+        sessions.add(B, 4000, 10_000);
+        sessions.clear();
 
         assertThat(sessions.size()).isZero();
         assertThat(sessions.nextExpiryMillis()).isEqualTo(SessionTracker.NEVER);

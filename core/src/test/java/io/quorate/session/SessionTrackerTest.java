@@ -36,7 +36,7 @@ class SessionTrackerTest {
     }
 
     @Test
-    void aTouchGivesAWholeTimeout() {
+    void aTouchRestartsTheTimeout() {
         tracker.add(A, 4000, 10_300);
 
         assertThat(tracker.touch(A, 4000, 14_900)).isTrue();
@@ -75,14 +75,14 @@ class SessionTrackerTest {
 
     /// When a whole rack of clients fails, the server must keep serving the others.
     @Test
-    void veryManyExpireInPortionsAndTheRestStaysAliveUntilItsTurn() {
-        List<SessionId> all = IntStream.rangeClosed(1, 2 * SessionTracker.MOST_AT_ONCE + 1)
+    void sessionsExpireInBatchesAndTheRestCanStillBeTouched() {
+        List<SessionId> all = IntStream.rangeClosed(1, 2 * SessionTracker.MAX_EXPIRY_BATCH + 1)
                 .mapToObj(SessionId::new)
                 .toList();
         all.forEach(session -> tracker.add(session, session.value() % 2 == 0 ? 2000 : 3000, 10_100));
 
         List<SessionId> first = tracker.expire(20_000);
-        assertThat(first).hasSize(SessionTracker.MOST_AT_ONCE);
+        assertThat(first).hasSize(SessionTracker.MAX_EXPIRY_BATCH);
         assertThat(tracker.nextExpiryMillis()).isLessThanOrEqualTo(20_000);
         SessionId last = all.getLast();
         assertThat(tracker.touch(last, 2000, 20_000)).isTrue();
@@ -96,7 +96,7 @@ class SessionTrackerTest {
     }
 
     @Test
-    void expiriesSayWhoEndsWhen() {
+    void expiriesListsSessionsByExpiryTime() {
         tracker.add(A, 4000, 10_300);
         tracker.add(B, 2000, 10_300);
         tracker.add(C, 2000, 10_400);
@@ -139,7 +139,7 @@ class SessionTrackerTest {
     }
 
     @Test
-    void nobodyCanTouchAnUnknownSession() {
+    void anUnknownSessionCannotBeTouched() {
         assertThat(tracker.touch(A, 4000, 10_000)).isFalse();
         assertThat(tracker.nextExpiryMillis()).isEqualTo(SessionTracker.NEVER);
     }

@@ -23,7 +23,7 @@ class TouchTableTest {
     }
 
     @Test
-    void aSessionThatIsOverIsNotReported() {
+    void aClosedSessionIsNotReported() {
         touches.touch(A, 4000);
         touches.remove(A);
 

@@ -15,7 +15,7 @@ class ApacheOracleTest {
     private static final String EXTENDED_TYPES = "zookeeper.extendedTypesEnabled";
 
     @BeforeAll
-    static void letApacheKnowTtls() {
+    static void enableTtls() {
         System.setProperty(EXTENDED_TYPES, "true");
     }
 
@@ -28,7 +28,7 @@ class ApacheOracleTest {
         assertThat(ours.type().code()).isEqualTo(theirs.type);
         assertThat(ours.error().code()).isEqualTo(theirs.err);
         if (theirs.stat != null && theirs.err == 0) {
-            assertThat(ours.stat()).isEqualTo(ApacheTree.shown(theirs.stat));
+            assertThat(ours.stat()).isEqualTo(ApacheTree.clientStat(theirs.stat));
         }
         if (ours.path() != null) {
             assertThat(ours.path()).isEqualTo(theirs.path);
@@ -42,7 +42,7 @@ class ApacheOracleTest {
 
     @Test
     void freshTreesAreEqual() {
-        new ApacheTree().assertSame(Tree.fresh());
+        new ApacheTree().assertSame(Tree.initial());
     }
 
     @ParameterizedTest
@@ -50,7 +50,7 @@ class ApacheOracleTest {
     void treesStayEqual(long seed) {
         History history = History.of(seed, 500);
         ApacheTree apache = new ApacheTree();
-        Tree ours = Tree.fresh();
+        Tree ours = Tree.initial();
         for (History.Step step : history.steps()) {
             Applied applied = ours.apply(step.header(), step.txn());
             assertSameResult(applied.result(), apache.apply(step));
@@ -86,7 +86,7 @@ class ApacheOracleTest {
                 apache.assertSame(ours);
                 compared++;
             }
-            assertThat(ours.sameAs(history.end())).isTrue();
+            assertThat(ours.contentEquals(history.end())).isTrue();
         }
         assertThat(compared).isPositive();
     }

@@ -77,7 +77,7 @@ final class ApacheTree {
         assertThat(ours.acl()).as(path).isEqualTo(acl(tree.getACL(theirs)));
         org.apache.zookeeper.data.Stat stat = new org.apache.zookeeper.data.Stat();
         theirs.copyStat(stat);
-        assertThat(ours.stat()).as(path).isEqualTo(shown(stat));
+        assertThat(ours.stat()).as(path).isEqualTo(clientStat(stat));
     }
 
     private static List<Acl> acl(List<ACL> theirs) {
@@ -103,7 +103,7 @@ final class ApacheTree {
                 stat.getPzxid());
     }
 
-    static @Nullable Stat shown(org.apache.zookeeper.data.@Nullable Stat stat) {
+    static @Nullable Stat clientStat(org.apache.zookeeper.data.@Nullable Stat stat) {
         if (stat == null) {
             return null;
         }

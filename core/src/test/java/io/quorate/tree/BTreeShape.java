@@ -10,7 +10,7 @@ final class BTreeShape {
         int entries = pages.isEmpty() ? 0 : countBelow(pages, pages.root, pages.height);
         assertThat(entries).isEqualTo(pages.size());
         if (pages.height > 0) {
-            assertThat(CopyOnWriteBTree.entries(pages.root, 2))
+            assertThat(CopyOnWriteBTree.entryCount(pages.root, 2))
                     .as("children of the root")
                     .isGreaterThanOrEqualTo(2);
         }
@@ -18,15 +18,15 @@ final class BTreeShape {
 
     private static int countBelow(CopyOnWriteBTree<?> pages, Object[] page, int level) {
         int stride = pages.stride(level);
-        int entries = CopyOnWriteBTree.entries(page, stride);
-        assertThat(entries).isBetween(1, CopyOnWriteBTree.PAGE_ENTRIES);
-        assertThat(page.length).isEqualTo(CopyOnWriteBTree.ENTRIES_AT + stride * entries);
+        int entries = CopyOnWriteBTree.entryCount(page, stride);
+        assertThat(entries).isBetween(1, CopyOnWriteBTree.MAX_ENTRIES);
+        assertThat(page.length).isEqualTo(CopyOnWriteBTree.FIRST_ENTRY + stride * entries);
         if (level == 0) {
             return entries;
         }
         int below = 0;
         for (int i = 0; i < entries; i++) {
-            below += countBelow(pages, CopyOnWriteBTree.below(page, i), level - 1);
+            below += countBelow(pages, CopyOnWriteBTree.childPage(page, i), level - 1);
         }
         return below;
     }

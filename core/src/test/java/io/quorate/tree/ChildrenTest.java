@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ChildrenTest {
     private static final String LETTERS = "ab-0129zäß水€";
 
-    private Children children = Children.NONE;
+    private Children children = Children.EMPTY;
     private final TreeMap<String, Znode> expected = new TreeMap<>();
 
     /// Znodes with an even version get the open ACL, so that they can be packed.
@@ -69,7 +69,7 @@ class ChildrenTest {
     /// The pre-encoded names must give the same reply as a list of strings.
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 500, 20_000})
-    void namesGoOutAsThoseOfAnyList(int count) {
+    void encodedNamesMatchAListOfStrings(int count) {
         Random random = new Random(count);
         while (expected.size() < count) {
             put(znode(name(random, 12), 0));
@@ -106,14 +106,14 @@ class ChildrenTest {
         }
         checkAll();
         expected.keySet().forEach(name -> children = children.without(ZnodeName.of(name)));
-        assertThat(children).isSameAs(Children.NONE);
+        assertThat(children).isSameAs(Children.EMPTY);
     }
 
     /// The names of sequential znodes, queues and hosts share a prefix, which may be longer than the index
     /// stores.
     @ParameterizedTest
     @ValueSource(strings = {"", "n-", "lock-of-somebody-", "host-", "host-0000", "äöü"})
-    void areFoundByWhatTheirNamesDoNotHaveInCommon(String start) {
+    void namesWithACommonPrefixAreFound(String start) {
         String common = start.repeat(start.equals("lock-of-somebody-") ? 10 : 1);
         Random random = new Random(start.length());
         for (int step = 0; step < 3000; step++) {
@@ -153,8 +153,8 @@ class ChildrenTest {
     }
 
     @Test
-    void usedUpIteratorThrows() {
-        Iterator<Znode> none = Children.NONE.iterator();
+    void exhaustedIteratorThrows() {
+        Iterator<Znode> none = Children.EMPTY.iterator();
         assertThat(none.hasNext()).isFalse();
         assertThatThrownBy(none::next).isInstanceOf(NoSuchElementException.class);
     }

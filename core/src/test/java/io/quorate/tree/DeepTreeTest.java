@@ -16,7 +16,7 @@ final class DeepTreeTest {
     private static final int DEPTH = 5000;
     private static final int STACK_BYTES = 200_000;
 
-    private Tree tree = Tree.fresh();
+    private Tree tree = Tree.initial();
 
     private void create(String path, String data) {
         TxnHeader header = new TxnHeader(new SessionId(1), 0, tree.zxid().next(), 0);

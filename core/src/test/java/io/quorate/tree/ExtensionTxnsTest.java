@@ -34,7 +34,7 @@ class ExtensionTxnsTest {
     void treesStayEqual(long seed) {
         RandomGenerator random = new SplittableRandom(seed);
         ApacheTree apache = new ApacheTree();
-        Tree ours = Tree.fresh();
+        Tree ours = Tree.initial();
         int removed = 0;
         for (int i = 0; i < 400; i++) {
             Request request = random.nextInt(3) == 0 ? multi(random) : operation(random);

@@ -23,7 +23,7 @@ final class History {
     record Step(TxnHeader header, Txn txn) {}
 
     private static final List<String> NAMES = List.of("a", "b", "c", "ä");
-    private static final int MOST_COMPONENTS = 4;
+    private static final int MAX_DEPTH = 4;
     private static final List<List<Acl>> ACLS = List.of(
             Acl.OPEN,
             Acl.READ_ONLY,
@@ -36,7 +36,7 @@ final class History {
 
     private History(long seed) {
         random = new Random(seed);
-        trees.add(Tree.fresh());
+        trees.add(Tree.initial());
     }
 
     static History of(long seed, int length) {
@@ -133,7 +133,7 @@ final class History {
     private Txn create(Tree tree) {
         String parentPath = oneOf(paths(tree));
         Znode parent = Objects.requireNonNull(tree.find(parentPath));
-        if (parent.isEphemeral() || parentPath.split("/").length > MOST_COMPONENTS) {
+        if (parent.isEphemeral() || parentPath.split("/").length > MAX_DEPTH) {
             return new Txn.Failed(ErrorCode.NO_CHILDREN_FOR_EPHEMERALS);
         }
         int counter = parent.storedStat().cversion();

@@ -36,7 +36,7 @@ class LookaheadTest {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 40, 5_000})
-    void severalLookupsFindWhatEachFindsAlone(int range) {
+    void batchedLookupsMatchSingleLookups(int range) {
         Random random = new Random(range);
         TreeSet<String> paths = new TreeSet<>();
         for (int i = 0; i < 20_000; i++) {
@@ -54,7 +54,7 @@ class LookaheadTest {
                 String one = known.get(random.nextInt(known.size()));
                 asked.add(random.nextInt(4) > 0 ? one : one + (random.nextBoolean() ? "/" : "") + name(random, range));
             }
-            Tree other = tree.as(tree.zxid());
+            Tree other = tree.withZxid(tree.zxid());
             other.lookAhead(asked);
             for (String path : asked) {
                 Znode alone = tree.find(path);
@@ -67,7 +67,7 @@ class LookaheadTest {
     }
 
     @Test
-    void whatIsNoPathFindsNothing() {
+    void malformedPathsAreNotFound() {
         Tree tree = tree(List.of("/a", "/a/b"));
         List<String> asked = List.of("", "/", "//", "a", "/a/", "/a//b", "/a/b", "/a/b/", "/a/b/c");
 
@@ -77,7 +77,7 @@ class LookaheadTest {
     }
 
     @Test
-    void otherQuestionsThanExpectedAreAnsweredAsWell() {
+    void unexpectedPathsAreStillFound() {
         Tree tree = tree(List.of("/a", "/b", "/c"));
 
         tree.lookAhead(List.of("/a", "/b"));
@@ -90,7 +90,7 @@ class LookaheadTest {
     /// A new tree must not use the prefetched znodes of the previous one.
     @Test
     void aChangeIsSeen() {
-        Tree tree = Tree.fresh();
+        Tree tree = Tree.initial();
         String path = "/zookeeper/config";
         tree.lookAhead(List.of(path));
 

@@ -94,15 +94,15 @@ class OrderedMapTest {
 
     @Test
     void ascendingKeysLeaveFullPages() {
-        for (int key = 0; key < 10 * CopyOnWriteBTree.PAGE_ENTRIES; key++) {
+        for (int key = 0; key < 10 * CopyOnWriteBTree.MAX_ENTRIES; key++) {
             put(key, "v");
         }
         assertThat(map.height).isEqualTo(1);
-        assertThat(CopyOnWriteBTree.entries(map.root, 2)).isEqualTo(10);
+        assertThat(CopyOnWriteBTree.entryCount(map.root, 2)).isEqualTo(10);
     }
 
     @Test
-    void pagesJoinWhenMostOfTheirEntriesHaveGone() {
+    void pagesMergeWhenMostEntriesAreRemoved() {
         for (int key = 0; key < 10_000; key++) {
             put(key, "v");
         }
@@ -112,7 +112,7 @@ class OrderedMapTest {
             }
         }
         checkAll();
-        int leaves = map.height == 0 ? 1 : CopyOnWriteBTree.entries(map.root, 2);
+        int leaves = map.height == 0 ? 1 : CopyOnWriteBTree.entryCount(map.root, 2);
         assertThat(leaves).as("pages for 100 entries").isLessThanOrEqualTo(12);
     }
 
@@ -164,7 +164,7 @@ class OrderedMapTest {
     }
 
     @Test
-    void removingWhatIsNotThereGivesTheSameMap() {
+    void removingAMissingKeyReturnsTheSameMap() {
         for (int i = 0; i < 100; i++) {
             put(2 * i, "v");
         }
@@ -174,7 +174,7 @@ class OrderedMapTest {
     }
 
     @Test
-    void equalityIsOfEntriesNotOfPages() {
+    void equalityIgnoresPageLayout() {
         OrderedMap<Integer, String> ascending = OrderedMap.empty();
         OrderedMap<Integer, String> descending = OrderedMap.empty();
         for (int i = 0; i < 500; i++) {
@@ -188,7 +188,7 @@ class OrderedMapTest {
     }
 
     @Test
-    void usedUpIteratorThrows() {
+    void exhaustedIteratorThrows() {
         put(1, "v");
         Iterator<Map.Entry<Integer, String>> entries = map.iterator();
         entries.next();

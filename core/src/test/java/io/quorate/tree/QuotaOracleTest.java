@@ -34,7 +34,7 @@ class QuotaOracleTest {
     private static final List<String> PREFIXES = List.of("/a", "/a/b", "/e", "/e/f/g");
 
     private final ApacheTree apache = new ApacheTree();
-    private Tree ours = Tree.fresh();
+    private Tree ours = Tree.initial();
 
     private void apply(Txn txn) {
         TxnHeader header = new TxnHeader(SESSION, 0, ours.zxid().next(), 1000);
@@ -104,13 +104,13 @@ class QuotaOracleTest {
         }
         assertThat(ours.digest().treeDigest()).isEqualTo(theirs.getTreeDigest());
         for (String path : COUNTED) {
-            assertThat(Quota.longest(ours.quotas(), path)).as(path).isEqualTo(theirs.getMaxPrefixWithQuota(path));
+            assertThat(Quota.longestPrefix(ours.quotas(), path)).as(path).isEqualTo(theirs.getMaxPrefixWithQuota(path));
         }
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
-    void usagesAreAlikeAfterEveryTxnAndAfterARestart(long seed) throws IOException {
+    void usageMatchesZooKeeperAfterEveryTxnAndRestart(long seed) throws IOException {
         Random random = new Random(seed);
         for (int i = 0; i < 1500; i++) {
             step(random);
@@ -141,7 +141,7 @@ class QuotaOracleTest {
     }
 
     @Test
-    void textsAreReadAndWrittenAlike() {
+    void quotaTextMatchesZooKeeper() {
         List<String> texts = new ArrayList<>(List.of("", "count=1", "bytes=,count=2", "x=1,,;y=2", "count==", "a=1=2"));
         texts.addAll(List.of("count", ";count=1", "count=x", "=5", "count=9223372036854775808", "b=2;a=1;count=-7"));
         for (String text : texts) {
@@ -157,7 +157,7 @@ class QuotaOracleTest {
 
     /// The leader rejects a malformed usage, but a tree that already has one must tolerate it.
     @Test
-    void aUsageThatCannotBeReadIsRightAfterTheNextStart() {
+    void aMalformedUsageIsRecountedOnRestart() {
         quota("/a");
         create(Quota.limitsPath("/a"), "count=5".getBytes(UTF_8), false);
         create(Quota.usagePath("/a"), new byte[0], false);
@@ -170,7 +170,7 @@ class QuotaOracleTest {
 
     /// A limits znode without a prefix has no effect.
     @Test
-    void theWholeTreeHasNoQuota() {
+    void theRootHasNoQuota() {
         for (String name : List.of("zookeeper_limits", "zookeeper_stats")) {
             String path = "/zookeeper/quota/" + name;
             ours = ours.apply(header(), new Txn.Create(OpCode.CREATE, path, new byte[0], Acl.OPEN, false, 9, 0))

@@ -13,7 +13,7 @@ class RecentChangesTest {
     private final RecentChanges recent = new RecentChanges(100_000, new Zxid(10));
 
     @Test
-    void whatCameAfterATxnIsKnownOldestFirst() {
+    void returnsChangesAfterAZxidOldestFirst() {
         recent.add(new Zxid(11), List.of(change("/a"), change("/b")));
         recent.add(new Zxid(12), List.of());
         recent.add(new Zxid(14), List.of(change("/c")));
@@ -24,23 +24,23 @@ class RecentChangesTest {
     }
 
     @Test
-    void itReachesBackToWhereItBegan() {
+    void coversAllChangesSinceItsStart() {
         recent.add(new Zxid(11), List.of(change("/a")));
 
-        assertThat(recent.reachBackTo(9)).isFalse();
-        assertThat(recent.reachBackTo(10)).isTrue();
+        assertThat(recent.hasAllAfter(9)).isFalse();
+        assertThat(recent.hasAllAfter(10)).isTrue();
     }
 
     @Test
-    void theOldestGoWhenTheyAreTooMany() {
+    void theOldestChangesAreEvictedAtTheLimit() {
         for (int zxid = 11; zxid <= 10_000; zxid++) {
             recent.add(new Zxid(zxid), List.of(change("/a" + zxid)));
         }
         int kept = recent.after(0).size();
 
         assertThat(kept).isBetween(1000, 10_000);
-        assertThat(recent.reachBackTo(10_000 - kept)).isTrue();
-        assertThat(recent.reachBackTo(10_000 - kept - 1)).isFalse();
+        assertThat(recent.hasAllAfter(10_000 - kept)).isTrue();
+        assertThat(recent.hasAllAfter(10_000 - kept - 1)).isFalse();
         assertThat(recent.after(10_000 - kept))
                 .extracting(Change::path)
                 .containsExactlyElementsOf(IntStream.rangeClosed(10_001 - kept, 10_000)
@@ -53,18 +53,18 @@ class RecentChangesTest {
         recent.add(new Zxid(11), List.of(change("/" + "a".repeat(100_000))));
 
         assertThat(recent.after(10)).isEmpty();
-        assertThat(recent.reachBackTo(10)).isFalse();
-        assertThat(recent.reachBackTo(11)).isTrue();
+        assertThat(recent.hasAllAfter(10)).isFalse();
+        assertThat(recent.hasAllAfter(11)).isTrue();
     }
 
     @Test
-    void anotherTreeHasAnotherPast() {
+    void resetClearsTheHistory() {
         recent.add(new Zxid(11), List.of(change("/a")));
-        recent.restart(new Zxid(5));
+        recent.reset(new Zxid(5));
 
         assertThat(recent.after(0)).isEmpty();
-        assertThat(recent.reachBackTo(4)).isFalse();
-        assertThat(recent.reachBackTo(5)).isTrue();
+        assertThat(recent.hasAllAfter(4)).isFalse();
+        assertThat(recent.hasAllAfter(5)).isTrue();
     }
 
     private static Change change(String path) {

@@ -42,7 +42,7 @@ class ReplayTest {
         assertThat(tree.containers()).isEqualTo(expected.containers());
         assertThat(tree.ttls()).isEqualTo(expected.ttls());
         assertThat(tree.sessions()).isEqualTo(expected.sessions());
-        assertThat(tree.sameAs(expected)).isTrue();
+        assertThat(tree.contentEquals(expected)).isTrue();
     }
 
     @ParameterizedTest
@@ -66,7 +66,7 @@ class ReplayTest {
         Random random = new Random(seed);
         for (int i = 0; i < 400; i++) {
             int from = random.nextInt(LENGTH);
-            Fuzzy fuzzy = new Fuzzy(history, from, random);
+            FuzzySnapshot fuzzy = new FuzzySnapshot(history, from, random);
             Tree loaded = fuzzy.write();
             int to = random.nextInt(fuzzy.at, LENGTH + 1);
             assertSame(replay(loaded, history.steps().subList(from, to)), history.after(to));
@@ -75,14 +75,14 @@ class ReplayTest {
 
     /// Writes a fuzzy snapshot as ZooKeeper does: it picks the zxid, copies the sessions, and then copies one
     /// znode at a time while further txns are applied.
-    private static final class Fuzzy {
+    private static final class FuzzySnapshot {
         private final History history;
         private final Random random;
         private final int pace;
         private final TreeBuilder builder = new TreeBuilder();
         private int at;
 
-        private Fuzzy(History history, int from, Random random) {
+        private FuzzySnapshot(History history, int from, Random random) {
             this.history = history;
             this.random = random;
             this.pace = random.nextInt(1, 12);
@@ -91,7 +91,7 @@ class ReplayTest {
 
         private Tree write() {
             Zxid named = history.after(at).zxid();
-            timePasses();
+            applyMoreTxns();
             for (Map.Entry<SessionId, Integer> session : history.after(at).sessions()) {
                 builder.session(session.getKey(), session.getValue());
             }
@@ -100,7 +100,7 @@ class ReplayTest {
         }
 
         private void visit(String path) {
-            timePasses();
+            applyMoreTxns();
             Znode znode = history.after(at).find(path.isEmpty() ? "/" : path);
             if (znode == null) {
                 return;
@@ -111,7 +111,7 @@ class ReplayTest {
             }
         }
 
-        private void timePasses() {
+        private void applyMoreTxns() {
             at = Math.min(history.length(), at + Math.max(0, random.nextInt(-8, pace)));
         }
     }

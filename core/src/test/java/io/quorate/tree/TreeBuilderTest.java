@@ -49,7 +49,7 @@ class TreeBuilderTest {
     }
 
     private static void assertSame(Tree tree, Tree expected) {
-        assertThat(tree.sameAs(expected)).isTrue();
+        assertThat(tree.contentEquals(expected)).isTrue();
         assertThat(tree.digest()).isEqualTo(expected.digest());
         assertThat(tree.znodeCount()).isEqualTo(expected.znodeCount());
         assertThat(tree.approximateDataSize()).isEqualTo(expected.approximateDataSize());
@@ -61,7 +61,7 @@ class TreeBuilderTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void loadsWhatATreeGives(long seed) {
+    void loadsTheZnodesOfATree(long seed) {
         Tree tree = History.of(seed, 400).end();
         assertSame(load(tree, images(tree)), tree);
     }
@@ -78,26 +78,26 @@ class TreeBuilderTest {
 
     /// Loading computes digests from encoded bytes, so this also checks that code against the digests from
     /// txns.
-    private void loadsWhatAFileOfItHolds(Tree tree) {
-        SnapshotDecoder decoder = SnapshotDecoder.file(builder);
-        SnapshotEncoder.file(tree).forEachRemaining(chunk -> {
+    private void assertFileRoundTrip(Tree tree) {
+        SnapshotDecoder decoder = SnapshotDecoder.forFile(builder);
+        SnapshotEncoder.forFile(tree).forEachRemaining(chunk -> {
             byte[] once = chunk.clone();
             assertThat(decoder.feed(once, 0, once.length)).isEqualTo(once.length);
             Arrays.fill(once, (byte) -1);
         });
-        assertThat(decoder.finished()).isTrue();
+        assertThat(decoder.isComplete()).isTrue();
         assertSame(builder.build(tree.zxid()), tree);
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void loadsWhatAFileOfATreeHolds(long seed) {
-        loadsWhatAFileOfItHolds(History.of(seed, 400).end());
+    void loadsAnEncodedSnapshotFile(long seed) {
+        assertFileRoundTrip(History.of(seed, 400).end());
     }
 
     @Test
     void loadsAnyNameAndAnyDataFromAFile() {
-        Tree tree = Tree.fresh();
+        Tree tree = Tree.initial();
         List<String> paths =
                 List.of("/a", "/\u00e4\u4f60", "/\u00e4\u4f60/\ud83d\ude00", "/b", "/" + "long".repeat(500), "/c");
         byte[][] data = {null, new byte[0], new byte[1024], new byte[1025], new byte[100_000], {1, 2, 3}};
@@ -106,8 +106,8 @@ class TreeBuilderTest {
             tree = tree.apply(new TxnHeader(new SessionId(1), i, new Zxid(i + 1), 1000 + i), create)
                     .tree();
         }
-        assertThat(tree.znodeCount()).isEqualTo(Tree.fresh().znodeCount() + paths.size());
-        loadsWhatAFileOfItHolds(tree);
+        assertThat(tree.znodeCount()).isEqualTo(Tree.initial().znodeCount() + paths.size());
+        assertFileRoundTrip(tree);
     }
 
     @Test
@@ -136,15 +136,15 @@ class TreeBuilderTest {
     }
 
     @Test
-    void keepsTheDigestThatTheSnapshotPromises() {
-        assertThat(builder.promise()).isNull();
+    void keepsTheDigestRecordedInTheSnapshot() {
+        assertThat(builder.recordedDigest()).isNull();
         TxnDigest digest = new TxnDigest(2, 77);
         builder.digest(new Zxid(9), digest);
-        assertThat(builder.promise()).isEqualTo(new DigestAt(new Zxid(9), digest));
+        assertThat(builder.recordedDigest()).isEqualTo(new DigestAt(new Zxid(9), digest));
     }
 
     @Test
-    void digestsAreRememberedWhereTheyAreExact() {
+    void pastDigestsStartAfterTheFuzzyRange() {
         builder.znode(image(""));
         builder.digest(new Zxid(200), new TxnDigest(2, 77));
         Tree tree = builder.build(new Zxid(100));
@@ -161,7 +161,7 @@ class TreeBuilderTest {
     }
 
     @Test
-    void takesTheZxidItIsTold() {
+    void usesTheGivenZxid() {
         builder.znode(image(""));
         builder.session(new SessionId(3), 4000);
         Tree tree = builder.build(new Zxid(12));
@@ -188,14 +188,14 @@ class TreeBuilderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "a", "/", "/a/", "a/b", "//b", "/a//b"})
-    void refusesPathsThatAreNone(String path) {
+    void rejectsMalformedPaths(String path) {
         builder.znode(image(""));
         builder.znode(image("/a"));
         assertThatThrownBy(() -> builder.znode(image(path))).isInstanceOf(MalformedException.class);
     }
 
     @Test
-    void refusesAZnodeThatComesTwice() {
+    void rejectsADuplicateZnode() {
         builder.znode(image(""));
         builder.znode(image("/a"));
         builder.znode(image("/b"));
@@ -221,7 +221,7 @@ class TreeBuilderTest {
     }
 
     @Test
-    void theSessionsOfASnapshotAreNotTakenForTtls() {
+    void sessionsInASnapshotAreNotMistakenForTtls() {
         Tree tree = owned(builder);
         assertThat(tree.ttls().keyList()).containsExactly("/ttl");
         assertThat(tree.containers().keyList()).containsExactly("/container");
@@ -232,7 +232,7 @@ class TreeBuilderTest {
     }
 
     @Test
-    void whatThreeFiveThreeWroteIsATtlWhereThatIsWanted() {
+    void version353TtlsAreRecognizedIfEnabled() {
         Tree tree = owned(new TreeBuilder(TtlForms.MARKED_OR_NEGATIVE));
         assertThat(tree.ttls().keyList()).containsExactly("/old-ttl", "/ttl");
         Znode old = Objects.requireNonNull(tree.find("/old-ttl"));
@@ -258,7 +258,7 @@ class TreeBuilderTest {
                 0xFF00_00FF_FFFF_FFFFL,
                 -1
             })
-    void ownersMeanWhatTheyMeanToApacheWhenItEmulates(long owner) {
+    void ownerTypesMatchZooKeepers353Emulation(long owner) {
         System.setProperty("zookeeper.extendedTypesEnabled", "true");
         System.setProperty("zookeeper.emulate353TTLNodes", "true");
         try {
@@ -267,7 +267,7 @@ class TreeBuilderTest {
             assertThat(ours)
                     .isEqualTo(
                             switch (theirs) {
-                                case VOID -> OwnerType.NOBODY;
+                                case VOID -> OwnerType.NONE;
                                 case NORMAL -> OwnerType.SESSION;
                                 case CONTAINER -> OwnerType.CONTAINER;
                                 case TTL -> OwnerType.TTL;

@@ -47,24 +47,24 @@ class TreeModelTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
-    void holdsWhatTheDumbVersionHoldsAfterWhatALeaderMakes(long seed) {
+    void matchesTheReferenceAfterValidTxns(long seed) {
         check(History.of(seed, 400).steps());
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void holdsWhatTheDumbVersionHoldsAfterAnyNonsense(long seed) {
+    void matchesTheReferenceAfterArbitraryTxns(long seed) {
         Random random = new Random(seed);
         List<History.Step> steps = new ArrayList<>();
         for (int i = 0; i < 1000; i++) {
             SessionId session = new SessionId(random.nextInt(1, 5));
             Zxid zxid = Zxid.of(1, random.nextInt(10) == 0 ? random.nextInt(1000) : i);
-            steps.add(new History.Step(new TxnHeader(session, i, zxid, 100L * i), nonsense(random, true)));
+            steps.add(new History.Step(new TxnHeader(session, i, zxid, 100L * i), arbitraryTxn(random, true)));
         }
         check(steps);
     }
 
-    private static Txn nonsense(Random random, boolean mayNest) {
+    private static Txn arbitraryTxn(Random random, boolean mayNest) {
         String path = PATHS.get(random.nextInt(PATHS.size()));
         byte[] data = random.nextInt(4) == 0 ? null : new byte[random.nextInt(9)];
         List<Acl> acl = random.nextBoolean() ? Acl.OPEN : ANNA;
@@ -87,14 +87,14 @@ class TreeModelTest {
     private static Txn multi(Random random) {
         List<Txn> members = new ArrayList<>();
         for (int i = random.nextInt(5); i >= 0; i--) {
-            members.add(random.nextInt(12) == 0 ? new Txn.Failed(ErrorCode.NO_AUTH) : nonsense(random, false));
+            members.add(random.nextInt(12) == 0 ? new Txn.Failed(ErrorCode.NO_AUTH) : arbitraryTxn(random, false));
         }
         return new Txn.Multi(members);
     }
 
     private static void check(List<History.Step> steps) {
-        PlainTree plain = new PlainTree();
-        Tree tree = Tree.fresh();
+        ReferenceTree plain = new ReferenceTree();
+        Tree tree = Tree.initial();
         assertSame(tree, plain);
         for (History.Step step : steps) {
             Applied applied = tree.apply(step.header(), step.txn());
@@ -105,13 +105,13 @@ class TreeModelTest {
         }
     }
 
-    private static void assertSame(Tree tree, PlainTree plain) {
+    private static void assertSame(Tree tree, ReferenceTree plain) {
         assertThat(History.paths(tree))
                 .containsExactlyInAnyOrderElementsOf(plain.nodes.keySet().stream()
                         .map(path -> path.isEmpty() ? "/" : path)
                         .toList());
         Map<SessionId, List<String>> owned = new HashMap<>();
-        for (Map.Entry<String, PlainTree.Node> node : plain.nodes.entrySet()) {
+        for (Map.Entry<String, ReferenceTree.Node> node : plain.nodes.entrySet()) {
             String path = node.getKey();
             Znode znode = Objects.requireNonNull(tree.find(path.isEmpty() ? "/" : path));
             assertThat(znode.storedStat()).as(path).isEqualTo(node.getValue().stored());

@@ -28,7 +28,7 @@ class TreeTest {
     private static final List<Acl> SECRET = List.of(new Acl(Acl.ALL, new Identity("digest", "anna:x")));
     private static final byte[] DATA = {1, 2, 3};
 
-    private Tree tree = Tree.fresh();
+    private Tree tree = Tree.initial();
     private Applied last =
             new Applied(tree, new TxnResult(OpCode.ERROR, ErrorCode.OK, null, null, List.of()), List.of());
 
@@ -96,7 +96,7 @@ class TreeTest {
         apply(7, create("/a", 3));
 
         assertThat(before.find("/a")).isNull();
-        assertThat(before.sameAs(Tree.fresh())).isTrue();
+        assertThat(before.contentEquals(Tree.initial())).isTrue();
     }
 
     @Test
@@ -109,7 +109,7 @@ class TreeTest {
     }
 
     @Test
-    void closeSessionTakesTheListedEphemeralsFirstAndThenTheLeftOvers() {
+    void closeSessionDeletesListedEphemeralsFirstAndThenTheRest() {
         apply(1, new Txn.CreateSession(8000));
         apply(2, ephemeral("/a", 1));
         apply(3, ephemeral("/b", 2));
@@ -168,11 +168,11 @@ class TreeTest {
     }
 
     @Test
-    void whatIsBelowZookeeperDoesNotChangeTheDigestOtherThanThroughItsParent() {
+    void znodesBelowZookeeperAffectTheDigestOnlyThroughTheirParent() {
         apply(1, create("/zookeeper/quota/a", 1));
-        assertThat(tree.digest()).isEqualTo(Tree.fresh().digest());
+        assertThat(tree.digest()).isEqualTo(Tree.initial().digest());
         apply(2, create("/zookeeper/x", 1));
-        assertThat(tree.digest()).isNotEqualTo(Tree.fresh().digest());
+        assertThat(tree.digest()).isNotEqualTo(Tree.initial().digest());
     }
 
     @Test
@@ -181,12 +181,12 @@ class TreeTest {
 
         assertThat(result).isEqualTo(new TxnResult(OpCode.CREATE, ErrorCode.NO_NODE, null, null, List.of()));
         assertThat(last.changes()).isEmpty();
-        assertThat(tree.digest()).isEqualTo(Tree.fresh().digest());
+        assertThat(tree.digest()).isEqualTo(Tree.initial().digest());
         assertThat(tree.zxid()).isEqualTo(new Zxid(4));
     }
 
     @Test
-    void creationWithoutACounterCountsOnFromTheParents() {
+    void createWithoutParentCversionIncrementsIt() {
         apply(1, create("/a", -1));
         apply(2, create("/b", -1));
         assertThat(at("/").storedStat().cversion()).isEqualTo(2);
@@ -204,7 +204,7 @@ class TreeTest {
     }
 
     @Test
-    void plainCreationOfWhatIsThereMendsItsAclAndItsParent() {
+    void plainCreateOfAnExistingZnodeRepairsAclAndParent() {
         apply(3, ephemeral("/a", 3));
         TxnResult result = apply(6, create("/a", 6));
 
@@ -218,7 +218,7 @@ class TreeTest {
     }
 
     @Test
-    void otherCreationsOfWhatIsThereMendItsAclOnly() {
+    void otherCreatesOfAnExistingZnodeRepairOnlyTheAcl() {
         apply(3, create("/a", 3));
         apply(6, ephemeral("/a", 6));
 
@@ -228,7 +228,7 @@ class TreeTest {
     }
 
     @Test
-    void deletionOfWhatIsGoneStillRaisesTheParentsPzxid() {
+    void deleteOfAMissingZnodeStillRaisesTheParentsPzxid() {
         assertThat(apply(4, delete("/a")).error()).isEqualTo(ErrorCode.NO_NODE);
         assertThat(at("/").stat().pzxid()).isEqualTo(4);
         assertThat(last.changes()).isEmpty();
@@ -236,7 +236,7 @@ class TreeTest {
     }
 
     @Test
-    void deletionTakesTheSubtreeThatALaterNamesakeMayHave() {
+    void replayedDeleteRemovesTheSubtreeOfARecreatedZnode() {
         apply(1, create("/a", 1));
         apply(2, create("/a/b", 1));
         apply(3, ephemeral("/a/b/c", 1));
@@ -305,7 +305,7 @@ class TreeTest {
     }
 
     @Test
-    void replayedMultiGoesOnAfterAMemberThatIsDoneAlready() {
+    void replayedMultiContinuesAfterAnAlreadyAppliedMember() {
         apply(8, create("/a", 1));
         TxnResult result = apply(9, new Txn.Multi(List.of(create("/a", 1), create("/b", 2))));
 
@@ -314,7 +314,7 @@ class TreeTest {
     }
 
     @Test
-    void containersAndTtlsAreNobodysEphemerals() {
+    void containersAndTtlZnodesAreNotEphemeral() {
         apply(1, new Txn.Create(OpCode.CREATE_CONTAINER, "/c", null, Acl.OPEN, false, 1, 0));
         apply(2, new Txn.Create(OpCode.CREATE_TTL, "/t", null, Acl.OPEN, false, 2, 60_000));
 
@@ -335,7 +335,7 @@ class TreeTest {
     }
 
     @Test
-    void sessionsOfServer255AreNotTakenForTtls() {
+    void sessionsOfServer255AreNotMistakenForTtls() {
         SessionId session = new SessionId(0xFF01_94F0_0000_0001L);
         apply(session, 1, ephemeral("/a", 1));
 
@@ -359,7 +359,7 @@ class TreeTest {
     }
 
     @Test
-    void configIsMadeWhereASnapshotLacksIt() {
+    void configZnodeIsCreatedIfTheSnapshotLacksIt() {
         TreeBuilder builder = new TreeBuilder();
         builder.znode(new ZnodeImage("", DATA, null, StoredStat.ZERO));
         builder.znode(new ZnodeImage("/zookeeper", DATA, null, StoredStat.ZERO));
@@ -382,7 +382,7 @@ class TreeTest {
     }
 
     @Test
-    void distinctAclsAreForgottenAtABoundAndStayWithTheirZnodes() {
+    void aclCacheIsBoundedAndZnodesKeepTheirAcls() {
         for (int i = 1; i <= 5000; i++) {
             List<Acl> acl = List.of(new Acl(Acl.ALL, new Identity("digest", "u" + i)));
             apply(i, new Txn.Create(OpCode.CREATE, "/a" + i, null, acl, false, i, 0));
@@ -406,19 +406,19 @@ class TreeTest {
     }
 
     @Test
-    void treesAreTheSameByWhatTheyHold() {
+    void treesAreComparedByContent() {
         apply(1, create("/a", 1));
         Tree first = tree;
         apply(2, new Txn.SetAcl("/a", SECRET, 0));
         Tree second = tree;
         apply(2, new Txn.SetAcl("/a", Acl.OPEN, 0));
 
-        assertThat(first.sameAs(second)).isFalse();
-        assertThat(second.sameAs(tree)).isFalse();
-        assertThat(first.sameAs(first.withConfig("", 0, 1))).isFalse();
+        assertThat(first.contentEquals(second)).isFalse();
+        assertThat(second.contentEquals(tree)).isFalse();
+        assertThat(first.contentEquals(first.withConfig("", 0, 1))).isFalse();
         assertThat(first.apply(header(SESSION, 1), new Txn.Failed(ErrorCode.NO_NODE))
                         .tree()
-                        .sameAs(first))
+                        .contentEquals(first))
                 .isTrue();
     }
 }

@@ -24,7 +24,7 @@ class ZnodeTest {
     }
 
     @Test
-    void givesBackAnyStat() {
+    void anyStatRoundTrips() {
         Random random = new Random(1);
         for (int i = 0; i < 5000; i++) {
             StoredStat stat = anyStat(random);
@@ -55,7 +55,7 @@ class ZnodeTest {
 
     /// This update has a fast path, which must give the same result as building the znode anew.
     @Test
-    void withAnotherHistoryOfItsChildrenItIsAsIfMadeSo() {
+    void childUpdateFastPathMatchesAFullRebuild() {
         Random random = new Random(2);
         for (int i = 0; i < 5000; i++) {
             String path = i % 10 == 0 ? "/zookeeper/quota" : "/x/name" + i;
@@ -63,18 +63,18 @@ class ZnodeTest {
             StoredStat other = anyStat(random);
             ChildHistory history = new ChildHistory(other.cversion(), other.pzxid());
             ZnodeContent content = new ZnodeContent(data, Acl.OPEN, anyStat(random));
-            Znode changed = Znode.at(path, content).withChildren(Children.NONE, history, path);
+            Znode changed = Znode.at(path, content).withChildren(Children.EMPTY, history, path);
             Znode made = Znode.at(path, content.withChildHistory(history));
             assertThat(changed.storedStat()).isEqualTo(made.storedStat());
             assertThat(changed.digest()).isEqualTo(made.digest());
             assertThat(changed.data()).isEqualTo(made.data());
-            assertThat(changed.ownName()).isEqualTo(made.ownName());
+            assertThat(changed.nameString()).isEqualTo(made.nameString());
         }
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 1023, 1024, 1025, 1_000_000})
-    void givesBackDataOfAnyLength(int length) {
+    void dataOfAnyLengthRoundTrips(int length) {
         byte[] data = new byte[length];
         new Random(length).nextBytes(data);
         Znode znode = packed("/a", data, StoredStat.ZERO);
@@ -86,7 +86,7 @@ class ZnodeTest {
 
     /// The common case: no children, small data and the open ACL.
     @Test
-    void packedItIsBareBytesIfTheseTellAll() {
+    void aSimpleZnodePacksToAByteArray() {
         Znode plain = packed("/a/b", new byte[] {1, 2}, new StoredStat(1, 2, 3, 4, 5, 6, 7, 8, 9));
         assertThat(plain.packed()).isInstanceOf(byte[].class);
         Znode again = Znode.unpacked(plain.packed());
@@ -106,7 +106,7 @@ class ZnodeTest {
     }
 
     @Test
-    void keepsNullDataApartFromNoBytes() {
+    void nullDataDiffersFromEmptyData() {
         Znode none = Znode.at("/a", new ZnodeContent(null, null, StoredStat.ZERO));
         assertThat(none.data()).isNull();
         assertThat(none.dataLength()).isZero();
@@ -117,7 +117,7 @@ class ZnodeTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 127, 128, 129, 16_383, 16_384, 300_000})
-    void givesBackNamesOfAnyLength(int length) {
+    void namesOfAnyLengthRoundTrip(int length) {
         String name = "n".repeat(length);
         Znode znode = packed("/a/" + name, new byte[] {1, 2}, StoredStat.ZERO);
         assertThat(znode.name()).hasToString(name);
@@ -125,13 +125,13 @@ class ZnodeTest {
     }
 
     @Test
-    void namesAreWhatComesBehindTheLastSlash() {
+    void theNameIsTheLastPathComponent() {
         assertThat(packed("/a/水", new byte[0], StoredStat.ZERO).name()).hasToString("水");
         assertThat(packed("", new byte[0], StoredStat.ZERO).name()).hasToString("");
     }
 
     @Test
-    void ownerFieldSaysWhatKindOfZnodeItIs() {
+    void ephemeralOwnerDeterminesTheZnodeType() {
         assertThat(owned(0).isEphemeral()).isFalse();
         assertThat(owned(0x1234).isEphemeral()).isTrue();
         assertThat(owned(0x1234).owner()).isEqualTo(new SessionId(0x1234));

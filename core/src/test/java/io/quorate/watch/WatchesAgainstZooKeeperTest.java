@@ -27,8 +27,8 @@ class WatchesAgainstZooKeeperTest {
 
     private final DataTree stock = new DataTree();
     private final Watches watches = new Watches(1);
-    private final Map<Long, List<String>> heardFromStock = new TreeMap<>();
-    private final Map<Long, List<String>> heard = new TreeMap<>();
+    private final Map<Long, List<String>> expectedEvents = new TreeMap<>();
+    private final Map<Long, List<String>> events = new TreeMap<>();
     private final StockWatcher[] watchers = new StockWatcher[WATCHERS];
     private long zxid = 1;
 
@@ -41,7 +41,7 @@ class WatchesAgainstZooKeeperTest {
 
         @Override
         public void process(WatchedEvent event) {
-            heardFromStock
+            expectedEvents
                     .computeIfAbsent(number, _ -> new ArrayList<>())
                     .add(event.getType().getIntValue() + " " + event.getPath());
         }
@@ -53,11 +53,11 @@ class WatchesAgainstZooKeeperTest {
     }
 
     private final Watches.Delivery delivery = (watcher, type, path) ->
-            heard.computeIfAbsent(watcher, _ -> new ArrayList<>()).add(type.code() + " " + path);
+            events.computeIfAbsent(watcher, _ -> new ArrayList<>()).add(type.code() + " " + path);
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void everyWatcherHearsWhatZooKeeperTellsIt(long seed) throws Exception {
+    void everyWatcherGetsTheSameEventsAsInZooKeeper(long seed) throws Exception {
         Random random = new Random(seed);
         for (int i = 0; i < WATCHERS; i++) {
             watchers[i] = new StockWatcher(i);
@@ -72,7 +72,7 @@ class WatchesAgainstZooKeeperTest {
                 case 5 -> delete(path);
                 default -> create(path);
             }
-            assertThat(heard).as("seed %d step %d", seed, step).isEqualTo(heardFromStock);
+            assertThat(events).as("seed %d step %d", seed, step).isEqualTo(expectedEvents);
             assertThat(watches.count()).as("seed %d step %d", seed, step).isEqualTo(stock.getWatchCount());
         }
     }
@@ -113,7 +113,7 @@ class WatchesAgainstZooKeeperTest {
     private void create(String path) {
         try {
             stock.createNode(path, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, 0, -1, zxid++, 0, null);
-            watches.created(path, delivery);
+            watches.fireCreated(path, delivery);
         } catch (KeeperException e) {
             assertThat(stock.getNode(path) != null || stock.getNode(ZnodePath.parent(path)) == null)
                     .isTrue();
@@ -123,14 +123,14 @@ class WatchesAgainstZooKeeperTest {
     private void delete(String path) throws KeeperException {
         if (stock.getNode(path) != null && stock.getAllChildrenNumber(path) == 0) {
             stock.deleteNode(path, zxid++);
-            watches.deleted(path, delivery);
+            watches.fireDeleted(path, delivery);
         }
     }
 
     private void setData(String path) throws KeeperException {
         if (stock.getNode(path) != null) {
             stock.setData(path, new byte[0], 1, zxid++, 0);
-            watches.dataChanged(path, delivery);
+            watches.fireDataChanged(path, delivery);
         }
     }
 }

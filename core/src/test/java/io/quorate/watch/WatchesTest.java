@@ -18,38 +18,38 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// 4 children changed.
 class WatchesTest {
     private static final List<Kind> KINDS = List.of(Kind.values());
-    private static final long ME = 1;
-    private static final long YOU = 2;
+    private static final long FIRST = 1;
+    private static final long SECOND = 2;
 
     private final Watches watches = new Watches(1);
-    private final List<String> heard = new ArrayList<>();
+    private final List<String> events = new ArrayList<>();
     private final Watches.Delivery delivery =
-            (watcher, type, path) -> heard.add(watcher + ":" + type.code() + " " + path);
+            (watcher, type, path) -> events.add(watcher + ":" + type.code() + " " + path);
 
     private List<String> created(String path) {
-        heard.clear();
-        watches.created(path, delivery);
-        return List.copyOf(heard);
+        events.clear();
+        watches.fireCreated(path, delivery);
+        return List.copyOf(events);
     }
 
     private List<String> deleted(String path) {
-        heard.clear();
-        watches.deleted(path, delivery);
-        return List.copyOf(heard);
+        events.clear();
+        watches.fireDeleted(path, delivery);
+        return List.copyOf(events);
     }
 
     private List<String> dataChanged(String path) {
-        heard.clear();
-        watches.dataChanged(path, delivery);
-        return List.copyOf(heard);
+        events.clear();
+        watches.fireDataChanged(path, delivery);
+        return List.copyOf(events);
     }
 
     /// The expected events are those that ZooKeeper sends to a client with these three watches.
     @Test
-    void severalWatchesOfOneClientAreHeardOnceForEachLookup() {
-        watches.add(ME, "/", Kind.PERSISTENT_RECURSIVE);
-        watches.add(ME, "/w", Kind.PERSISTENT);
-        watches.add(ME, "/", Kind.CHILD);
+    void aClientWithSeveralWatchesIsNotifiedOncePerLookup() {
+        watches.add(FIRST, "/", Kind.PERSISTENT_RECURSIVE);
+        watches.add(FIRST, "/w", Kind.PERSISTENT);
+        watches.add(FIRST, "/", Kind.CHILD);
 
         assertThat(created("/w")).containsExactly("1:1 /w", "1:4 /");
         assertThat(created("/w/c")).containsExactly("1:1 /w/c", "1:4 /w");
@@ -65,7 +65,7 @@ class WatchesTest {
             PERSISTENT,           1:1 /p, 1:3 /p, 1:2 /p, 1:4 /p,   '',       1:4 /p
             PERSISTENT_RECURSIVE, 1:1 /p, 1:3 /p, 1:2 /p, 1:1 /p/c, 1:3 /p/c, 1:2 /p/c
             """)
-    void eachKindHearsOfItsOwnChanges(
+    void eachKindFiresOnItsOwnEvents(
             Kind kind,
             String onCreated,
             String onDataChanged,
@@ -73,24 +73,24 @@ class WatchesTest {
             String onChildCreated,
             String onChildDataChanged,
             String onChildDeleted) {
-        watches.add(ME, "/p", kind);
+        watches.add(FIRST, "/p", kind);
         assertThat(String.join(",", created("/p"))).isEqualTo(onCreated);
-        watches.add(ME, "/p", kind);
+        watches.add(FIRST, "/p", kind);
         assertThat(String.join(",", dataChanged("/p"))).isEqualTo(onDataChanged);
-        watches.add(ME, "/p", kind);
+        watches.add(FIRST, "/p", kind);
         assertThat(String.join(",", deleted("/p"))).isEqualTo(onDeleted);
-        watches.add(ME, "/p", kind);
+        watches.add(FIRST, "/p", kind);
         assertThat(String.join(",", created("/p/c"))).isEqualTo(onChildCreated);
-        watches.add(ME, "/p", kind);
+        watches.add(FIRST, "/p", kind);
         assertThat(String.join(",", dataChanged("/p/c"))).isEqualTo(onChildDataChanged);
-        watches.add(ME, "/p", kind);
+        watches.add(FIRST, "/p", kind);
         assertThat(String.join(",", deleted("/p/c"))).isEqualTo(onChildDeleted);
     }
 
     @ParameterizedTest
     @CsvSource({"DATA,true", "CHILD,true", "PERSISTENT,false", "PERSISTENT_RECURSIVE,false"})
-    void onlyOneShotWatchesAreUsedUp(Kind kind, boolean oneShot) {
-        watches.add(ME, "/p", kind);
+    void onlyOneShotWatchesAreRemovedWhenFired(Kind kind, boolean oneShot) {
+        watches.add(FIRST, "/p", kind);
 
         assertThat(deleted("/p")).containsExactly("1:2 /p");
         assertThat(deleted("/p")).hasSize(oneShot ? 0 : 1);
@@ -98,41 +98,41 @@ class WatchesTest {
     }
 
     @Test
-    void aDeletionIsNotRepeatedToAChildWatcherThatHeardItAsADataWatcher() {
-        watches.add(ME, "/p", Kind.DATA);
-        watches.add(ME, "/p", Kind.CHILD);
-        watches.add(YOU, "/p", Kind.CHILD);
+    void dataAndChildWatchesReportADeletionOnce() {
+        watches.add(FIRST, "/p", Kind.DATA);
+        watches.add(FIRST, "/p", Kind.CHILD);
+        watches.add(SECOND, "/p", Kind.CHILD);
 
         assertThat(deleted("/p")).containsExactly("1:2 /p", "2:2 /p");
         assertThat(watches.count()).isZero();
     }
 
     @Test
-    void aDeletionIsNotRepeatedToAChildWatcherWhoHeardItFromAnAncestor() {
-        watches.add(ME, "/", Kind.PERSISTENT_RECURSIVE);
-        watches.add(ME, "/p", Kind.CHILD);
+    void recursiveAndChildWatchesReportADeletionOnce() {
+        watches.add(FIRST, "/", Kind.PERSISTENT_RECURSIVE);
+        watches.add(FIRST, "/p", Kind.CHILD);
 
         assertThat(deleted("/p")).containsExactly("1:2 /p");
-        assertThat(watches.has(ME, "/p", 1)).isFalse();
+        assertThat(watches.has(FIRST, "/p", 1)).isFalse();
     }
 
     @Test
-    void aRecursiveWatchNeverHearsOfChildren() {
-        watches.add(ME, "/", Kind.PERSISTENT_RECURSIVE);
+    void aRecursiveWatchGetsNoChildrenChangedEvents() {
+        watches.add(FIRST, "/", Kind.PERSISTENT_RECURSIVE);
 
         assertThat(created("/a/b/c")).containsExactly("1:1 /a/b/c");
     }
 
     @Test
-    void aPathThatOnlyBeginsAlikeIsNoAncestor() {
-        watches.add(ME, "/a", Kind.PERSISTENT_RECURSIVE);
+    void aStringPrefixIsNotAnAncestor() {
+        watches.add(FIRST, "/a", Kind.PERSISTENT_RECURSIVE);
 
         assertThat(created("/ab")).isEmpty();
         assertThat(created("/a/b")).hasSize(1);
     }
 
     @Test
-    void watchersOfThePathHearFirstThenThoseOfItsAncestorsEachInTheOrderTheyConnected() {
+    void watchersAreNotifiedByPathThenAncestorsInConnectionOrder() {
         watches.add(5, "/", Kind.PERSISTENT_RECURSIVE);
         watches.add(9, "/a", Kind.PERSISTENT_RECURSIVE);
         watches.add(4, "/a/b", Kind.DATA);
@@ -144,8 +144,8 @@ class WatchesTest {
 
     @Test
     void settingAWatchTwiceIsOneWatch() {
-        watches.add(ME, "/p", Kind.DATA);
-        watches.add(ME, "/p", Kind.DATA);
+        watches.add(FIRST, "/p", Kind.DATA);
+        watches.add(FIRST, "/p", Kind.DATA);
 
         assertThat(watches.count()).isEqualTo(1);
         assertThat(dataChanged("/p")).hasSize(1);
@@ -154,9 +154,9 @@ class WatchesTest {
 
     @Test
     void aPersistentWatchCountsInBothTables() {
-        watches.add(ME, "/p", Kind.PERSISTENT);
-        watches.add(ME, "/p", Kind.DATA);
-        watches.add(ME, "/p", Kind.PERSISTENT_RECURSIVE);
+        watches.add(FIRST, "/p", Kind.PERSISTENT);
+        watches.add(FIRST, "/p", Kind.DATA);
+        watches.add(FIRST, "/p", Kind.PERSISTENT_RECURSIVE);
 
         assertThat(watches.count()).isEqualTo(2);
     }
@@ -168,15 +168,15 @@ class WatchesTest {
             4, PERSISTENT
             5, PERSISTENT_RECURSIVE
             """)
-    void aSelectorIsAboutItsOwnKindOnly(int selector, Kind kind) {
+    void aSelectorMatchesOnlyItsOwnKind(int selector, Kind kind) {
         for (Kind each : Kind.values()) {
-            watches.add(ME, "/p", each);
+            watches.add(FIRST, "/p", each);
         }
-        assertThat(watches.has(ME, "/p", selector)).isTrue();
-        assertThat(watches.remove(ME, "/p", selector)).isTrue();
+        assertThat(watches.has(FIRST, "/p", selector)).isTrue();
+        assertThat(watches.remove(FIRST, "/p", selector)).isTrue();
 
-        assertThat(watches.has(ME, "/p", selector)).isFalse();
-        assertThat(watches.remove(ME, "/p", selector)).isFalse();
+        assertThat(watches.has(FIRST, "/p", selector)).isFalse();
+        assertThat(watches.remove(FIRST, "/p", selector)).isFalse();
         for (Kind other : Kind.values()) {
             int otherSelector = switch (other) {
                 case CHILD -> 1;
@@ -184,33 +184,33 @@ class WatchesTest {
                 case PERSISTENT -> 4;
                 case PERSISTENT_RECURSIVE -> 5;
             };
-            assertThat(watches.has(ME, "/p", otherSelector)).isEqualTo(other != kind);
+            assertThat(watches.has(FIRST, "/p", otherSelector)).isEqualTo(other != kind);
         }
     }
 
     @Test
     void anySelectsEverything() {
         for (Kind each : Kind.values()) {
-            watches.add(ME, "/p", each);
+            watches.add(FIRST, "/p", each);
         }
-        assertThat(watches.remove(ME, "/p", 3)).isTrue();
-        assertThat(watches.has(ME, "/p", 3)).isFalse();
+        assertThat(watches.remove(FIRST, "/p", 3)).isTrue();
+        assertThat(watches.has(FIRST, "/p", 3)).isFalse();
         assertThat(watches.count()).isZero();
         assertThat(watches.pathCount()).isZero();
     }
 
     @ParameterizedTest
     @ValueSource(ints = {-1, 0, 6})
-    void otherNumbersSelectNothing(int selector) {
-        assertThat(Watches.isSelector(selector)).isFalse();
+    void otherSelectorsAreInvalid(int selector) {
+        assertThat(Watches.isValidSelector(selector)).isFalse();
     }
 
     @Test
-    void aDroppedWatcherHearsNothing() {
-        watches.add(ME, "/p", Kind.DATA);
-        watches.add(YOU, "/p", Kind.DATA);
-        watches.add(ME, "/", Kind.PERSISTENT_RECURSIVE);
-        watches.drop(ME);
+    void aRemovedWatcherGetsNoEvents() {
+        watches.add(FIRST, "/p", Kind.DATA);
+        watches.add(SECOND, "/p", Kind.DATA);
+        watches.add(FIRST, "/", Kind.PERSISTENT_RECURSIVE);
+        watches.removeWatcher(FIRST);
 
         assertThat(watches.count()).isEqualTo(1);
         assertThat(watches.watcherCount()).isEqualTo(1);
@@ -219,45 +219,45 @@ class WatchesTest {
 
     @Test
     void aWatcherCountsWhileItHasAWatch() {
-        watches.add(ME, "/a", Kind.DATA);
-        watches.add(ME, "/b", Kind.CHILD);
-        watches.add(YOU, "/b", Kind.PERSISTENT);
+        watches.add(FIRST, "/a", Kind.DATA);
+        watches.add(FIRST, "/b", Kind.CHILD);
+        watches.add(SECOND, "/b", Kind.PERSISTENT);
         assertThat(watches.watcherCount()).isEqualTo(2);
 
         dataChanged("/a");
         assertThat(watches.watcherCount()).isEqualTo(2);
-        watches.remove(ME, "/b", 3);
+        watches.remove(FIRST, "/b", 3);
         assertThat(watches.watcherCount()).isEqualTo(1);
-        watches.drop(ME);
+        watches.removeWatcher(FIRST);
         assertThat(watches.watcherCount()).isEqualTo(1);
-        watches.drop(YOU);
+        watches.removeWatcher(SECOND);
         assertThat(watches.watcherCount()).isZero();
     }
 
     @Test
     void watchesCanBeListed() {
-        watches.add(ME, "/p", Kind.DATA);
-        watches.add(YOU, "/p", Kind.CHILD);
-        watches.add(YOU, "/q", Kind.DATA);
+        watches.add(FIRST, "/p", Kind.DATA);
+        watches.add(SECOND, "/p", Kind.CHILD);
+        watches.add(SECOND, "/q", Kind.DATA);
 
         Map<String, TreeSet<Long>> byPath = new HashMap<>();
         watches.forEach((watcher, path) ->
                 byPath.computeIfAbsent(path, _ -> new TreeSet<>()).add(watcher));
         assertThat(byPath).containsOnlyKeys("/p", "/q");
-        assertThat(byPath.get("/p")).containsExactly(ME, YOU);
-        assertThat(byPath.get("/q")).containsExactly(YOU);
+        assertThat(byPath.get("/p")).containsExactly(FIRST, SECOND);
+        assertThat(byPath.get("/q")).containsExactly(SECOND);
     }
 
     /// Enough paths to make the hash table grow and to cause many collisions.
     @Test
-    void thousandsOfPathsComeAndGo() {
+    void thousandsOfPathsAreAddedAndRemoved() {
         Random random = new Random(1);
         Map<String, TreeSet<Long>> expected = new HashMap<>();
         for (int step = 0; step < 50_000; step++) {
             String path = "/" + "long-".repeat(random.nextInt(4)) + random.nextInt(4000);
             long watcher = random.nextInt(20);
             if (random.nextInt(5000) == 0) {
-                watches.drop(watcher);
+                watches.removeWatcher(watcher);
                 expected.values().forEach(watchers -> watchers.remove(watcher));
             } else if (random.nextInt(3) > 0) {
                 watches.add(watcher, path, Kind.PERSISTENT);
@@ -279,9 +279,9 @@ class WatchesTest {
     /// Compares with the reference implementation on random operations.
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
-    void behavesLikeThePlainModel(long seed) {
+    void matchesTheReferenceImplementation(long seed) {
         Random random = new Random(seed);
-        PlainWatches plain = new PlainWatches();
+        ReferenceWatches plain = new ReferenceWatches();
         String[] paths = {"/", "/a", "/a/b", "/a/b/c", "/a/d", "/e"};
         for (int step = 0; step < 20_000; step++) {
             long watcher = random.nextInt(12);
@@ -303,7 +303,7 @@ class WatchesTest {
                 }
                 case 6 -> {
                     if (random.nextInt(5) == 0) {
-                        watches.drop(watcher);
+                        watches.removeWatcher(watcher);
                         plain.drop(watcher);
                     }
                 }

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The client side of a SASL exchange.
 public final class ClientExchange implements Exchange {
-    private static final byte[] NOTHING = {};
+    private static final byte[] EMPTY = {};
 
     private final Login login;
     private final SaslClient client;
@@ -20,7 +20,7 @@ public final class ClientExchange implements Exchange {
     /// @param principal the server's Kerberos principal, `service/host`
     /// @throws SaslException if the login lacks the credentials that the mechanism needs
     public static ClientExchange begin(Login login, Service service, String principal) throws SaslException {
-        var answers = new Answers() {
+        var callbacks = new SaslCallbacks() {
             @Override
             String name(@Nullable String proposed) throws SaslException {
                 return userOf(login);
@@ -33,23 +33,23 @@ public final class ClientExchange implements Exchange {
             }
 
             @Override
-            String authorized(String proved) {
-                return proved;
+            String authorizedId(String authenticated) {
+                return authenticated;
             }
         };
         if (login.mechanism() == Mechanism.DIGEST_MD5) {
-            String[] mechanisms = {Mechanism.DIGEST_MD5.word()};
+            String[] mechanisms = {Mechanism.DIGEST_MD5.saslName()};
             return new ClientExchange(
                     login,
-                    Mechanism.DIGEST_MD5.made(Sasl.createSaslClient(
-                            mechanisms, userOf(login), service.protocol(), service.server(), null, answers)));
+                    Mechanism.DIGEST_MD5.requireEnabled(Sasl.createSaslClient(
+                            mechanisms, userOf(login), service.protocol(), service.server(), null, callbacks)));
         }
         Principal server = Principal.parse(principal);
-        String[] mechanisms = {Mechanism.GSSAPI.word()};
+        String[] mechanisms = {Mechanism.GSSAPI.saslName()};
         return new ClientExchange(
                 login,
-                login.as(() -> Mechanism.GSSAPI.made(Sasl.createSaslClient(
-                        mechanisms, login.principal(), server.service(), server.host(), null, answers))));
+                login.runAs(() -> Mechanism.GSSAPI.requireEnabled(Sasl.createSaslClient(
+                        mechanisms, login.principal(), server.service(), server.host(), null, callbacks))));
     }
 
     private static String userOf(Login login) throws SaslException {
@@ -61,14 +61,14 @@ public final class ClientExchange implements Exchange {
     }
 
     /// Returns the initial token; empty if the mechanism starts with a challenge from the server.
-    public byte[] opening() throws SaslException {
-        byte[] first = client.hasInitialResponse() ? answer(NOTHING) : null;
-        return first == null ? NOTHING : first;
+    public byte[] initialToken() throws SaslException {
+        byte[] first = client.hasInitialResponse() ? evaluate(EMPTY) : null;
+        return first == null ? EMPTY : first;
     }
 
     @Override
-    public byte @Nullable [] answer(byte[] token) throws SaslException {
-        return login.as(() -> client.evaluateChallenge(token));
+    public byte @Nullable [] evaluate(byte[] token) throws SaslException {
+        return login.runAs(() -> client.evaluateChallenge(token));
     }
 
     @Override

@@ -9,7 +9,7 @@ public interface Exchange extends AutoCloseable {
     ///
     /// @return the next token to send, which may be empty, or null if there is nothing to send
     /// @throws SaslException if authentication fails
-    byte @Nullable [] answer(byte[] token) throws SaslException;
+    byte @Nullable [] evaluate(byte[] token) throws SaslException;
 
     /// Whether this side has completed the authentication and expects no more tokens.
     boolean isComplete();

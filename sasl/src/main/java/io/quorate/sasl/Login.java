@@ -23,16 +23,16 @@ import org.jspecify.annotations.Nullable;
 /// Kerberos principal uses Kerberos, and its ticket is renewed after 80 % of its lifetime. A login without a
 /// principal uses the user names and passwords in the section.
 public final class Login implements AutoCloseable {
-    private static final double RENEWAL_AFTER = 0.8;
+    private static final double RENEWAL_FRACTION = 0.8;
     private static final double JITTER = 0.05;
-    private static final long SECONDS_FOR_KINIT = 30;
+    private static final long KINIT_TIMEOUT_SECONDS = 30;
 
-    private final Section section;
+    private final JaasSection section;
     private final Map<String, String> options;
     private final LoginListener listener;
     private final Renewal renewal;
     private volatile @Nullable Subject subject;
-    private @Nullable Thread renewing;
+    private @Nullable Thread renewalThread;
 
     /// The settings for ticket renewal.
     ///
@@ -42,7 +42,7 @@ public final class Login implements AutoCloseable {
         public static final Renewal USUAL = new Renewal("/usr/bin/kinit", Duration.ofMinutes(1));
     }
 
-    private Login(Section section, Map<String, String> options, Renewal renewal, LoginListener listener) {
+    private Login(JaasSection section, Map<String, String> options, Renewal renewal, LoginListener listener) {
         this.section = section;
         this.options = new ConcurrentHashMap<>(options);
         this.renewal = renewal;
@@ -54,14 +54,14 @@ public final class Login implements AutoCloseable {
     ///
     /// @throws LoginFailure if the JAAS configuration cannot be read
     public static @Nullable Mechanism mechanismOf(String section) throws LoginFailure {
-        Section found = Section.named(section);
+        JaasSection found = JaasSection.named(section);
         return found == null ? null : found.expectedMechanism();
     }
 
     /// Creates a client login from a user name and password, without a JAAS configuration.
     public static Login withPassword(String user, String password) {
         return new Login(
-                new Section("(password)", List.of()),
+                new JaasSection("(password)", List.of()),
                 Map.of("username", user, "password", password),
                 Renewal.USUAL,
                 ignored -> {});
@@ -69,10 +69,10 @@ public final class Login implements AutoCloseable {
 
     /// Logs in. This overload is kept for compatibility with release 0.1.0.
     ///
-    /// @param news receives a log message after each ticket renewal
+    /// @param log receives a log message after each ticket renewal
     /// @throws LoginFailure if the section is missing or the login fails
-    public static Login of(String section, Renewal renewal, Consumer<String> news) throws LoginFailure {
-        LoginListener listener = news instanceof LoginListener full ? full : news::accept;
+    public static Login of(String section, Renewal renewal, Consumer<String> log) throws LoginFailure {
+        LoginListener listener = log instanceof LoginListener full ? full : log::accept;
         return of(section, renewal, listener);
     }
 
@@ -80,14 +80,16 @@ public final class Login implements AutoCloseable {
     ///
     /// @throws LoginFailure if the section is missing or the login fails
     public static Login of(String section, Renewal renewal, LoginListener listener) throws LoginFailure {
-        Section found = Section.named(section);
+        JaasSection found = JaasSection.named(section);
         if (found == null) {
             throw new LoginFailure("There is no section " + section + " in the JAAS configuration ("
-                    + System.getProperty(Section.CONFIG, "-D" + Section.CONFIG + " is not set") + ").");
+                    + System.getProperty(
+                            JaasSection.CONFIG_PROPERTY, "-D" + JaasSection.CONFIG_PROPERTY + " is not set")
+                    + ").");
         }
         Login login = new Login(found, found.options(), renewal, listener);
         try {
-            login.begin();
+            login.logIn();
         } catch (LoginFailure e) {
             listener.attempted(LoginListener.Attempt.LOGIN, login.user(), false);
             throw e;
@@ -96,9 +98,9 @@ public final class Login implements AutoCloseable {
         return login;
     }
 
-    private void begin() throws LoginFailure {
+    private void logIn() throws LoginFailure {
         Subject first = section.login();
-        if (first.getPrincipals().isEmpty() && !section.namesKerberos()) {
+        if (first.getPrincipals().isEmpty() && !section.hasKerberosModule()) {
             // A custom module may supply the user name and password as credentials instead of options.
             first.getPublicCredentials(String.class).stream()
                     .findFirst()
@@ -107,8 +109,8 @@ public final class Login implements AutoCloseable {
                     .findFirst()
                     .ifPresent(password -> options.put("password", password));
         } else {
-            subject = ofKerberos(first);
-            renewing = Thread.ofVirtual().name("kerberos-renewal").start(this::renew);
+            subject = requireKerberos(first);
+            renewalThread = Thread.ofVirtual().name("kerberos-renewal").start(this::renew);
         }
     }
 
@@ -130,36 +132,39 @@ public final class Login implements AutoCloseable {
     /// Returns the password of a user that may connect, or null if the user is unknown.
     @Nullable
     String passwordOf(String user) {
-        return options.get(Section.USER + user);
+        return options.get(JaasSection.USER_PREFIX + user);
     }
 
     /// The Kerberos principal of this process, or null for a password login.
     public @Nullable String principal() {
-        Subject known = subject;
-        return known == null
+        Subject current = subject;
+        return current == null
                 ? null
-                : known.getPrincipals(KerberosPrincipal.class).iterator().next().getName();
+                : current.getPrincipals(KerberosPrincipal.class)
+                        .iterator()
+                        .next()
+                        .getName();
     }
 
     /// The principal or user name of this process, or null if the section only lists the users that may
     /// connect.
     public @Nullable String user() {
-        String known = principal();
-        if (known != null) {
-            return known;
+        String current = principal();
+        if (current != null) {
+            return current;
         }
         String configured = options.get("principal");
         return configured == null ? options.get("username") : configured;
     }
 
-    interface Work<T extends @Nullable Object> {
+    interface Action<T extends @Nullable Object> {
         T run() throws SaslException;
     }
 
     /// Runs `action` as the subject of this login.
-    <T extends @Nullable Object> T as(Work<T> work) throws SaslException {
+    <T extends @Nullable Object> T runAs(Action<T> action) throws SaslException {
         try {
-            return Subject.callAs(subject, work::run);
+            return Subject.callAs(subject, action::run);
         } catch (CompletionException e) {
             // Java's mechanisms throw unchecked exceptions for some malformed tokens.
             throw e.getCause() instanceof SaslException failure
@@ -168,7 +173,7 @@ public final class Login implements AutoCloseable {
         }
     }
 
-    private Subject ofKerberos(Subject found) throws LoginFailure {
+    private Subject requireKerberos(Subject found) throws LoginFailure {
         if (found.getPrincipals(KerberosPrincipal.class).isEmpty()) {
             throw new LoginFailure("The section " + section() + " of the JAAS configuration gives no Kerberos"
                     + " principal; expected the module com.sun.security.auth.module.Krb5LoginModule, or one for"
@@ -199,7 +204,7 @@ public final class Login implements AutoCloseable {
                 renewCache();
             }
             // Log in with a new subject, so that exchanges that still use the old one are not affected.
-            subject = ofKerberos(section.login());
+            subject = requireKerberos(section.login());
             listener.attempted(LoginListener.Attempt.TICKET_RENEWAL, user(), true);
             listener.said("The Kerberos ticket of " + principal() + " has been renewed.");
         } catch (LoginFailure | IOException e) {
@@ -213,7 +218,7 @@ public final class Login implements AutoCloseable {
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();
-        if (!kinit.waitFor(SECONDS_FOR_KINIT, TimeUnit.SECONDS) || kinit.exitValue() != 0) {
+        if (!kinit.waitFor(KINIT_TIMEOUT_SECONDS, TimeUnit.SECONDS) || kinit.exitValue() != 0) {
             kinit.destroyForcibly();
             throw new IOException(renewal.kinit() + " -R failed or timed out");
         }
@@ -221,11 +226,11 @@ public final class Login implements AutoCloseable {
 
     /// Returns the ticket-granting ticket, or null if there is none.
     private @Nullable KerberosTicket ticket() {
-        Subject known = subject;
-        if (known == null) {
+        Subject current = subject;
+        if (current == null) {
             return null;
         }
-        return known.getPrivateCredentials(KerberosTicket.class).stream()
+        return current.getPrivateCredentials(KerberosTicket.class).stream()
                 .filter(ticket -> ticket.getServer().getName().startsWith("krbtgt/"))
                 .findFirst()
                 .orElse(null);
@@ -235,17 +240,18 @@ public final class Login implements AutoCloseable {
         Instant from = ticket.getStartTime() == null
                 ? ticket.getAuthTime().toInstant()
                 : ticket.getStartTime().toInstant();
-        double share = RENEWAL_AFTER + JITTER * ThreadLocalRandom.current().nextDouble();
+        double fraction =
+                RENEWAL_FRACTION + JITTER * ThreadLocalRandom.current().nextDouble();
         long millis =
-                (long) (Duration.between(from, ticket.getEndTime().toInstant()).toMillis() * share);
+                (long) (Duration.between(from, ticket.getEndTime().toInstant()).toMillis() * fraction);
         Duration left = Duration.between(now, from.plusMillis(millis));
         return left.compareTo(renewal.leastPause()) < 0 ? renewal.leastPause() : left;
     }
 
     @Override
     public void close() {
-        if (renewing != null) {
-            renewing.interrupt();
+        if (renewalThread != null) {
+            renewalThread.interrupt();
         }
     }
 

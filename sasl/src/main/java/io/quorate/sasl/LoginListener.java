@@ -14,11 +14,11 @@ public interface LoginListener extends Consumer<String> {
     }
 
     /// Receives a log message about a successful or failed ticket renewal.
-    void said(String sentence);
+    void said(String message);
 
     @Override
-    default void accept(String sentence) {
-        said(sentence);
+    default void accept(String message) {
+        said(message);
     }
 
     /// Reports an attempt, for the audit log. A password login makes one attempt, which succeeds.

@@ -10,22 +10,22 @@ public enum Mechanism {
     /// Kerberos.
     GSSAPI("GSSAPI");
 
-    private final String word;
+    private final String saslName;
 
-    Mechanism(String word) {
-        this.word = word;
+    Mechanism(String saslName) {
+        this.saslName = saslName;
     }
 
     /// The standard SASL name of the mechanism.
-    String word() {
-        return word;
+    String saslName() {
+        return saslName;
     }
 
     /// @throws SaslException if `exchange` is null, which means that the mechanism is disabled in this JVM
-    <T> T made(@Nullable T exchange) throws SaslException {
+    <T> T requireEnabled(@Nullable T exchange) throws SaslException {
         if (exchange == null) {
             throw new SaslException(
-                    "the SASL mechanism " + word + " is disabled in this JVM (jdk.sasl.disabledMechanisms)");
+                    "the SASL mechanism " + saslName + " is disabled in this JVM (jdk.sasl.disabledMechanisms)");
         }
         return exchange;
     }

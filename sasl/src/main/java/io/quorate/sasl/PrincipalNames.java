@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// @param keepsRealm whether `@REALM` is appended to the short name
 public record PrincipalNames(List<Rule> rules, String ownRealm, boolean keepsHost, boolean keepsRealm)
         implements Naming {
-    private static final Pattern ANY = Pattern.compile(
+    private static final Pattern RULE_SYNTAX = Pattern.compile(
             "\\s*(?:(DEFAULT)|RULE:\\[(\\d+):([^]]*)](?:\\(([^)]*)\\))?" + "(?:s/([^/]*)/([^/]*)/(g)?)?)\\s*");
 
     /// One mapping rule. Omitted patterns are null.
@@ -48,16 +48,16 @@ public record PrincipalNames(List<Rule> rules, String ownRealm, boolean keepsHos
             if (parts != count) {
                 return null;
             }
-            String made = text.replace("$0", principal.realm())
+            String formatted = text.replace("$0", principal.realm())
                     .replace("$1", principal.service())
                     .replace("$2", principal.host());
-            if (condition != null && !condition.matcher(made).matches()) {
+            if (condition != null && !condition.matcher(formatted).matches()) {
                 return null;
             }
             if (replaced == null) {
-                return made;
+                return formatted;
             }
-            Matcher matcher = replaced.matcher(made);
+            Matcher matcher = replaced.matcher(formatted);
             return everywhere ? matcher.replaceAll(replacement) : matcher.replaceFirst(replacement);
         }
     }
@@ -70,7 +70,7 @@ public record PrincipalNames(List<Rule> rules, String ownRealm, boolean keepsHos
     /// @throws IllegalArgumentException if a rule is malformed; the message quotes it
     public static PrincipalNames parse(String rules, boolean keepsHost, boolean keepsRealm) {
         var all = new ArrayList<Rule>();
-        Matcher matcher = ANY.matcher(rules);
+        Matcher matcher = RULE_SYNTAX.matcher(rules);
         int at = 0;
         while (at < rules.length()) {
             if (!matcher.find(at) || matcher.start() != at) {
@@ -81,7 +81,7 @@ public record PrincipalNames(List<Rule> rules, String ownRealm, boolean keepsHos
             all.add(rule(matcher));
             at = matcher.end();
         }
-        return new PrincipalNames(all, realmOfThisMachine(), keepsHost, keepsRealm);
+        return new PrincipalNames(all, defaultRealm(), keepsHost, keepsRealm);
     }
 
     private static Rule rule(Matcher matcher) {
@@ -107,7 +107,7 @@ public record PrincipalNames(List<Rule> rules, String ownRealm, boolean keepsHos
     }
 
     /// Returns the default Kerberos realm; empty if Kerberos is not configured.
-    private static String realmOfThisMachine() {
+    private static String defaultRealm() {
         try {
             return new KerberosPrincipal("anybody").getRealm();
         } catch (IllegalArgumentException ignored) {

@@ -22,7 +22,7 @@ public final class ServerExchange implements Exchange {
     /// @throws SaslException if the mechanism is unavailable, or the Kerberos key is missing
     public static ServerExchange begin(Login login, Service service, Map<String, String> extraPasswords, Naming naming)
             throws SaslException {
-        var answers = new Answers() {
+        var callbacks = new SaslCallbacks() {
             @Override
             String name(@Nullable String proposed) throws IOException {
                 if (proposed == null) {
@@ -37,12 +37,12 @@ public final class ServerExchange implements Exchange {
                 if (name == null) {
                     return null;
                 }
-                String known = extraPasswords.get(name);
-                return known == null ? login.passwordOf(name) : known;
+                String password = extraPasswords.get(name);
+                return password == null ? login.passwordOf(name) : password;
             }
 
             @Override
-            String authorized(String principal) throws IOException {
+            String authorizedId(String principal) throws IOException {
                 return naming.of(principal);
             }
         };
@@ -50,19 +50,19 @@ public final class ServerExchange implements Exchange {
         if (principal == null) {
             return new ServerExchange(
                     login,
-                    Mechanism.DIGEST_MD5.made(Sasl.createSaslServer(
-                            Mechanism.DIGEST_MD5.word(), service.protocol(), service.server(), null, answers)));
+                    Mechanism.DIGEST_MD5.requireEnabled(Sasl.createSaslServer(
+                            Mechanism.DIGEST_MD5.saslName(), service.protocol(), service.server(), null, callbacks)));
         }
         Principal own = Principal.parse(principal);
         return new ServerExchange(
                 login,
-                login.as(() -> Mechanism.GSSAPI.made(
-                        Sasl.createSaslServer(Mechanism.GSSAPI.word(), own.service(), own.host(), null, answers))));
+                login.runAs(() -> Mechanism.GSSAPI.requireEnabled(Sasl.createSaslServer(
+                        Mechanism.GSSAPI.saslName(), own.service(), own.host(), null, callbacks))));
     }
 
     @Override
-    public byte @Nullable [] answer(byte[] token) throws SaslException {
-        return login.as(() -> server.evaluateResponse(token));
+    public byte @Nullable [] evaluate(byte[] token) throws SaslException {
+        return login.runAs(() -> server.evaluateResponse(token));
     }
 
     @Override

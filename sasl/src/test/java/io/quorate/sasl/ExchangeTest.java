@@ -58,17 +58,18 @@ final class ExchangeTest {
     }
 
     /// @return the user name that the server authenticated
-    private static String talk(String clientSection, Map<String, String> more) throws Exception {
-        return talk(login("Server"), login(clientSection), more);
+    private static String authenticate(String clientSection, Map<String, String> extraPasswords) throws Exception {
+        return authenticate(login("Server"), login(clientSection), extraPasswords);
     }
 
-    private static String talk(Login ofServer, Login ofClient, Map<String, String> more) throws Exception {
-        try (ServerExchange server = ServerExchange.begin(ofServer, Service.CLIENTS, more, NAMES);
-                ClientExchange client = ClientExchange.begin(ofClient, Service.CLIENTS, "")) {
-            byte[] said = client.opening();
-            while (said != null) {
-                byte[] answer = server.answer(said);
-                said = client.isComplete() || answer == null ? null : client.answer(answer);
+    private static String authenticate(Login serverLogin, Login clientLogin, Map<String, String> extraPasswords)
+            throws Exception {
+        try (ServerExchange server = ServerExchange.begin(serverLogin, Service.CLIENTS, extraPasswords, NAMES);
+                ClientExchange client = ClientExchange.begin(clientLogin, Service.CLIENTS, "")) {
+            byte[] token = client.initialToken();
+            while (token != null) {
+                byte[] answer = server.evaluate(token);
+                token = client.isComplete() || answer == null ? null : client.evaluate(answer);
             }
             assertThat(client.isComplete()).isTrue();
             assertThat(server.isComplete()).isTrue();
@@ -77,9 +78,9 @@ final class ExchangeTest {
     }
 
     @Test
-    void whoKnowsThePasswordIsKnown() throws Exception {
-        assertThat(talk("Alice", Map.of())).isEqualTo("alice");
-        assertThat(talk("Super", Map.of("super", "secret"))).isEqualTo("super");
+    void theRightPasswordAuthenticates() throws Exception {
+        assertThat(authenticate("Alice", Map.of())).isEqualTo("alice");
+        assertThat(authenticate("Super", Map.of("super", "secret"))).isEqualTo("super");
     }
 
     @ParameterizedTest
@@ -92,48 +93,49 @@ final class ExchangeTest {
     })
     void anyModuleWithoutAPrincipalMeansPasswords(String server, String client) throws Exception {
         assertThat(Login.mechanismOf(server)).isEqualTo(Mechanism.DIGEST_MD5);
-        assertThat(talk(login(server), login(client), Map.of())).isEqualTo("alice");
-        assertThatThrownBy(() -> talk(login(server), login("Mallory"), Map.of()))
+        assertThat(authenticate(login(server), login(client), Map.of())).isEqualTo("alice");
+        assertThatThrownBy(() -> authenticate(login(server), login("Mallory"), Map.of()))
                 .isInstanceOf(SaslException.class);
     }
 
     @Test
     void aPasswordNeedsNoSection() throws Exception {
-        assertThat(talk(login("TwoModules"), Login.withPassword("bob", "builder"), Map.of()))
+        assertThat(authenticate(login("TwoModules"), Login.withPassword("bob", "builder"), Map.of()))
                 .isEqualTo("bob");
     }
 
     @Test
-    void whoDoesNotIsNot() {
-        assertThatThrownBy(() -> talk("Mallory", Map.of())).isInstanceOf(SaslException.class);
-        assertThatThrownBy(() -> talk("Super", Map.of())).isInstanceOf(SaslException.class);
-        assertThatThrownBy(() -> talk("Nameless", Map.of()))
+    void wrongOrMissingCredentialsFail() {
+        assertThatThrownBy(() -> authenticate("Mallory", Map.of())).isInstanceOf(SaslException.class);
+        assertThatThrownBy(() -> authenticate("Super", Map.of())).isInstanceOf(SaslException.class);
+        assertThatThrownBy(() -> authenticate("Nameless", Map.of()))
                 .hasMessage("the section Nameless of the JAAS configuration has no username");
     }
 
     /// A client can request a different authorization id, which the server must ignore.
     @Test
-    void nobodyIsKnownByAnotherNameThanTheOneHeHasProved() throws Exception {
+    void aRequestedAuthorizationIdIsIgnored() throws Exception {
         Map<String, String> users = Map.of("super", "secret", "eve@OTHER.ORG", "guest");
 
-        assertThat(askToBe("super", "alice", "wonder", users, token -> token)).isEqualTo("alice");
-        assertThatThrownBy(() -> askToBe("super", "eve@OTHER.ORG", "guest", users, token -> token))
+        assertThat(authenticateAs("super", "alice", "wonder", users, token -> token))
+                .isEqualTo("alice");
+        assertThatThrownBy(() -> authenticateAs("super", "eve@OTHER.ORG", "guest", users, token -> token))
                 .hasMessage("no auth_to_local rule matches eve@OTHER.ORG");
     }
 
     /// Java's mechanism throws an unchecked exception for this malformed number.
     @Test
-    void aTokenThatCannotBeReadIsAFailedLogin() {
-        assertThatThrownBy(() ->
-                        askToBe("alice", "alice", "wonder", Map.of(), token -> token.replace("maxbuf=", "maxbuf=x")))
+    void aMalformedTokenFailsAuthentication() {
+        assertThatThrownBy(() -> authenticateAs(
+                        "alice", "alice", "wonder", Map.of(), token -> token.replace("maxbuf=", "maxbuf=x")))
                 .isInstanceOf(SaslException.class)
                 .hasMessage("malformed SASL token");
     }
 
-    private static String askToBe(
+    private static String authenticateAs(
             String wanted, String name, String password, Map<String, String> users, UnaryOperator<String> change)
             throws Exception {
-        Answers answers = new Answers() {
+        SaslCallbacks callbacks = new SaslCallbacks() {
             @Override
             String name(@Nullable String proposed) {
                 return name;
@@ -145,20 +147,20 @@ final class ExchangeTest {
             }
 
             @Override
-            String authorized(String principal) {
+            String authorizedId(String principal) {
                 return principal;
             }
         };
         SaslClient client = Sasl.createSaslClient(
-                new String[] {Mechanism.DIGEST_MD5.word()},
+                new String[] {Mechanism.DIGEST_MD5.saslName()},
                 wanted,
                 Service.CLIENTS.protocol(),
                 Service.CLIENTS.server(),
                 null,
-                answers);
+                callbacks);
         try (ServerExchange server = ServerExchange.begin(login("Server"), Service.CLIENTS, users, NAMES)) {
-            String proof = new String(client.evaluateChallenge(server.answer(new byte[0])), UTF_8);
-            byte[] _ = server.answer(change.apply(proof).getBytes(UTF_8));
+            String proof = new String(client.evaluateChallenge(server.evaluate(new byte[0])), UTF_8);
+            byte[] _ = server.evaluate(change.apply(proof).getBytes(UTF_8));
             assertThat(server.isComplete()).isTrue();
             return server.name();
         } finally {
@@ -167,15 +169,15 @@ final class ExchangeTest {
     }
 
     @Test
-    void theListenerHearsWhoLogsIn() throws Exception {
-        List<String> heard = new ArrayList<>();
+    void theListenerReceivesLoginAttempts() throws Exception {
+        List<String> attempts = new ArrayList<>();
         LoginListener listener = new LoginListener() {
             @Override
             public void said(String sentence) {}
 
             @Override
             public void attempted(Attempt attempt, @Nullable String user, boolean successful) {
-                heard.add(attempt + " " + user + " " + successful);
+                attempts.add(attempt + " " + user + " " + successful);
             }
         };
         for (String section : List.of("Alice", "Server")) {
@@ -183,19 +185,19 @@ final class ExchangeTest {
         }
         assertThatThrownBy(() -> Login.of("Broken", Login.Renewal.USUAL, listener));
 
-        assertThat(heard).containsExactly("LOGIN alice true", "LOGIN null true", "LOGIN a@B false");
+        assertThat(attempts).containsExactly("LOGIN alice true", "LOGIN null true", "LOGIN a@B false");
     }
 
     @Test
-    void aProgramForTheFirstReleaseLogsIn() throws Exception {
-        Consumer<String> news = _ -> {};
-        try (Login login = Login.of("Alice", Login.Renewal.USUAL, news)) {
+    void theConsumerOverloadOfTheFirstReleaseStillWorks() throws Exception {
+        Consumer<String> log = _ -> {};
+        try (Login login = Login.of("Alice", Login.Renewal.USUAL, log)) {
             assertThat(login.user()).isEqualTo("alice");
         }
     }
 
     @Test
-    void aSectionThatLeadsNowhereIsNamed() throws Exception {
+    void loginFailuresNameTheSection() throws Exception {
         assertThat(Login.mechanismOf("Server")).isEqualTo(Mechanism.DIGEST_MD5);
         assertThat(Login.mechanismOf("Broken")).isEqualTo(Mechanism.GSSAPI);
         assertThat(Login.mechanismOf("Missing")).isNull();

@@ -15,10 +15,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Compares our mapping of principals with ZooKeeper's, for several sets of rules.
 final class PrincipalNamesTest {
-    private static final String NOBODY = "(none)";
+    private static final String NO_NAME = "(none)";
 
     @BeforeAll
-    static void liveInARealm() {
+    static void setDefaultRealm() {
         System.setProperty("java.security.krb5.realm", "EXAMPLE.COM");
         System.setProperty("java.security.krb5.kdc", "localhost");
     }
@@ -29,7 +29,7 @@ final class PrincipalNamesTest {
             KerberosName.setConfiguration();
             return new KerberosName(principal).getShortName();
         } catch (IOException | IllegalArgumentException e) {
-            return NOBODY;
+            return NO_NAME;
         }
     }
 
@@ -37,7 +37,7 @@ final class PrincipalNamesTest {
         try {
             return PrincipalNames.parse(rules, false, false).of(principal);
         } catch (SaslException e) {
-            return NOBODY;
+            return NO_NAME;
         }
     }
 
@@ -52,7 +52,7 @@ final class PrincipalNamesTest {
                 "RULE:[1:$1]s/a/b/",
                 "RULE:[2:$2]"
             })
-    void principalsAreCalledAsApachesServerCallsThem(String rules) {
+    void principalsAreMappedAsInZooKeeper(String rules) {
         for (String principal : new String[] {
             "alice",
             "alice@EXAMPLE.COM",
@@ -67,7 +67,7 @@ final class PrincipalNamesTest {
     }
 
     @Test
-    void hostAndRealmStayUnlessTheyAreNotWanted() throws Exception {
+    void hostAndRealmAreKeptIfConfigured() throws Exception {
         String principal = "app/host@EXAMPLE.COM";
         assertThat(PrincipalNames.parse("RULE:[2:$1]", true, true).of(principal))
                 .isEqualTo(principal);
@@ -88,7 +88,7 @@ final class PrincipalNamesTest {
     }
 
     @Test
-    void whatIsNoRuleIsShown() {
+    void aMalformedRuleIsQuotedInTheError() {
         assertThatThrownBy(() -> PrincipalNames.parse("DEFAULT RULE:[x]", true, true))
                 .hasMessageStartingWith("\"RULE:[x]\" is not a valid auth_to_local rule; expected DEFAULT or RULE:");
         assertThatThrownBy(() -> PrincipalNames.parse("RULE:[1:$1](*)", true, true))

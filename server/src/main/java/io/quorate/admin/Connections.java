@@ -33,7 +33,7 @@ public record Connections(
         counters = Collections.unmodifiableMap(new LinkedHashMap<>(counters));
     }
 
-    private static final long MICROS = 1000;
+    private static final long MICROS_PER_MILLI = 1000;
 
     /// The statistics before the client port is open.
     public static final Connections NONE =
@@ -42,7 +42,8 @@ public record Connections(
     /// Returns the latency over all operations.
     public Latency latency() {
         Distribution all = Distribution.of(latencies.values());
-        return new Latency(all.min() / MICROS, all.average() / MICROS, all.max() / MICROS);
+        return new Latency(
+                all.min() / MICROS_PER_MILLI, all.average() / MICROS_PER_MILLI, all.max() / MICROS_PER_MILLI);
     }
 
     /// Returns the latency of either reads or writes, in microseconds.
@@ -63,7 +64,7 @@ public record Connections(
     ///
     /// @param session `NONE` if the connection has no session
     /// @param reading whether the server is reading its requests, that is, not throttling it
-    /// @param dueMillis when its session expires if the client stays silent, in Unix time
+    /// @param expiryMillis when its session expires if the client stays silent, in Unix time
     /// @param lastOp null before the first request; the other `last...` values are then undefined
     public record Row(
             InetSocketAddress remote,
@@ -74,11 +75,11 @@ public record Connections(
             long received,
             long sent,
             long establishedMillis,
-            long dueMillis,
+            long expiryMillis,
             @Nullable OpCode lastOp,
             int lastXid,
             Zxid lastZxid,
-            long lastAnswerMillis,
+            long lastResponseMillis,
             long lastLatencyMillis,
             Latency latency,
             boolean encrypted) {}

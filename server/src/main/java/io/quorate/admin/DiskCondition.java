@@ -58,9 +58,9 @@ public final class DiskCondition {
         return stalled || (began != NOT_FLUSHING && nanoClock.getAsLong() - began >= limitNanos);
     }
 
-    /// @param sentence for the operator; shown until the same task succeeds
-    public void failed(Housekeeping work, String sentence) {
-        failures.put(work, sentence);
+    /// @param message for the operator; shown until the same task succeeds
+    public void failed(Housekeeping work, String message) {
+        failures.put(work, message);
     }
 
     public void succeeded(Housekeeping work) {

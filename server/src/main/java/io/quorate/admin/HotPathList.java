@@ -1,12 +1,12 @@
 package io.quorate.admin;
 
-import io.quorate.metrics.PathUses;
+import io.quorate.metrics.MergedPathStats;
 import java.util.List;
 import java.util.Locale;
 
 /// Formats the most read and most written paths, for the HTTP command `hot_paths` and the four-letter word `hotp`.
 public final class HotPathList {
-    private static final int MOST = 20;
+    private static final int MAX_PATHS = 20;
 
     private HotPathList() {}
 
@@ -14,8 +14,8 @@ public final class HotPathList {
         return new Fields().with("reads", fields(stats.reads())).with("writes", fields(stats.writes()));
     }
 
-    private static List<Fields> fields(PathUses uses) {
-        return uses.hottest(MOST).stream()
+    private static List<Fields> fields(MergedPathStats uses) {
+        return uses.hottest(MAX_PATHS).stream()
                 .map(hot -> new Fields().with("path", hot.path()).with("per_second", Numbers.rounded(hot.perSecond())))
                 .toList();
     }
@@ -25,11 +25,11 @@ public final class HotPathList {
         return lines("read", stats.reads()) + lines("write", stats.writes());
     }
 
-    private static String lines(String what, PathUses uses) {
+    private static String lines(String kind, MergedPathStats uses) {
         StringBuilder text = new StringBuilder();
-        uses.hottest(MOST)
+        uses.hottest(MAX_PATHS)
                 .forEach(hot -> text.append(String.format(
-                        Locale.ROOT, "%s\t%s\t%s%n", what, Numbers.average(hot.perSecond()), hot.path())));
+                        Locale.ROOT, "%s\t%s\t%s%n", kind, Numbers.average(hot.perSecond()), hot.path())));
         return text.toString();
     }
 }

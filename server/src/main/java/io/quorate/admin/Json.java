@@ -72,7 +72,7 @@ public final class Json {
                 }
                 generator.writeEndArray();
             }
-            case Boolean truth -> generator.writeBoolean(truth);
+            case Boolean bool -> generator.writeBoolean(bool);
             case Integer number -> generator.writeNumber(number);
             case Long number -> generator.writeNumber(number);
             case Double number -> generator.writeNumber(number);

@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
 /// Recent election events: role changes, votes, and lost or restored connections to other servers. Each event
 /// keeps its values separately, so that the console can translate it. Thread-safe.
 public final class RecentEvents {
-    private static final int MOST = 200;
+    private static final int MAX_EVENTS = 200;
 
     private final Deque<Item> items = new ArrayDeque<>();
     private final Set<ServerId> known = new HashSet<>();
-    private final Set<ServerId> away = new HashSet<>();
+    private final Set<ServerId> disconnected = new HashSet<>();
     private @Nullable Status last;
 
     private record Item(long timeMillis, String kind, Sentence sentence, Fields values) {}
@@ -28,7 +28,7 @@ public final class RecentEvents {
     }
 
     /// Called after each batch of the replica. Records an event only if the role has changed.
-    public void became(Status now) {
+    public void onStatus(Status now) {
         Status before = last;
         if (before == null
                 || before.state() != now.state()
@@ -58,14 +58,14 @@ public final class RecentEvents {
     }
 
     /// Records a step of an election.
-    public void told(Sentence sentence) {
+    public void onElectionStep(Sentence sentence) {
         add("election", sentence, fields(sentence));
     }
 
     /// Records a lost connection to another server. Servers that were never connected are ignored, as that is
     /// normal while an ensemble starts.
-    public synchronized void lost(ServerId server) {
-        if (known.contains(server) && away.add(server)) {
+    public synchronized void onPeerLost(ServerId server) {
+        if (known.contains(server) && disconnected.add(server)) {
             add(
                     "lost",
                     Sentence.of("The connection to server %s has ended.", server),
@@ -74,15 +74,15 @@ public final class RecentEvents {
     }
 
     /// Called for each election notification from another server.
-    public synchronized void heard(ServerId server) {
+    public synchronized void onPeerMessage(ServerId server) {
         known.add(server);
-        if (away.remove(server)) {
+        if (disconnected.remove(server)) {
             add("back", Sentence.of("Server %s is back.", server), new Fields().with("server", server.value()));
         }
     }
 
     private synchronized void add(String kind, Sentence sentence, Fields values) {
-        if (items.size() == MOST) {
+        if (items.size() == MAX_EVENTS) {
             items.removeFirst();
         }
         items.add(new Item(System.currentTimeMillis(), kind, sentence, values));

@@ -12,7 +12,7 @@ public final class Secrets {
     private static final String HIDDEN = "(not shown)";
 
     /// A setting is secret if its name contains one of these words.
-    private static final List<String> TELLING =
+    private static final List<String> SECRET_WORDS =
             List.of("password", "passwd", "secret", "token", "credential", "superdigest");
 
     /// Up to the last `@`, since people write passwords into URLs without escaping them.
@@ -32,29 +32,29 @@ public final class Secrets {
     private Secrets() {}
 
     /// The value of a setting without its secrets.
-    public static String shown(String name, String value) {
+    public static String redact(String name, String value) {
         return isSecret(name) ? HIDDEN : withoutSecretsOfUrl(value);
     }
 
     /// A URL, which need not be valid, without user, password and query.
-    public static String shownUrl(String url) {
+    public static String redactUrl(String url) {
         String withoutUser = USER_AND_PASSWORD.matcher(url).replaceFirst("$1" + HIDDEN + "@");
         return QUERY.matcher(withoutUser).replaceFirst("?" + HIDDEN);
     }
 
     private static String withoutSecretsOfUrl(String text) {
         int separator = text.indexOf("://");
-        return separator < 0 ? text : text.substring(0, separator) + shownUrl(text.substring(separator));
+        return separator < 0 ? text : text.substring(0, separator) + redactUrl(text.substring(separator));
     }
 
     private static boolean isSecret(String name) {
-        String small = name.toLowerCase(Locale.ROOT);
-        return TELLING.stream().anyMatch(small::contains);
+        String lowerCase = name.toLowerCase(Locale.ROOT);
+        return SECRET_WORDS.stream().anyMatch(lowerCase::contains);
     }
 
     /// The text of a properties file without its secrets, also those in comments. Continued lines are joined.
-    public static String without(String settings) {
-        List<String> shown = new ArrayList<>();
+    public static String redactFile(String settings) {
+        List<String> redact = new ArrayList<>();
         for (Iterator<String> lines = settings.lines().iterator(); lines.hasNext(); ) {
             String line = lines.next();
             while (lines.hasNext()
@@ -62,12 +62,12 @@ public final class Secrets {
                     && !COMMENT.matcher(line).lookingAt()) {
                 line = line.substring(0, line.length() - 1) + lines.next().stripLeading();
             }
-            shown.add(shownLine(line));
+            redact.add(redactLine(line));
         }
-        return String.join("\n", shown);
+        return String.join("\n", redact);
     }
 
-    private static String shownLine(String line) {
+    private static String redactLine(String line) {
         Matcher key = KEY_BEFORE_BLANKS.matcher(line);
         String name = key.lookingAt() && isSecret(key.group()) ? key.group() : line.split("[=:]", 2)[0];
         return isSecret(name) ? name + "=" + HIDDEN : withoutSecretsOfUrl(line);

@@ -2,12 +2,12 @@ package io.quorate.admin;
 
 import io.quorate.metrics.LearnerTimes;
 import io.quorate.metrics.Measurements;
-import io.quorate.metrics.PathUses;
+import io.quorate.metrics.MergedPathStats;
 import io.quorate.model.ServerId;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
+import io.quorate.replica.SessionsAndWatches;
 import io.quorate.replica.Status;
-import io.quorate.replica.Survey;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.nio.file.Path;
@@ -16,7 +16,7 @@ import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/// The view of a server that the admin interfaces use. Thread-safe. Only {@link #survey},
+/// The view of a server that the admin interfaces use. Thread-safe. Only {@link #sessionsAndWatches},
 /// {@link #ephemeralsOf} and {@link #isResponsive} may wait for the replica thread.
 public interface ServerStats {
     /// Such as `3.9.6-quorate-0.1.0, built on 2026-11-22 00:00 UTC`.
@@ -27,7 +27,7 @@ public interface ServerStats {
     /// Lists all sessions and watches. Runs on the replica thread, for a time proportional to their number.
     /// Returns null if the server is stopping.
     @Nullable
-    Survey survey();
+    SessionsAndWatches sessionsAndWatches();
 
     /// Returns the paths of a session's ephemeral znodes.
     List<String> ephemeralsOf(SessionId session);
@@ -57,10 +57,10 @@ public interface ServerStats {
     Measurements measurements();
 
     /// Returns the read statistics of this server's clients, by path.
-    PathUses reads();
+    MergedPathStats reads();
 
     /// Returns the write statistics of the whole ensemble, by path.
-    PathUses writes();
+    MergedPathStats writes();
 
     long uptimeMillis();
 

@@ -8,9 +8,9 @@ import java.util.Map;
 /// Finds the most frequent items in bounded memory, with the Space-Saving algorithm (Metwally et al., 2005). A
 /// new item replaces the least frequent one and inherits its count.
 ///
-/// Every item whose share of the total exceeds 1 / {@link #KEPT} is retained.
+/// Every item whose share of the total exceeds 1 / {@link #CAPACITY} is retained.
 final class HeavyHitters {
-    static final int KEPT = 200;
+    static final int CAPACITY = 200;
 
     private static final Comparator<Map.Entry<String, Count>> BY_COUNT =
             Comparator.comparingLong(entry -> entry.getValue().atMost());
@@ -24,16 +24,16 @@ final class HeavyHitters {
         }
     }
 
-    void add(String thing, long times) {
-        Count known = counts.get(thing);
+    void add(String item, long times) {
+        Count known = counts.get(item);
         if (known == null) {
-            long inherited = counts.size() < KEPT ? 0 : removeLeast();
+            long inherited = counts.size() < CAPACITY ? 0 : evictLeastFrequent();
             known = new Count(inherited, inherited);
         }
-        counts.put(thing, known.and(times));
+        counts.put(item, known.and(times));
     }
 
-    private long removeLeast() {
+    private long evictLeastFrequent() {
         Map.Entry<String, Count> least = Collections.min(counts.entrySet(), BY_COUNT);
         counts.remove(least.getKey());
         return least.getValue().atMost();
@@ -41,8 +41,8 @@ final class HeavyHitters {
 
     /// Returns a lower bound of each item's count.
     Map<String, Long> counts() {
-        Map<String, Long> sure = new HashMap<>();
-        counts.forEach((thing, count) -> sure.put(thing, count.atMost() - count.inherited()));
-        return sure;
+        Map<String, Long> lowerBounds = new HashMap<>();
+        counts.forEach((item, count) -> lowerBounds.put(item, count.atMost() - count.inherited()));
+        return lowerBounds;
     }
 }

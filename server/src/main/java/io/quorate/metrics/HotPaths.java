@@ -13,22 +13,22 @@ final class HotPaths {
     private static final long MINUTE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     /// After this many samples within a minute, the sampling rate is halved.
-    private static final int MANY = 4096;
+    private static final int SAMPLES_PER_HALVING = 4096;
 
     private final LongSupplier nanoClock;
 
     /// How many accesses to skip before the next sample. Only the writer thread uses it.
-    private int passedOver;
+    private int toSkip;
 
     /// The average number of accesses that one sample represents.
-    private int each = 1;
+    private int sampleWeight = 1;
 
-    private int looks;
+    private int samples;
 
     private Minute now;
 
     /// The previous minute; null if it had no accesses.
-    private @Nullable Minute before;
+    private @Nullable Minute previous;
 
     private record Minute(HeavyHitters paths, long beganNanos) {
         Minute(long beganNanos) {
@@ -43,42 +43,42 @@ final class HotPaths {
 
     /// Only one thread at a time may call this.
     void add(String path) {
-        if (--passedOver < 0) {
-            passedOver = look(path);
+        if (--toSkip < 0) {
+            toSkip = sample(path);
         }
     }
 
     /// Records a sample, and returns how many accesses to skip next.
-    private synchronized int look(String path) {
-        int stoodFor = each;
-        turn(nanoClock.getAsLong());
-        now.paths().add(LongPaths.shortened(path), stoodFor);
-        if (++looks == MANY) {
-            looks = 0;
-            each *= 2;
+    private synchronized int sample(String path) {
+        int weight = sampleWeight;
+        rotate(nanoClock.getAsLong());
+        now.paths().add(LongPaths.shortened(path), weight);
+        if (++samples == SAMPLES_PER_HALVING) {
+            samples = 0;
+            sampleWeight *= 2;
         }
-        return ThreadLocalRandom.current().nextInt(2 * each - 1);
+        return ThreadLocalRandom.current().nextInt(2 * sampleWeight - 1);
     }
 
-    private void turn(long nowNanos) {
+    private void rotate(long nowNanos) {
         long age = nowNanos - now.beganNanos();
         if (age >= MINUTE_NANOS) {
-            before = age < 2 * MINUTE_NANOS ? now : null;
+            previous = age < 2 * MINUTE_NANOS ? now : null;
             now = new Minute(nowNanos);
-            looks = 0;
-            each = Math.max(1, each / 4);
+            samples = 0;
+            sampleWeight = Math.max(1, sampleWeight / 4);
         }
     }
 
     /// Returns the accesses per second of each hot path.
     synchronized Map<String, Double> perSecond() {
         long nowNanos = nanoClock.getAsLong();
-        turn(nowNanos);
+        rotate(nowNanos);
         Map<String, Long> uses = new HashMap<>(now.paths().counts());
         long sinceNanos = now.beganNanos();
-        if (before != null) {
-            sinceNanos = before.beganNanos();
-            before.paths().counts().forEach((path, count) -> uses.merge(path, count, Long::sum));
+        if (previous != null) {
+            sinceNanos = previous.beganNanos();
+            previous.paths().counts().forEach((path, count) -> uses.merge(path, count, Long::sum));
         }
         double seconds = Math.max(1, (double) (nowNanos - sinceNanos) / TimeUnit.SECONDS.toNanos(1));
         Map<String, Double> rates = new HashMap<>();

@@ -8,10 +8,10 @@ import java.util.concurrent.atomic.AtomicLong;
 /// The counters and histograms of a server. Thread-safe.
 public final class Measurements {
     private final Map<Metric, AtomicLong> counters = new EnumMap<>(Metric.class);
-    private final Map<Metric, Tally> tallies = new EnumMap<>(Metric.class);
+    private final Map<Metric, SharedHistogram> histograms = new EnumMap<>(Metric.class);
 
-    private final PathUse writes = new PathUse();
-    private final NamespaceCounts quotaRefusals = new NamespaceCounts();
+    private final PathStats writes = new PathStats();
+    private final NamespaceCounts quotaRejections = new NamespaceCounts();
     private final TxnTimes txnTimes = new TxnTimes();
 
     public Measurements() {
@@ -19,23 +19,23 @@ public final class Measurements {
             if (metric.kind() == Metric.Kind.COUNTER) {
                 counters.put(metric, new AtomicLong());
             } else {
-                tallies.put(metric, new Tally());
+                histograms.put(metric, new SharedHistogram());
             }
         }
     }
 
     /// Records a size.
     public void add(Metric metric, long size) {
-        of(tallies, metric).add(size);
+        of(histograms, metric).add(size);
     }
 
     /// Records a duration.
-    public void took(Metric metric, long nanos) {
-        of(tallies, metric).add(TimeUnit.NANOSECONDS.toMicros(nanos));
+    public void recordDuration(Metric metric, long nanos) {
+        of(histograms, metric).add(TimeUnit.NANOSECONDS.toMicros(nanos));
     }
 
-    public void count(Metric metric, long more) {
-        of(counters, metric).addAndGet(more);
+    public void count(Metric metric, long delta) {
+        of(counters, metric).addAndGet(delta);
     }
 
     public void count(Metric metric) {
@@ -47,17 +47,17 @@ public final class Measurements {
     }
 
     public Distribution distributionOf(Metric metric) {
-        return of(tallies, metric).now();
+        return of(histograms, metric).now();
     }
 
     /// Returns the write statistics by path, for the txns in this server's log.
-    public PathUse writes() {
+    public PathStats writes() {
         return writes;
     }
 
     /// Returns the number of writes that a quota has rejected, per namespace.
-    public NamespaceCounts quotaRefusals() {
-        return quotaRefusals;
+    public NamespaceCounts quotaRejections() {
+        return quotaRejections;
     }
 
     public TxnTimes txnTimes() {
@@ -67,9 +67,9 @@ public final class Measurements {
     /// Resets all counters and histograms.
     public void reset() {
         writes.reset();
-        quotaRefusals.reset();
+        quotaRejections.reset();
         counters.values().forEach(counter -> counter.set(0));
-        tallies.values().forEach(Tally::reset);
+        histograms.values().forEach(SharedHistogram::reset);
     }
 
     private static <T> T of(Map<Metric, T> measured, Metric metric) {

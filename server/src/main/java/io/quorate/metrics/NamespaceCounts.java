@@ -12,7 +12,7 @@ public final class NamespaceCounts {
     /// Clients can create any number of namespaces, so those beyond the limit are not counted.
     public void add(String path) {
         String namespace = path.split("/", 3)[1];
-        boolean hasRoom = counts.size() < Namespaces.MOST && namespace.length() < LongPaths.MAX_CHARS;
+        boolean hasRoom = counts.size() < NamespaceSizes.MAX_NAMESPACES && namespace.length() < LongPaths.MAX_CHARS;
         if (hasRoom || counts.containsKey(namespace)) {
             counts.merge(namespace, 1L, Long::sum);
         }

@@ -7,7 +7,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /// Records when txns reach each stage, for the traces of slow requests. Txns that reach a stage together share
-/// one entry. Nothing is recorded until {@link #want} is called.
+/// one entry. Nothing is recorded until {@link #enable} is called.
 public final class TxnTimes {
     /// The stages of a txn on a server.
     public enum Stage {
@@ -20,28 +20,28 @@ public final class TxnTimes {
     }
 
     /// Entries per stage. At thousands of flushes per second, they cover a few seconds.
-    private static final int KEPT = 16_384;
+    private static final int MAX_ENTRIES = 16_384;
 
     /// For each stage, the time by the last zxid that reached it.
     private final Map<Stage, NavigableMap<Long, Long>> nanos = new EnumMap<>(Stage.class);
 
-    private volatile boolean wanted;
+    private volatile boolean enabled;
 
-    public void want() {
-        wanted = true;
+    public void enable() {
+        enabled = true;
     }
 
     /// Records that all txns up to `zxid` have just reached the stage.
     public void reached(Stage stage, long zxid) {
-        if (wanted) {
-            note(stage, zxid, System.nanoTime());
+        if (enabled) {
+            record(stage, zxid, System.nanoTime());
         }
     }
 
-    private synchronized void note(Stage stage, long zxid, long now) {
+    private synchronized void record(Stage stage, long zxid, long now) {
         NavigableMap<Long, Long> known = of(stage);
         known.putIfAbsent(zxid, now);
-        if (known.size() > KEPT) {
+        if (known.size() > MAX_ENTRIES) {
             known.pollFirstEntry();
         }
     }

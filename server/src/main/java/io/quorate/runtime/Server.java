@@ -31,7 +31,7 @@ public final class Server implements AutoCloseable {
     public static Server start(ServerConfig config, IntConsumer halt) {
         ShutdownSequence shutdown = new ShutdownSequence();
         try {
-            return new Server(shutdown, new Assembly(config, new FatalErrorHandler(halt), shutdown).assemble());
+            return new Server(shutdown, new ServerAssembly(config, new FatalErrorHandler(halt), shutdown).assemble());
         } catch (RuntimeException e) {
             shutdown.stop();
             if (e instanceof ComponentStartException failure) {

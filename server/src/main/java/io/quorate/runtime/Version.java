@@ -15,7 +15,7 @@ import java.util.Properties;
 /// @param builtAt the timestamp of the sources
 public record Version(String number, Instant builtAt) {
     /// The ZooKeeper release with which this server is compatible. Tools expect the version line to start with it.
-    public static final String SPOKEN = "3.9.6";
+    public static final String ZOOKEEPER_VERSION = "3.9.6";
 
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -34,6 +34,6 @@ public record Version(String number, Instant builtAt) {
 
     /// The version line of the four-letter words.
     public String line() {
-        return SPOKEN + "-quorate-" + number + ", built on " + TIME.format(builtAt);
+        return ZOOKEEPER_VERSION + "-quorate-" + number + ", built on " + TIME.format(builtAt);
     }
 }

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 /// The local file system.
 public final class RealDisk implements Disk {
     /// The JDK copies each write through a per-thread native buffer. This limits the size of that buffer.
-    private static final int WRITE_BYTES = 512 * 1024;
+    private static final int MAX_WRITE_BYTES = 512 * 1024;
 
     private static final Logger LOG = LoggerFactory.getLogger(RealDisk.class);
 
@@ -102,7 +102,7 @@ public final class RealDisk implements Disk {
         try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
             channel.force(true);
         } catch (IOException failure) {
-            if (!saysUnsyncable(failure)) {
+            if (!isSyncUnsupported(failure)) {
                 throw failure;
             }
             if (!WARNED.getAndSet(true)) {
@@ -117,13 +117,13 @@ public final class RealDisk implements Disk {
 
     /// Whether the failure is EINVAL. Java exposes only the system's error text, which depends on the locale.
     /// So the text is compared with the error from syncing `/dev/null`, which is always EINVAL.
-    private static boolean saysUnsyncable(IOException failure) {
+    private static boolean isSyncUnsupported(IOException failure) {
         try (FileChannel channel = FileChannel.open(UNSYNCABLE, StandardOpenOption.READ)) {
             channel.force(true);
             return false;
-        } catch (IOException usual) {
-            return usual.getClass() == failure.getClass()
-                    && String.valueOf(usual.getMessage()).equals(failure.getMessage());
+        } catch (IOException reference) {
+            return reference.getClass() == failure.getClass()
+                    && String.valueOf(reference.getMessage()).equals(failure.getMessage());
         }
     }
 
@@ -161,7 +161,7 @@ public final class RealDisk implements Disk {
         @Override
         public void write(byte[] bytes, int offset, int length) throws IOException {
             for (int done = 0; done < length; ) {
-                ByteBuffer slice = ByteBuffer.wrap(bytes, offset + done, Math.min(length - done, WRITE_BYTES));
+                ByteBuffer slice = ByteBuffer.wrap(bytes, offset + done, Math.min(length - done, MAX_WRITE_BYTES));
                 done += channel.write(slice);
             }
         }

@@ -12,11 +12,12 @@ public final class EventLoops {
     private EventLoops() {}
 
     public static EventLoopGroup named(String name, int threads) {
-        return new MultiThreadIoEventLoopGroup(threads, new DefaultThreadFactory(name, true), Sockets.handlers());
+        return new MultiThreadIoEventLoopGroup(
+                threads, new DefaultThreadFactory(name, true), Sockets.ioHandlerFactory());
     }
 
     /// Runs `work` on `loop` after its next poll of the sockets. Does nothing if the loop has shut down.
-    public static void nextRound(EventLoop loop, Runnable work) {
+    public static void executeNextIteration(EventLoop loop, Runnable work) {
         try {
             var unused = loop.schedule(work, 0, TimeUnit.NANOSECONDS);
         } catch (RejectedExecutionException ignored) {
@@ -25,7 +26,7 @@ public final class EventLoops {
     }
 
     /// Runs the queued tasks, stops the threads, and waits until they have ended.
-    public static void end(EventLoopGroup group) {
+    public static void shutDown(EventLoopGroup group) {
         group.shutdownGracefully(0, 2, TimeUnit.SECONDS).awaitUninterruptibly();
     }
 }

@@ -14,9 +14,9 @@ public interface Inbox {
 
     /// Posts the last event of a connection.
     ///
-    /// @param taken runs, on any thread, once none of the connection's requests is queued here any more
-    default void postLast(Event.ClientGone gone, Runnable taken) {
-        taken.run();
+    /// @param onDrained runs, on any thread, once none of the connection's requests is queued here any more
+    default void postLast(Event.ClientDisconnected gone, Runnable onDrained) {
+        onDrained.run();
         post(gone);
     }
 }

@@ -16,10 +16,10 @@ public final class LimitedWarnings {
     }
 
     /// @param arguments one for each `{}` in the format
-    public void warn(String sentence, Object... arguments) {
+    public void warn(String format, Object... arguments) {
         if (limit.allows(
-                System.nanoTime(), withheld -> log.warn("{} more warnings like these were not logged", withheld))) {
-            log.warn(sentence, arguments);
+                System.nanoTime(), suppressed -> log.warn("{} more warnings like these were not logged", suppressed))) {
+            log.warn(format, arguments);
         }
     }
 }

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 
 /// Sets up listening sockets.
 public final class ListenSockets {
-    private static final int REST_MILLIS = 10;
+    private static final int ACCEPT_PAUSE_MILLIS = 10;
 
     private ListenSockets() {}
 
@@ -26,7 +26,7 @@ public final class ListenSockets {
             EventLoopGroup acceptor, EventLoopGroup loops, Consumer<SocketChannel> admit) {
         return new ServerBootstrap()
                 .group(acceptor, loops)
-                .channel(Sockets.doors())
+                .channel(Sockets.serverChannelType())
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childHandler(new ChannelInitializer<SocketChannel>() {
@@ -38,15 +38,15 @@ public final class ListenSockets {
     }
 
     /// Stops accepting for a moment. Rejected clients may reconnect at once, and would starve the other connections.
-    public static void rest(Channel door) {
-        door.config().setAutoRead(false);
-        var unused =
-                door.eventLoop().schedule(() -> door.config().setAutoRead(true), REST_MILLIS, TimeUnit.MILLISECONDS);
+    public static void pauseAccepting(Channel listener) {
+        listener.config().setAutoRead(false);
+        var unused = listener.eventLoop()
+                .schedule(() -> listener.config().setAutoRead(true), ACCEPT_PAUSE_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /// Resolves the address, binds, and waits for the result.
-    public static ChannelFuture bind(ServerBootstrap door, InetSocketAddress address) {
-        return door.bind(resolved(address)).awaitUninterruptibly();
+    public static ChannelFuture bind(ServerBootstrap listener, InetSocketAddress address) {
+        return listener.bind(resolved(address)).awaitUninterruptibly();
     }
 
     static InetSocketAddress resolved(InetSocketAddress address) {
@@ -56,7 +56,7 @@ public final class ListenSockets {
     /// The message for a failed bind.
     ///
     /// @param purpose what the port is for: `clients`, `learners`, `elections`
-    public static String complaint(String purpose, InetSocketAddress address, Throwable cause) {
+    public static String bindFailureMessage(String purpose, InetSocketAddress address, Throwable cause) {
         return resolved(address).isUnresolved()
                 ? "Cannot listen for %s on %s: the name is not known.".formatted(purpose, address)
                 : "Cannot listen for %s on %s: %s. Is another server running there?"

@@ -9,9 +9,9 @@ public final class LogRateLimit {
     private final int lines;
     private final long intervalNanos;
     private long intervalBeganNanos;
-    private int spent;
+    private int logged;
     private long suppressed;
-    private boolean begun;
+    private boolean started;
 
     public LogRateLimit(int lines, Duration interval) {
         this.lines = lines;
@@ -20,19 +20,19 @@ public final class LogRateLimit {
 
     /// Whether one more line may be logged now.
     ///
-    /// @param tellSuppressed receives the number of suppressed lines, before the first line of a new interval
-    public synchronized boolean allows(long nowNanos, Consumer<Long> tellSuppressed) {
-        if (!begun || nowNanos - intervalBeganNanos >= intervalNanos) {
-            begun = true;
+    /// @param onSuppressed receives the number of suppressed lines, before the first line of a new interval
+    public synchronized boolean allows(long nowNanos, Consumer<Long> onSuppressed) {
+        if (!started || nowNanos - intervalBeganNanos >= intervalNanos) {
+            started = true;
             intervalBeganNanos = nowNanos;
-            spent = 0;
+            logged = 0;
             if (suppressed > 0) {
-                tellSuppressed.accept(suppressed);
+                onSuppressed.accept(suppressed);
                 suppressed = 0;
             }
         }
-        if (spent < lines) {
-            spent++;
+        if (logged < lines) {
+            logged++;
             return true;
         }
         suppressed++;

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 public final class PeerDialer {
     /// How often each address is tried, and the pause after a failure. The first pauses are shorter, since a
     /// new leader may open its port just after its followers first try to connect.
-    public record Tries(int count, int pauseMillis) {
-        public static final Tries ONE = new Tries(1, 0);
+    public record RetryPolicy(int count, int pauseMillis) {
+        public static final RetryPolicy ONE = new RetryPolicy(1, 0);
 
         private static final int FIRST_PAUSE_MILLIS = 5;
 
@@ -32,7 +32,7 @@ public final class PeerDialer {
     }
 
     /// A step between the TCP connect and the use of a connection, such as a TLS or SASL handshake.
-    public interface Preliminary {
+    public interface SetupStep {
         /// @param host the address that was dialed, before name resolution
         /// @return completes when the step is done; null if there is nothing to wait for
         @Nullable
@@ -40,48 +40,52 @@ public final class PeerDialer {
     }
 
     /// Receives the result. Exactly one method is called, once, on the event loop, unless the dial is canceled.
-    public interface Outcome {
+    public interface Callback {
         /// The connection is established. It is not read until the receiver enables reading.
         void connected(Channel channel);
 
-        /// @param why the last failure, for the log
-        void failed(String why);
+        /// @param reason the last failure, for the log
+        void failed(String reason);
     }
 
     private final EventLoop loop;
-    private final List<Preliminary> preliminaries;
-    private final Tries tries;
+    private final List<SetupStep> setupSteps;
+    private final RetryPolicy retryPolicy;
     private final long deadlineNanos;
-    private final Outcome outcome;
-    private final List<Channel> underWay = new ArrayList<>();
+    private final Callback callback;
+    private final List<Channel> inFlight = new ArrayList<>();
     private int addressesLeft;
-    private boolean over;
-    private @Nullable Future<?> limit;
+    private boolean done;
+    private @Nullable Future<?> timeout;
 
     public PeerDialer(
-            EventLoop loop, List<Preliminary> preliminaries, Tries tries, long timeoutMillis, Outcome outcome) {
+            EventLoop loop,
+            List<SetupStep> setupSteps,
+            RetryPolicy retryPolicy,
+            long timeoutMillis,
+            Callback callback) {
         this.loop = loop;
-        this.preliminaries = List.copyOf(preliminaries);
-        this.tries = tries;
+        this.setupSteps = List.copyOf(setupSteps);
+        this.retryPolicy = retryPolicy;
         this.deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
-        this.outcome = outcome;
+        this.callback = callback;
     }
 
     /// Starts connecting. Must run on the event loop.
     public void start(List<InetSocketAddress> addresses) {
         addressesLeft = addresses.size();
         if (addresses.isEmpty()) {
-            over = true;
-            outcome.failed("no address is known");
+            done = true;
+            callback.failed("no address is known");
             return;
         }
         addresses.forEach(address -> resolve(address, 1));
-        limit = loop.schedule(() -> end("timed out"), remainingMillis(), TimeUnit.MILLISECONDS);
+        timeout = loop.schedule(() -> fail("timed out"), remainingMillis(), TimeUnit.MILLISECONDS);
     }
 
     /// Stops connecting without calling the {@link Callback}. Must run on the event loop.
     public void cancel() {
-        over(null);
+        finish(null);
     }
 
     private void resolve(InetSocketAddress address, int attempt) {
@@ -96,7 +100,7 @@ public final class PeerDialer {
     }
 
     private void connect(InetSocketAddress address, InetSocketAddress resolved, int attempt) {
-        if (over) {
+        if (done) {
             return;
         }
         if (resolved.isUnresolved()) {
@@ -105,80 +109,80 @@ public final class PeerDialer {
         }
         ChannelFuture connecting = new Bootstrap()
                 .group(loop)
-                .channel(Sockets.connections())
+                .channel(Sockets.channelType())
                 .option(ChannelOption.TCP_NODELAY, true)
                 .option(ChannelOption.AUTO_READ, false)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) Math.max(1, remainingMillis()))
                 .handler(new ChannelInboundHandlerAdapter())
                 .connect(resolved);
-        underWay.add(connecting.channel());
+        inFlight.add(connecting.channel());
         var unused = connecting.addListener(
-                (ChannelFutureListener) done -> proceed(done, done.channel(), address, attempt, 0));
+                (ChannelFutureListener) done -> runNextStep(done, done.channel(), address, attempt, 0));
     }
 
     /// Runs the next setup step, or finishes the attempt.
     ///
     /// @param last the result of the previous step
     /// @param next the index of the next step
-    private void proceed(Future<?> last, Channel channel, InetSocketAddress address, int attempt, int next) {
-        if (!last.isSuccess() || next == preliminaries.size()) {
-            answered(last, channel, address, attempt);
+    private void runNextStep(Future<?> last, Channel channel, InetSocketAddress address, int attempt, int next) {
+        if (!last.isSuccess() || next == setupSteps.size()) {
+            attemptFinished(last, channel, address, attempt);
             return;
         }
-        Future<?> following = preliminaries.get(next).begin(channel, address);
+        Future<?> following = setupSteps.get(next).begin(channel, address);
         if (following == null) {
-            proceed(last, channel, address, attempt, next + 1);
+            runNextStep(last, channel, address, attempt, next + 1);
         } else {
-            var unused = following.addListener(done -> proceed(done, channel, address, attempt, next + 1));
+            var unused = following.addListener(done -> runNextStep(done, channel, address, attempt, next + 1));
         }
     }
 
     /// @param end succeeded if the connection is ready for use
-    private void answered(Future<?> end, Channel channel, InetSocketAddress address, int attempt) {
-        underWay.remove(channel);
-        if (!end.isSuccess()) {
+    private void attemptFinished(Future<?> result, Channel channel, InetSocketAddress address, int attempt) {
+        inFlight.remove(channel);
+        if (!result.isSuccess()) {
             var unused = channel.close();
-            retry(address, attempt, String.valueOf(end.cause().getMessage()));
-        } else if (over) {
+            retry(address, attempt, String.valueOf(result.cause().getMessage()));
+        } else if (done) {
             var unused = channel.close();
         } else {
-            over(channel);
-            outcome.connected(channel);
+            finish(channel);
+            callback.connected(channel);
         }
     }
 
-    private void retry(InetSocketAddress address, int attempt, String why) {
-        if (over) {
+    private void retry(InetSocketAddress address, int attempt, String reason) {
+        if (done) {
             return;
         }
-        int pauseMillis = tries.pauseMillisAfter(attempt);
-        if (attempt < tries.count() && remainingMillis() > pauseMillis) {
+        int pauseMillis = retryPolicy.pauseMillisAfter(attempt);
+        if (attempt < retryPolicy.count() && remainingMillis() > pauseMillis) {
             var unused = loop.schedule(
                     () -> {
-                        if (!over) {
+                        if (!done) {
                             resolve(address, attempt + 1);
                         }
                     },
                     pauseMillis,
                     TimeUnit.MILLISECONDS);
         } else if (--addressesLeft == 0) {
-            end(why);
+            fail(reason);
         }
     }
 
-    private void end(String why) {
-        if (!over) {
+    private void fail(String reason) {
+        if (!done) {
             cancel();
-            outcome.failed(why);
+            callback.failed(reason);
         }
     }
 
-    private void over(@Nullable Channel winner) {
-        over = true;
-        if (limit != null) {
-            limit.cancel(false);
+    private void finish(@Nullable Channel winner) {
+        done = true;
+        if (timeout != null) {
+            timeout.cancel(false);
         }
-        for (Channel channel : List.copyOf(underWay)) {
+        for (Channel channel : List.copyOf(inFlight)) {
             if (!channel.equals(winner)) {
                 var unused = channel.close();
             }

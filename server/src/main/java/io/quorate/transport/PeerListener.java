@@ -22,14 +22,14 @@ import org.slf4j.LoggerFactory;
 public final class PeerListener {
     private static final Logger LOG = LoggerFactory.getLogger(PeerListener.class);
     private static final int FIRST_PAUSE_MILLIS = 20;
-    private static final int LONGEST_PAUSE_MILLIS = 1_000;
-    private static final long BETWEEN_WARNINGS_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final int MAX_PAUSE_MILLIS = 1_000;
+    private static final long WARNING_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final String purpose;
     private final InetSocketAddress address;
     private final EventLoopGroup loops;
     private final Consumer<SocketChannel> admit;
-    private @Nullable Opening opening;
+    private @Nullable Binding binding;
 
     /// @param purpose `learners` or `elections`
     /// @param loops serve the accepted connections, and call `admit`
@@ -45,79 +45,79 @@ public final class PeerListener {
     public static List<PeerListener> at(
             List<InetSocketAddress> addresses,
             List<PeerListener> present,
-            Function<InetSocketAddress, PeerListener> made) {
+            Function<InetSocketAddress, PeerListener> factory) {
         return addresses.stream()
                 .map(address -> present.stream()
                         .filter(listener -> listener.address.equals(address))
                         .findFirst()
-                        .orElseGet(() -> made.apply(address)))
+                        .orElseGet(() -> factory.apply(address)))
                 .toList();
     }
 
     /// The bound address; null if it is not listening.
     @Nullable
-    public InetSocketAddress openAt() {
+    public InetSocketAddress boundAddress() {
         Channel opened = channel();
         return opened == null ? null : (InetSocketAddress) opened.localAddress();
     }
 
     /// The listening channel, which is the parent of the accepted ones; null if it is not listening.
     public synchronized @Nullable Channel channel() {
-        return opening == null ? null : opening.channel;
+        return binding == null ? null : binding.channel;
     }
 
     /// Why the last bind failed; empty if it succeeded or has not been tried.
     public synchronized Optional<Failure> failure() {
-        return Optional.ofNullable(opening).map(begun -> begun.failure);
+        return Optional.ofNullable(binding).map(started -> started.failure);
     }
 
-    public record Failure(String sentence, Throwable cause) {
-        public boolean isNameless() {
+    public record Failure(String message, Throwable cause) {
+        public boolean isUnknownHost() {
             return cause instanceof UnknownHostException;
         }
     }
 
     /// Binds synchronously if the address is resolved. Otherwise resolves and binds in the background.
     public void open() {
-        Opening begun = new Opening();
+        Binding started = new Binding();
         synchronized (this) {
-            opening = begun;
+            binding = started;
         }
         if (address.isUnresolved()) {
-            begun.tryWithName();
+            started.resolveAndBind();
         } else {
-            begun.attempted(address, begun.bind(address).awaitUninterruptibly());
+            started.onBindResult(address, started.bind(address).awaitUninterruptibly());
         }
     }
 
     /// Returns when the port is free again.
     public void close() {
-        Opening ended;
+        Binding ended;
         Channel channel;
         synchronized (this) {
-            ended = opening;
+            ended = binding;
             channel = ended == null ? null : ended.channel;
-            opening = null;
+            binding = null;
         }
         if (channel != null) {
             // An event loop that shuts down may leave its channels open forever.
             channel.close().awaitUninterruptibly();
         }
         if (ended != null) {
-            EventLoops.end(ended.keeper);
+            EventLoops.shutDown(ended.acceptLoop);
         }
     }
 
-    private synchronized boolean isWanted(Opening asked) {
-        return asked.equals(opening);
+    private synchronized boolean isCurrent(Binding candidate) {
+        return candidate.equals(binding);
     }
 
     /// The state from one `open` to the next `close`.
-    private final class Opening {
+    private final class Binding {
         /// A separate event loop, because `open` and `close` wait for it, so it must never wait for their
         /// caller. It is shut down at `close`: the OS frees the port only when the loop has deregistered the
         /// channel, which may be long after the channel reports that it is closed.
-        private final EventLoopGroup keeper = EventLoops.named("door-for-" + purpose, 1);
+        private final EventLoopGroup acceptLoop = EventLoops.named("door-for-" + purpose, 1);
 
         private @Nullable Channel channel;
         private @Nullable Failure failure;
@@ -125,30 +125,30 @@ public final class PeerListener {
         private long warnedAtNanos;
 
         /// Resolves the name again for each attempt, on a separate thread, since that may be slow.
-        void tryWithName() {
+        void resolveAndBind() {
             Thread.ofVirtual().name("look up " + address.getHostString()).start(() -> {
                 InetSocketAddress resolved = ListenSockets.resolved(address);
                 if (resolved.isUnresolved()) {
                     failed(resolved, new UnknownHostException(address.getHostString()));
                 } else {
-                    tryAt(resolved);
+                    tryBind(resolved);
                 }
             });
         }
 
-        private void tryAt(InetSocketAddress resolved) {
+        private void tryBind(InetSocketAddress resolved) {
             synchronized (PeerListener.this) {
-                if (isWanted(this)) {
-                    var unused = bind(resolved).addListener(bound -> attempted(resolved, (ChannelFuture) bound));
+                if (isCurrent(this)) {
+                    var unused = bind(resolved).addListener(bound -> onBindResult(resolved, (ChannelFuture) bound));
                 }
             }
         }
 
         ChannelFuture bind(InetSocketAddress resolved) {
-            return ListenSockets.bootstrap(keeper, loops, admit).bind(resolved);
+            return ListenSockets.bootstrap(acceptLoop, loops, admit).bind(resolved);
         }
 
-        void attempted(InetSocketAddress resolved, ChannelFuture bound) {
+        void onBindResult(InetSocketAddress resolved, ChannelFuture bound) {
             if (!bound.isSuccess()) {
                 failed(resolved, bound.cause());
             } else if (!keep(bound.channel())) {
@@ -158,7 +158,7 @@ public final class PeerListener {
 
         private boolean keep(Channel opened) {
             synchronized (PeerListener.this) {
-                if (!isWanted(this)) {
+                if (!isCurrent(this)) {
                     return false;
                 }
                 channel = opened;
@@ -171,19 +171,19 @@ public final class PeerListener {
         }
 
         private void failed(InetSocketAddress at, Throwable cause) {
-            String sentence = ListenSockets.complaint(purpose, at, cause);
+            String message = ListenSockets.bindFailureMessage(purpose, at, cause);
             synchronized (PeerListener.this) {
-                if (!isWanted(this)) {
+                if (!isCurrent(this)) {
                     return;
                 }
                 long now = System.nanoTime();
-                if (failure == null || now - warnedAtNanos >= BETWEEN_WARNINGS_NANOS) {
+                if (failure == null || now - warnedAtNanos >= WARNING_INTERVAL_NANOS) {
                     warnedAtNanos = now;
-                    LOG.warn("{} Trying again.", sentence);
+                    LOG.warn("{} Trying again.", message);
                 }
-                failure = new Failure(sentence, cause);
-                var unused = keeper.schedule(this::tryWithName, pauseMillis, TimeUnit.MILLISECONDS);
-                pauseMillis = Math.min(2 * pauseMillis, LONGEST_PAUSE_MILLIS);
+                failure = new Failure(message, cause);
+                var unused = acceptLoop.schedule(this::resolveAndBind, pauseMillis, TimeUnit.MILLISECONDS);
+                pauseMillis = Math.min(2 * pauseMillis, MAX_PAUSE_MILLIS);
             }
         }
     }

@@ -1,13 +1,13 @@
 package io.quorate.transport;
 
-import io.quorate.transport.sasl.PeerProof;
+import io.quorate.transport.sasl.PeerAuthentication;
 import io.quorate.transport.tls.Encryption;
 
 /// The TLS and SASL settings for connections between the servers of an ensemble.
-public record PeerSecurity(Encryption encryption, PeerProof proof) {
-    public static final PeerSecurity NONE = new PeerSecurity(Encryption.NONE, PeerProof.NONE);
+public record PeerSecurity(Encryption encryption, PeerAuthentication sasl) {
+    public static final PeerSecurity NONE = new PeerSecurity(Encryption.NONE, PeerAuthentication.NONE);
 
     public static PeerSecurity of(Encryption encryption) {
-        return new PeerSecurity(encryption, PeerProof.NONE);
+        return new PeerSecurity(encryption, PeerAuthentication.NONE);
     }
 }

@@ -9,12 +9,12 @@ import io.netty.channel.EventLoopGroup;
 public final class SocketLoops implements AutoCloseable {
     private final EventLoopGroup all;
     private final EventLoop first;
-    private final HomeLoop home;
+    private final ReplicaEventLoop replicaLoop;
 
     public SocketLoops(int threads) {
         all = EventLoops.named("sockets", threads);
         first = (EventLoop) all.iterator().next();
-        home = new HomeLoop(first);
+        replicaLoop = new ReplicaEventLoop(first);
     }
 
     /// Uses half of the processors, from 1 to 8, and leaves the rest to other threads.
@@ -22,8 +22,8 @@ public final class SocketLoops implements AutoCloseable {
         return new SocketLoops(Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, 8));
     }
 
-    public HomeLoop home() {
-        return home;
+    public ReplicaEventLoop replicaLoop() {
+        return replicaLoop;
     }
 
     public EventLoopGroup forClients() {
@@ -37,6 +37,6 @@ public final class SocketLoops implements AutoCloseable {
     /// Runs the queued tasks, stops the threads, and waits until they have ended.
     @Override
     public void close() {
-        EventLoops.end(all);
+        EventLoops.shutDown(all);
     }
 }

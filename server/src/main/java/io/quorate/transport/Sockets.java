@@ -13,19 +13,19 @@ import io.netty.channel.socket.nio.NioSocketChannel;
 
 /// Selects Netty's transport: native epoll where it is available, as it takes less CPU time, otherwise Java NIO.
 final class Sockets {
-    private static final boolean STRAIGHT = Epoll.isAvailable();
+    private static final boolean USE_EPOLL = Epoll.isAvailable();
 
     private Sockets() {}
 
-    static IoHandlerFactory handlers() {
-        return STRAIGHT ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
+    static IoHandlerFactory ioHandlerFactory() {
+        return USE_EPOLL ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
     }
 
-    static Class<? extends ServerSocketChannel> doors() {
-        return STRAIGHT ? EpollServerSocketChannel.class : NioServerSocketChannel.class;
+    static Class<? extends ServerSocketChannel> serverChannelType() {
+        return USE_EPOLL ? EpollServerSocketChannel.class : NioServerSocketChannel.class;
     }
 
-    static Class<? extends SocketChannel> connections() {
-        return STRAIGHT ? EpollSocketChannel.class : NioSocketChannel.class;
+    static Class<? extends SocketChannel> channelType() {
+        return USE_EPOLL ? EpollSocketChannel.class : NioSocketChannel.class;
     }
 }

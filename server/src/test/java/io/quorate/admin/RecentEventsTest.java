@@ -15,31 +15,31 @@ final class RecentEventsTest {
     }
 
     @Test
-    void serversThatGoAwayAndComeBackAreToldOnce() {
+    void lostAndRestoredPeersAreRecordedOnce() {
         ServerId other = new ServerId(2);
-        events.lost(other);
+        events.onPeerLost(other);
         assertThat(kinds()).as("it had not begun").containsExactly("start");
 
-        events.heard(other);
-        events.lost(other);
-        events.lost(other);
-        events.heard(other);
-        events.heard(other);
+        events.onPeerMessage(other);
+        events.onPeerLost(other);
+        events.onPeerLost(other);
+        events.onPeerMessage(other);
+        events.onPeerMessage(other);
         assertThat(kinds()).containsExactly("start", "lost", "back");
     }
 
     @Test
     void sentencesKeepTheirValuesApart() {
-        events.told(Sentence.of("follows %s: %s", new ServerId(2), Sentence.of("%d votes", 3)));
+        events.onElectionStep(Sentence.of("follows %s: %s", new ServerId(2), Sentence.of("%d votes", 3)));
 
         assertThat(Json.of(events.fields().getLast()).replaceAll("\\s", ""))
                 .contains("\"text\":\"follows%s:%s\",\"values\":[\"2\",{\"text\":\"%dvotes\",\"values\":[\"3\"]}]");
     }
 
     @Test
-    void onlySomeAreKept() {
+    void numberOfEventsIsBounded() {
         for (int i = 0; i < 1000; i++) {
-            events.told(Sentence.of("round %d", i));
+            events.onElectionStep(Sentence.of("round %d", i));
         }
         assertThat(events.fields()).hasSize(200);
     }

@@ -19,7 +19,7 @@ final class HotPathsTest {
     }
 
     @Test
-    void ofFewUsesNoneIsMissed() {
+    void allAccessesAreSampledUnderLowLoad() {
         paths.add("/a");
         paths.add("/b");
         paths.add("/a");
@@ -29,7 +29,7 @@ final class HotPathsTest {
     }
 
     @Test
-    void amongAMillionTheHotOnesAreFoundAndOthersNeedNoRoom() {
+    void findsHotPathsAmongAMillionInBoundedMemory() {
         int uses = 1_000_000;
         for (int i = 0; i < uses; i++) {
             paths.add(i % 10 < 3 ? "/hot" : i % 10 == 3 ? "/warm" : "/cold/" + i);
@@ -39,13 +39,13 @@ final class HotPathsTest {
         Map<String, Double> rates = paths.perSecond();
         assertThat(rates.get("/hot")).isCloseTo(0.3 * uses / 10, withinPercentage(20));
         assertThat(rates.get("/warm")).isCloseTo(0.1 * uses / 10, withinPercentage(20));
-        assertThat(rates).hasSizeLessThanOrEqualTo(HeavyHitters.KEPT);
+        assertThat(rates).hasSizeLessThanOrEqualTo(HeavyHitters.CAPACITY);
         rates.keySet().removeAll(List.of("/hot", "/warm"));
         assertThat(rates.values()).allMatch(rate -> rate < 0.02 * uses / 10);
     }
 
     @Test
-    void whatWasHotTwoMinutesAgoIsForgotten() {
+    void pathsExpireAfterTwoMinutes() {
         paths.add("/old");
         pass(70);
         paths.add("/new");

@@ -108,7 +108,7 @@ final class FourLetterWordsTest {
 
     /// Like a ping, an auth packet has a fixed negative xid.
     @Test
-    void consShowsTheLastXidThatAClientHasCounted() throws Exception {
+    void consShowsTheLastXidOfARegularRequest() throws Exception {
         int port = start("4lw.commands.whitelist=cons");
         ZooKeeper client = new ZooKeeper("127.0.0.1:" + port, 30_000, _ -> {});
         try {

@@ -50,16 +50,16 @@ final class ServerTest {
     Path directory;
 
     private final List<Server> servers = new ArrayList<>();
-    private final List<Integer> ends = new ArrayList<>();
+    private final List<Integer> exitCodes = new ArrayList<>();
 
     @AfterEach
     void closeAll() {
         servers.forEach(Server::close);
-        assertThat(ends).as("emergencies").isEmpty();
+        assertThat(exitCodes).as("emergencies").isEmpty();
     }
 
     @Test
-    void aServerAloneServesAndRemembers() throws Exception {
+    void standaloneServerKeepsDataAcrossRestart() throws Exception {
         Server server = start("tickTime=200\nclientPort=0\n", directory.resolve("data"));
         asClient(server.clientPort(), client -> {
             client.create("/a", bytes("1"), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
@@ -74,7 +74,7 @@ final class ServerTest {
     }
 
     @Test
-    void aServerAloneAnswersTheWords() throws Exception {
+    void standaloneServerAnswersFourLetterWords() throws Exception {
         Server server =
                 start("tickTime=200\nclientPort=0\n4lw.commands.whitelist=ruok,conf\n", directory.resolve("data"));
         await(() -> server.status().serving());
@@ -110,7 +110,7 @@ final class ServerTest {
 
     /// Like `echo stmk | nc`, which sends no mask.
     @Test
-    void whoeverMayNotAskSomethingIsToldAtOnce() throws Exception {
+    void disallowedWordIsRejectedAtOnce() throws Exception {
         Server server = start("tickTime=200\nclientPort=0\n", directory.resolve("data"));
         assertThat(ask(server.clientPort(), "stmk"))
                 .isEqualTo("stmk is not executed because it is not in the whitelist.\n");
@@ -154,7 +154,7 @@ final class ServerTest {
 
     /// Scripts wait for the client port and then send HTTP requests.
     @Test
-    void whoIsLetInAsAClientFindsThePortForHttpOpen() throws Exception {
+    void adminPortOpensBeforeClientPort() throws Exception {
         int clientPort;
         int webPort;
         try (ServerSocket client = new ServerSocket(0);
@@ -181,7 +181,7 @@ final class ServerTest {
     }
 
     @Test
-    void aRunningServerGoesByItsFileWhenThatHasChanged() throws Exception {
+    void runningServerReloadsItsFile() throws Exception {
         String usual = "tickTime=200\nclientPort=0\n";
         Server server = start(usual + "4lw.commands.whitelist=conf\n", directory.resolve("data"));
         await(() -> server.status().serving());
@@ -201,7 +201,7 @@ final class ServerTest {
     }
 
     @Test
-    void threeServersElectALeaderAndOneAfterAnotherGoesOn() throws Exception {
+    void threeServersElectALeaderAndFailOver() throws Exception {
         String common = ensemble(3);
         for (int id = 1; id <= 3; id++) {
             startMember(common, id);
@@ -233,7 +233,7 @@ final class ServerTest {
 
     /// Closing this many connections takes at least 0.3 s. The other servers notice the lost leader sooner.
     @Test
-    void whoStopsLeadingLeavesTheOthersFirstAndItsClientsThen() throws Exception {
+    void stoppingLeaderClosesPeersBeforeClients() throws Exception {
         String common = ensemble(3) + "maxClientCnxns=0\n";
         for (int id = 1; id <= 3; id++) {
             startMember(common, id);
@@ -300,7 +300,7 @@ final class ServerTest {
     private Server start(String text, Path data) throws IOException, InvalidConfigException {
         Path file = directory.resolve("zoo.cfg");
         Files.writeString(file, text + "dataDir=" + data + "\npreAllocSize=64\n");
-        Server server = Server.start(ConfigReader.read(List.of(file.toString()), new Properties()), ends::add);
+        Server server = Server.start(ConfigReader.read(List.of(file.toString()), new Properties()), exitCodes::add);
         servers.add(server);
         return server;
     }

@@ -14,8 +14,8 @@ import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.replica.ConnectionId;
+import io.quorate.replica.DisconnectReason;
 import io.quorate.replica.Event;
-import io.quorate.replica.HangUpReason;
 import io.quorate.transport.clients.ClientListener;
 import io.quorate.transport.clients.ConnectionThrottle;
 import io.quorate.transport.clients.TransportSettings;
@@ -46,15 +46,15 @@ final class ClientConversationTest {
     }
 
     @Test
-    void whatIsSaidArrivesInOrder() throws Exception {
+    void messagesArriveInOrder() throws Exception {
         start(TransportSettings.defaults());
         try (RawClient client = new RawClient(port)) {
             ConnectionId connection = open(client);
-            listener.say(connection, new ServerMessage.Notification(EventType.DELETED, "/a", new Zxid(5)));
-            listener.say(connection, pong(1));
-            listener.say(connection, pong(2));
+            listener.send(connection, new ServerMessage.Notification(EventType.DELETED, "/a", new Zxid(5)));
+            listener.send(connection, pong(1));
+            listener.send(connection, pong(2));
             listener.flush();
-            listener.say(connection, pong(3));
+            listener.send(connection, pong(3));
             listener.flush();
             assertThat(ClientCodec.readReply(client.readFrame()).xid()).isEqualTo(-1);
             assertThat(ClientCodec.readReply(client.readFrame()).xid()).isEqualTo(1);
@@ -69,21 +69,21 @@ final class ClientConversationTest {
         try (RawClient first = new RawClient(port);
                 RawClient second = new RawClient(port)) {
             var notification = new ServerMessage.Notification(EventType.DATA_CHANGED, "/watched", new Zxid(9));
-            listener.say(open(first), notification);
+            listener.send(open(first), notification);
             ConnectionId other = open(second);
-            listener.say(other, notification);
-            listener.say(other, pong(1));
+            listener.send(other, notification);
+            listener.send(other, pong(1));
             listener.flush();
-            byte[] heard = first.readFrame();
-            assertThat(second.readFrame()).isEqualTo(heard);
-            ClientCodec.ReplyFrame frame = ClientCodec.readReply(heard);
+            byte[] received = first.readFrame();
+            assertThat(second.readFrame()).isEqualTo(received);
+            ClientCodec.ReplyFrame frame = ClientCodec.readReply(received);
             assertThat(ClientCodec.readNotification(frame.zxid(), frame.body())).isEqualTo(notification);
             assertThat(ClientCodec.readReply(second.readFrame()).xid()).isEqualTo(1);
         }
     }
 
     @Test
-    void hangUpLetsEverythingSaidBeforeArrive() throws Exception {
+    void closeDeliversAllEarlierMessages() throws Exception {
         start(TransportSettings.defaults());
         try (RawClient client = new RawClient(port)) {
             ConnectionId connection = open(client);
@@ -91,54 +91,55 @@ final class ClientConversationTest {
             client.send(RawClient.request(1, PING));
             mailbox.next(Event.ClientRequest.class);
             byte[] large = new byte[3 << 20];
-            listener.say(connection, data(1, large));
-            listener.hangUp(connection, HangUpReason.CLOSED_BY_CLIENT, "");
-            listener.say(connection, pong(2));
+            listener.send(connection, data(1, large));
+            listener.closeConnection(connection, DisconnectReason.CLOSED_BY_CLIENT, "");
+            listener.send(connection, pong(2));
             client.send(RawClient.request(2, PING));
             listener.flush();
 
             assertThat(client.readFrame()).hasSizeGreaterThan(large.length);
             assertThat(client.isClosedSilently()).isTrue();
-            client.leave();
-            assertThat(mailbox.nextOf(Event.ClientGone.class).connection()).isEqualTo(connection);
+            client.disconnect();
+            assertThat(mailbox.nextOf(Event.ClientDisconnected.class).connection())
+                    .isEqualTo(connection);
         }
     }
 
     @Test
-    void refusedSessionHearsSoBeforeTheEnd() throws Exception {
+    void aRejectedSessionGetsItsReplyBeforeTheClose() throws Exception {
         start(TransportSettings.defaults());
         try (RawClient client = new RawClient(port)) {
-            client.send(RawClient.together(RawClient.handshake(), RawClient.request(1, PING)));
+            client.send(RawClient.concat(RawClient.handshake(), RawClient.request(1, PING)));
             ConnectionId connection = mailbox.next(Event.ClientHandshake.class).connection();
-            listener.say(connection, new ServerMessage.Handshake(ConnectResponse.refused(true, false)));
-            listener.hangUp(connection, HangUpReason.CLOSED_BY_CLIENT, "");
+            listener.send(connection, new ServerMessage.Handshake(ConnectResponse.rejected(true, false)));
+            listener.closeConnection(connection, DisconnectReason.CLOSED_BY_CLIENT, "");
             listener.flush();
             assertThat(ClientCodec.readConnectResponse(client.readFrame()).timeoutMillis())
                     .isZero();
             assertThat(client.isClosedSilently()).isTrue();
-            client.leave();
+            client.disconnect();
             // The request after the handshake was not dispatched.
-            mailbox.next(Event.ClientGone.class);
+            mailbox.next(Event.ClientDisconnected.class);
         }
     }
 
     @Test
-    void clientThatLeavesIsGoneOnce() throws Exception {
+    void aDisconnectIsReportedOnce() throws Exception {
         start(TransportSettings.defaults());
         ConnectionId connection;
         try (RawClient client = new RawClient(port)) {
             connection = open(client);
         }
-        assertThat(mailbox.next(Event.ClientGone.class).connection()).isEqualTo(connection);
-        listener.say(connection, pong(1));
-        listener.hangUp(connection, HangUpReason.CLOSED_BY_CLIENT, "");
+        assertThat(mailbox.next(Event.ClientDisconnected.class).connection()).isEqualTo(connection);
+        listener.send(connection, pong(1));
+        listener.closeConnection(connection, DisconnectReason.CLOSED_BY_CLIENT, "");
         listener.flush();
         listener.close();
         assertThat(mailbox.nextIfAny()).isNull();
     }
 
     @Test
-    void closingTheListenerTellsOfEveryConnection() throws Exception {
+    void closingTheListenerReportsEveryConnection() throws Exception {
         start(TransportSettings.defaults());
         try (RawClient client = new RawClient(port);
                 RawClient silent = new RawClient(port)) {
@@ -146,7 +147,8 @@ final class ClientConversationTest {
             listener.close();
             assertThat(client.isClosedSilently()).isTrue();
             assertThat(silent.isClosedSilently()).isTrue();
-            assertThat(mailbox.next(Event.ClientGone.class).connection()).isEqualTo(connection);
+            assertThat(mailbox.next(Event.ClientDisconnected.class).connection())
+                    .isEqualTo(connection);
             assertThat(mailbox.nextIfAny()).isNull();
         }
     }
@@ -154,7 +156,7 @@ final class ClientConversationTest {
     // ---- limits
 
     @Test
-    void oneAddressMayHaveOnlySoManyConnections() throws Exception {
+    void connectionsPerAddressAreLimited() throws Exception {
         start(TransportSettings.defaults().withConnectionLimits(2, 0));
         try (RawClient first = new RawClient(port);
                 RawClient second = new RawClient(port)) {
@@ -164,8 +166,8 @@ final class ClientConversationTest {
                 assertThat(third.isClosedSilently()).isTrue();
             }
             assertThat(listener.table().closed()).containsEntry(CloseReason.TOO_MANY_FROM_ADDRESS, 1L);
-            first.leave();
-            mailbox.next(Event.ClientGone.class);
+            first.disconnect();
+            mailbox.next(Event.ClientDisconnected.class);
             try (RawClient fourth = new RawClient(port)) {
                 open(fourth);
             }
@@ -173,7 +175,7 @@ final class ClientConversationTest {
     }
 
     @Test
-    void thereMayBeOnlySoManyConnections() throws Exception {
+    void totalConnectionsAreLimited() throws Exception {
         start(TransportSettings.defaults().withConnectionLimits(0, 1));
         try (RawClient first = new RawClient(port)) {
             open(first);
@@ -184,7 +186,7 @@ final class ClientConversationTest {
     }
 
     @Test
-    void whoSaysNothingIsClosed() throws Exception {
+    void aClientWithoutAHandshakeTimesOut() throws Exception {
         start(TransportSettings.defaults().withSessionlessTimeoutMillis(50));
         try (RawClient client = new RawClient(port)) {
             client.send("rue");
@@ -201,17 +203,17 @@ final class ClientConversationTest {
             ConnectionId connection = open(client);
             byte[] requests = new byte[0];
             for (int xid = 1; xid <= 6; xid++) {
-                requests = RawClient.together(requests, RawClient.request(xid, PING));
+                requests = RawClient.concat(requests, RawClient.request(xid, PING));
             }
             client.send(requests);
             for (int xid = 1; xid <= 4; xid++) {
                 assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(xid);
             }
             open(other);
-            say(connection, pong(1));
+            send(connection, pong(1));
             assertThat(client.readFrame()).isNotEmpty();
             assertThat(mailbox.nextIfAny()).isNull();
-            say(connection, pong(2));
+            send(connection, pong(2));
             assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(5);
             assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(6);
         }
@@ -224,29 +226,29 @@ final class ClientConversationTest {
                 RawClient modest = new RawClient(port)) {
             ConnectionId connection = open(greedy);
             open(modest);
-            greedy.send(RawClient.together(
+            greedy.send(RawClient.concat(
                     RawClient.request(1, PING), RawClient.request(2, PING), RawClient.request(3, PING)));
             assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(1);
             assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(2);
             modest.send(RawClient.request(1, PING));
             assertThat(mailbox.next(Event.ClientRequest.class).connection()).isNotEqualTo(connection);
-            say(connection, pong(1));
-            say(connection, pong(2));
+            send(connection, pong(1));
+            send(connection, pong(2));
             assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(3);
         }
     }
 
     @Test
-    void whoDoesNotReadIsClosed() throws Exception {
+    void aSlowReaderIsClosed() throws Exception {
         start(TransportSettings.defaults().withMaxOutputBytes(1 << 20));
         try (RawClient client = new RawClient(port)) {
             ConnectionId connection = open(client);
             byte[] large = new byte[1 << 20];
             // More than the limit and whatever the kernel buffers on both sides.
             for (int i = 0; i < 64; i++) {
-                say(connection, data(1, large));
+                send(connection, data(1, large));
             }
-            mailbox.next(Event.ClientGone.class);
+            mailbox.next(Event.ClientDisconnected.class);
         }
         assertThat(listener.table().closed()).containsEntry(CloseReason.SLOW_READER, 1L);
     }
@@ -254,7 +256,7 @@ final class ClientConversationTest {
     // ---- throttling
 
     @Test
-    void whenTheServerIsFullEveryoneWaitsForAPlaceAndNobodyIsForgotten() throws Exception {
+    void throttledConnectionsResumeWhenCapacityIsFree() throws Exception {
         start(TransportSettings.defaults().withThrottle(2, 0));
         try (RawClient first = new RawClient(port);
                 RawClient second = new RawClient(port);
@@ -271,21 +273,22 @@ final class ClientConversationTest {
                 Thread.onSpinWait();
             }
             assertThat(mailbox.nextIfAny()).isNull();
-            say(one, pong(1));
+            send(one, pong(1));
             assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(3);
             // A disconnect also frees capacity.
             first.send(RawClient.request(4, PING));
             while (listener.table().limits().waits() == 1) {
                 Thread.onSpinWait();
             }
-            second.leave();
-            assertThat(mailbox.nextOf(Event.ClientGone.class).connection()).isEqualTo(two);
+            second.disconnect();
+            assertThat(mailbox.nextOf(Event.ClientDisconnected.class).connection())
+                    .isEqualTo(two);
             assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(4);
         }
     }
 
     @Test
-    void whatHasWaitedTooLongIsPassedOnAsThrottledExceptPings() throws Exception {
+    void requestsThatWaitTooLongAreThrottledExceptPings() throws Exception {
         start(TransportSettings.defaults().withThrottle(1, 1));
         try (RawClient first = new RawClient(port);
                 RawClient second = new RawClient(port);
@@ -304,10 +307,10 @@ final class ClientConversationTest {
                 Thread.onSpinWait();
             }
             assertThat(mailbox.nextIfAny(20)).isNull();
-            say(one, pong(1));
+            send(one, pong(1));
             assertThat(mailbox.next(Event.ClientRequest.class).request())
                     .isEqualTo(new Request.Throttled(OpCode.EXISTS));
-            say(two, pong(2));
+            send(two, pong(2));
             assertThat(mailbox.next(Event.ClientRequest.class).request()).isEqualTo(PING);
             assertThat(listener.table().limits().refusedRequests()).isEqualTo(1);
         }
@@ -329,13 +332,13 @@ final class ClientConversationTest {
             }
             second.send(Arrays.copyOfRange(RawClient.request(2, large), 1000, 200_030));
             assertThat(mailbox.nextIfAny(20)).isNull();
-            say(one, pong(1));
+            send(one, pong(1));
             assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(2);
         }
     }
 
     @Test
-    void largeRequestsOfAClientThatHasLeftKeepTheirRoomWhileTheyWait() throws Exception {
+    void queuedLargeRequestsKeepTheirReservationAfterADisconnect() throws Exception {
         start(TransportSettings.defaults().with(new TransportSettings.Memory(1 << 20, 1 << 20, 300_000)));
         var taken = new CompletableFuture<Boolean>();
         mailbox.holdUntil(taken);
@@ -345,7 +348,7 @@ final class ClientConversationTest {
             first.send(large);
             mailbox.next(Event.ClientRequest.class);
         }
-        mailbox.nextOf(Event.ClientGone.class);
+        mailbox.nextOf(Event.ClientDisconnected.class);
         try (RawClient second = new RawClient(port)) {
             open(second);
             second.send(large);
@@ -369,8 +372,8 @@ final class ClientConversationTest {
             second.send(RawClient.request(3, new Request.SetData("/a", new byte[2000], -1)));
             assertThat(second.isClosedSilently()).isTrue();
             assertThat(listener.table().closed()).containsEntry(CloseReason.TOO_LARGE_REQUESTS, 1L);
-            mailbox.nextOf(Event.ClientGone.class);
-            say(one, pong(1));
+            mailbox.nextOf(Event.ClientDisconnected.class);
+            send(one, pong(1));
             first.readFrame();
             first.send(RawClient.request(4, new Request.SetData("/a", new byte[2000], -1)));
             assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(4);
@@ -378,7 +381,7 @@ final class ClientConversationTest {
     }
 
     @Test
-    void handshakesTakeTokensAndWhoFindsNoneIsClosed() throws Exception {
+    void aHandshakeWithoutTokensIsRejected() throws Exception {
         start(TransportSettings.defaults()
                 .with(new ConnectionThrottle.Settings(
                         1, Integer.MAX_VALUE, 1, ConnectionThrottle.Blue.OFF, ConnectionThrottle.Weights.EQUAL)));
@@ -394,7 +397,7 @@ final class ClientConversationTest {
     }
 
     @Test
-    void answersThatAClientDoesNotReadWaitOnceForAllOfThem() throws Exception {
+    void unreadRepliesOfAllClientsShareOneLimit() throws Exception {
         start(TransportSettings.defaults().with(new TransportSettings.Memory(1L << 30, 4 << 20, 1 << 20)));
         try (RawClient first = new RawClient(port);
                 RawClient second = new RawClient(port);
@@ -404,29 +407,29 @@ final class ClientConversationTest {
             ConnectionId three = open(reader);
             byte[] large = new byte[1 << 20];
             for (int i = 0; i < 64; i++) {
-                say(one, data(1, large));
-                say(two, data(1, large));
+                send(one, data(1, large));
+                send(two, data(1, large));
             }
-            mailbox.next(Event.ClientGone.class);
-            say(three, pong(7));
+            mailbox.next(Event.ClientDisconnected.class);
+            send(three, pong(7));
             assertThat(ClientCodec.readReply(reader.readFrame()).xid()).isEqualTo(7);
         }
         assertThat(listener.table().closed()).containsKey(CloseReason.SLOW_READER);
     }
 
     @Test
-    void theLargerTheAnswersTheFewerRequestsAreUnderWay() throws Exception {
+    void largerRepliesAllowFewerRequestsInFlight() throws Exception {
         start(TransportSettings.defaults());
         try (RawClient client = new RawClient(port)) {
             ConnectionId connection = open(client);
             client.send(RawClient.request(1, PING));
             mailbox.next(Event.ClientRequest.class);
-            say(connection, data(1, new byte[5 << 20]));
+            send(connection, data(1, new byte[5 << 20]));
             client.readFrame();
-            client.send(RawClient.together(RawClient.request(2, PING), RawClient.request(3, PING)));
+            client.send(RawClient.concat(RawClient.request(2, PING), RawClient.request(3, PING)));
             assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(2);
             assertThat(mailbox.nextIfAny(20)).isNull();
-            say(connection, pong(2));
+            send(connection, pong(2));
             assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(3);
         }
     }
@@ -434,7 +437,7 @@ final class ClientConversationTest {
     // ---- statistics
 
     @Test
-    void tableShowsWhatHasPassed() throws Exception {
+    void tableShowsTheTraffic() throws Exception {
         start(TransportSettings.defaults());
         try (RawClient client = new RawClient(port)) {
             ConnectionId connection = open(client);
@@ -442,7 +445,7 @@ final class ClientConversationTest {
             mailbox.next(Event.ClientRequest.class);
             client.send(RawClient.request(12, new Request.Watchable(OpCode.EXISTS, "/a", false)));
             mailbox.next(Event.ClientRequest.class);
-            say(connection, pong(11));
+            send(connection, pong(11));
             client.readFrame();
 
             ConnectionTable table = listener.table();
@@ -482,7 +485,7 @@ final class ClientConversationTest {
     private ConnectionId open(RawClient client) throws IOException, InterruptedException {
         client.send(RawClient.handshake());
         ConnectionId connection = mailbox.next(Event.ClientHandshake.class).connection();
-        say(
+        send(
                 connection,
                 new ServerMessage.Handshake(
                         new ConnectResponse(30_000, new SessionId(0x100), new byte[16], true, false)));
@@ -490,8 +493,8 @@ final class ClientConversationTest {
         return connection;
     }
 
-    private void say(ConnectionId connection, ServerMessage message) {
-        listener.say(connection, message);
+    private void send(ConnectionId connection, ServerMessage message) {
+        listener.send(connection, message);
         listener.flush();
     }
 

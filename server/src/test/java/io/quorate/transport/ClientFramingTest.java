@@ -58,25 +58,25 @@ final class ClientFramingTest {
     }
 
     @Test
-    void handshakeIsUnderstoodHoweverItIsSplit() throws Exception {
+    void handshakeIsDecodedHoweverItIsSplit() throws Exception {
         byte[] handshake = RawClient.handshake();
         for (int split = 1; split < handshake.length; split++) {
             try (RawClient client = new RawClient(port)) {
                 client.send(Arrays.copyOf(handshake, split));
                 client.send(Arrays.copyOfRange(handshake, split, handshake.length));
-                Event.ClientHandshake heard = mailbox.nextOf(Event.ClientHandshake.class);
-                assertThat(heard.request().timeoutMillis()).isEqualTo(30_000);
-                assertThat(heard.request().hasReadOnlyFlag()).isTrue();
-                assertThat(heard.address()).isEqualTo("127.0.0.1");
+                Event.ClientHandshake received = mailbox.nextOf(Event.ClientHandshake.class);
+                assertThat(received.request().timeoutMillis()).isEqualTo(30_000);
+                assertThat(received.request().hasReadOnlyFlag()).isTrue();
+                assertThat(received.address()).isEqualTo("127.0.0.1");
             }
         }
     }
 
     @Test
-    void requestsAreUnderstoodByteForByte() throws Exception {
+    void requestsMayArriveByteByByte() throws Exception {
         try (RawClient client = new RawClient(port)) {
             open(client);
-            byte[] requests = RawClient.together(
+            byte[] requests = RawClient.concat(
                     RawClient.framed(new RequestHeader(1, 4), new GetDataRequest("/a", true)),
                     RawClient.framed(new RequestHeader(2, 4), new GetDataRequest("/b", false)));
             for (byte one : requests) {
@@ -91,11 +91,10 @@ final class ClientFramingTest {
     }
 
     @Test
-    void requestsBehindTheHandshakeWaitForItsAnswer() throws Exception {
+    void requestsAfterTheHandshakeWaitForItsReply() throws Exception {
         try (RawClient eager = new RawClient(port);
                 RawClient other = new RawClient(port)) {
-            eager.send(
-                    RawClient.together(RawClient.handshake(), RawClient.request(1, PING), RawClient.request(2, PING)));
+            eager.send(RawClient.concat(RawClient.handshake(), RawClient.request(1, PING), RawClient.request(2, PING)));
             ConnectionId connection = mailbox.next(Event.ClientHandshake.class).connection();
             // Once the other client's handshake arrives, all input of the eager client has been
             // processed.
@@ -121,19 +120,20 @@ final class ClientFramingTest {
 
     @ParameterizedTest
     @ValueSource(ints = {-1, MAX_FRAME_BYTES + 1})
-    void impossibleLaterLengthClosesAndIsToldOnce(int length) throws Exception {
+    void impossibleLaterLengthClosesAndIsReportedOnce(int length) throws Exception {
         try (RawClient client = new RawClient(port)) {
             ConnectionId connection = open(client);
             client.send(RawClient.length(length));
             assertThat(client.isClosedSilently()).isTrue();
-            assertThat(mailbox.next(Event.ClientGone.class).connection()).isEqualTo(connection);
+            assertThat(mailbox.next(Event.ClientDisconnected.class).connection())
+                    .isEqualTo(connection);
         }
         listener.close();
         assertThat(mailbox.nextIfAny()).isNull();
     }
 
     @Test
-    void frameOfTheGreatestLengthIsPassedOn() throws Exception {
+    void frameOfTheMaximumLengthIsDispatched() throws Exception {
         try (RawClient client = new RawClient(port)) {
             open(client);
             // xid and op code, path and version, and as much data as is left.
@@ -144,12 +144,12 @@ final class ClientFramingTest {
             assertThat(mailbox.next(Event.ClientRequest.class).request())
                     .isInstanceOfSatisfying(
                             Request.SetData.class,
-                            heard -> assertThat(heard.data()).hasSize(data.length));
+                            received -> assertThat(received.data()).hasSize(data.length));
         }
     }
 
     @Test
-    void handshakeThatIsNoneClosesWithoutATrace() throws Exception {
+    void invalidHandshakeClosesWithoutAnEvent() throws Exception {
         try (RawClient client = new RawClient(port)) {
             client.send(RawClient.framed(new byte[7]));
             assertThat(client.isClosedSilently()).isTrue();
@@ -165,18 +165,18 @@ final class ClientFramingTest {
             open(client);
             client.send(RawClient.framed(new byte[7]));
             assertThat(client.isClosedSilently()).isTrue();
-            mailbox.next(Event.ClientGone.class);
+            mailbox.next(Event.ClientDisconnected.class);
         }
     }
 
     @Test
-    void bodyThatCannotBeDecodedIsAnAnswersBusinessNotAReasonToClose() throws Exception {
+    void malformedBodyIsDispatchedAndDoesNotClose() throws Exception {
         try (RawClient client = new RawClient(port)) {
             open(client);
             client.send(RawClient.framed(new RequestHeader(7, OpCode.GET_DATA.code())));
-            Event.ClientRequest heard = mailbox.next(Event.ClientRequest.class);
-            assertThat(heard.xid()).isEqualTo(7);
-            assertThat(heard.request()).isInstanceOf(Request.Malformed.class);
+            Event.ClientRequest received = mailbox.next(Event.ClientRequest.class);
+            assertThat(received.xid()).isEqualTo(7);
+            assertThat(received.request()).isInstanceOf(Request.Malformed.class);
         }
     }
 
@@ -191,7 +191,7 @@ final class ClientFramingTest {
     }
 
     @Test
-    void wordIsUnderstoodInPiecesAndWithSomethingBehindIt() throws Exception {
+    void wordMayArriveInPiecesWithTrailingBytes() throws Exception {
         try (RawClient client = new RawClient(port)) {
             client.send("sr");
             client.send("vr\r\n and more");
@@ -200,7 +200,7 @@ final class ClientFramingTest {
     }
 
     @Test
-    void whoSaysAWordAndNoMoreStillGetsTheAnswer() throws Exception {
+    void wordIsAnsweredAfterAHalfClose() throws Exception {
         try (RawClient client = new RawClient(port)) {
             client.send("ruok\n");
             client.socket().shutdownOutput();
@@ -209,7 +209,7 @@ final class ClientFramingTest {
     }
 
     @Test
-    void aWordMayHaveANumberBehindIt() throws Exception {
+    void aWordMayHaveANumericArgument() throws Exception {
         try (RawClient client = new RawClient(port)) {
             client.send("stmk");
             client.send(RawClient.length(0));
@@ -219,7 +219,7 @@ final class ClientFramingTest {
     }
 
     @Test
-    void impatientTelnetIsAWordToo() throws Exception {
+    void telnetInterruptIsAWordToo() throws Exception {
         try (RawClient client = new RawClient(port)) {
             client.send(RawClient.length(0xfff4fffd));
             assertThat(client.readToTheEnd()).isEqualTo("bye");
@@ -227,7 +227,7 @@ final class ClientFramingTest {
     }
 
     @Test
-    void wordThatNobodyKnowsClosesWithoutAnAnswer() throws Exception {
+    void unknownWordClosesWithoutAReply() throws Exception {
         try (RawClient client = new RawClient(port)) {
             client.send("what");
             assertThat(client.isClosedSilently()).isTrue();
@@ -244,7 +244,7 @@ final class ClientFramingTest {
     }
 
     @Test
-    void busyPortIsToldInOneSentence() throws IOException {
+    void busyPortIsReportedInOneSentence() throws IOException {
         InetSocketAddress taken = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
         assertThatThrownBy(() -> listener.start(taken))
                 .isInstanceOf(PortUnavailableException.class)
@@ -262,7 +262,7 @@ final class ClientFramingTest {
     }
 
     @Test
-    void nameThatNobodyKnowsIsToldInOneSentence() {
+    void unknownHostIsReportedInOneSentence() {
         InetSocketAddress unknown = InetSocketAddress.createUnresolved("no-such-host.invalid", 0);
         assertThatThrownBy(() -> listener.start(unknown))
                 .isInstanceOf(PortUnavailableException.class)
@@ -279,7 +279,7 @@ final class ClientFramingTest {
     }
 
     private void admit(ConnectionId connection) {
-        listener.say(
+        listener.send(
                 connection,
                 new ServerMessage.Handshake(
                         new ConnectResponse(30_000, new SessionId(0x100), new byte[16], true, false)));

@@ -37,14 +37,14 @@ import org.junit.jupiter.api.Test;
 final class ClientTurnsTest {
     private static final int CLIENTS = 5;
     private static final int REQUESTS = 4000;
-    private static final int MOST_UNDER_WAY =
+    private static final int MAX_IN_FLIGHT =
             TransportSettings.defaults().requests().outstandingPerConnection();
-    private static final int SMALL_TALK = 100;
+    private static final int WARM_UP_REQUESTS = 100;
     private static final ServerMessage SESSION =
             new ServerMessage.Handshake(new ConnectResponse(30_000, new SessionId(0x100), new byte[16], true, false));
     private static final Request PING = new Request.Bare(OpCode.PING);
 
-    private final LinkedBlockingQueue<ConnectionId> askers = new LinkedBlockingQueue<>();
+    private final LinkedBlockingQueue<ConnectionId> senders = new LinkedBlockingQueue<>();
     private final List<RawClient> clients = new ArrayList<>();
     private final SocketLoops loops = new SocketLoops(1);
     private final ClientListener listener =
@@ -59,7 +59,7 @@ final class ClientTurnsTest {
     @AfterEach
     void close() throws IOException {
         for (RawClient client : clients) {
-            client.leave();
+            client.disconnect();
         }
         listener.close();
         loops.close();
@@ -68,7 +68,7 @@ final class ClientTurnsTest {
     /// Without turns, each client would fill its limit of outstanding requests before the next is read. A turn
     /// is 64 requests, but several reads may occur in a row, so about 256 arrive from each client.
     @Test
-    void whoAsksWaitsForATurnOfEachOfTheOthersAndNotForAllTheyAsk() throws Exception {
+    void clientsAreReadInTurns() throws Exception {
         for (int i = 0; i < CLIENTS; i++) {
             open();
         }
@@ -79,24 +79,24 @@ final class ClientTurnsTest {
         });
         await(pause);
         for (RawClient client : clients) {
-            client.send(much());
+            client.send(manyRequests());
         }
-        askers.clear();
+        senders.clear();
         await(pause);
 
-        Set<ConnectionId> heard = new HashSet<>();
+        Set<ConnectionId> received = new HashSet<>();
         int requests = 0;
-        while (heard.size() < CLIENTS) {
-            heard.add(requireNonNull(askers.poll(20, TimeUnit.SECONDS)));
+        while (received.size() < CLIENTS) {
+            received.add(requireNonNull(senders.poll(20, TimeUnit.SECONDS)));
             requests++;
         }
-        assertThat(requests).isLessThan(CLIENTS * MOST_UNDER_WAY / 2);
+        assertThat(requests).isLessThan(CLIENTS * MAX_IN_FLIGHT / 2);
     }
 
-    private static byte[] much() {
+    private static byte[] manyRequests() {
         byte[][] requests = new byte[REQUESTS][];
         Arrays.fill(requests, RawClient.request(1, PING));
-        return RawClient.together(requests);
+        return RawClient.concat(requests);
     }
 
     private static void await(CyclicBarrier barrier) {
@@ -113,7 +113,7 @@ final class ClientTurnsTest {
         client.send(RawClient.handshake());
         client.readFrame();
         // A client may have only a few requests in flight until its replies are known to be small.
-        for (int i = 0; i < SMALL_TALK; i++) {
+        for (int i = 0; i < WARM_UP_REQUESTS; i++) {
             client.send(RawClient.request(1, PING));
             client.readFrame();
         }
@@ -121,10 +121,10 @@ final class ClientTurnsTest {
 
     private void answer(Event event) {
         switch (event) {
-            case Event.ClientHandshake handshake -> say(handshake.connection(), SESSION);
+            case Event.ClientHandshake handshake -> send(handshake.connection(), SESSION);
             case Event.ClientRequest request -> {
-                askers.add(request.connection());
-                say(
+                senders.add(request.connection());
+                send(
                         request.connection(),
                         new ServerMessage.Reply(request.xid(), new Zxid(1), ErrorCode.OK, new Response.Empty()));
             }
@@ -134,8 +134,8 @@ final class ClientTurnsTest {
         }
     }
 
-    private void say(ConnectionId connection, ServerMessage message) {
-        listener.say(connection, message);
+    private void send(ConnectionId connection, ServerMessage message) {
+        listener.send(connection, message);
         listener.flush();
     }
 }

@@ -34,7 +34,7 @@ final class ElectionWithZooKeeperTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 9})
-    void stockServerDecidesWithTheHelpOfThisPort(long stock, @TempDir Path directory) throws Exception {
+    void zooKeeperElectsALeaderThroughThisPort(long stock, @TempDir Path directory) throws Exception {
         Mailbox mailbox = new Mailbox();
         InetSocketAddress anywhere = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         InetSocketAddress stockAddress = vacantAddress();

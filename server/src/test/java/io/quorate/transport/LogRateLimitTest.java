@@ -12,28 +12,28 @@ final class LogRateLimitTest {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
     private final LogRateLimit limit = new LogRateLimit(2, Duration.ofSeconds(1));
-    private final List<Long> told = new ArrayList<>();
+    private final List<Long> reported = new ArrayList<>();
 
     @Test
-    void allowsSoManyASecondAndThenTellsHowManyWereLeftOut() {
+    void limitsLinesAndReportsTheSuppressedCount() {
         assertThat(allows(5)).isTrue();
         assertThat(allows(6)).isTrue();
         assertThat(allows(7)).isFalse();
         assertThat(allows(8)).isFalse();
-        assertThat(told).isEmpty();
+        assertThat(reported).isEmpty();
 
         assertThat(allows(5 + SECOND)).isTrue();
-        assertThat(told).containsExactly(2L);
+        assertThat(reported).containsExactly(2L);
     }
 
     @Test
-    void saysNothingOfASecondInWhichNothingWasLeftOut() {
+    void reportsNothingIfNoLineWasSuppressed() {
         assertThat(allows(0)).isTrue();
         assertThat(allows(3 * SECOND)).isTrue();
-        assertThat(told).isEmpty();
+        assertThat(reported).isEmpty();
     }
 
     private boolean allows(long nanos) {
-        return limit.allows(nanos, told::add);
+        return limit.allows(nanos, reported::add);
     }
 }

@@ -12,16 +12,16 @@ import org.jspecify.annotations.Nullable;
 public final class Mailbox implements Inbox {
     private final LinkedBlockingQueue<Event> events = new LinkedBlockingQueue<>();
 
-    private volatile CompletableFuture<?> taking = CompletableFuture.completedFuture(true);
+    private volatile CompletableFuture<?> drained = CompletableFuture.completedFuture(true);
 
     /// Treats the requests of closed connections as queued until `done` completes.
     public void holdUntil(CompletableFuture<?> done) {
-        taking = done;
+        drained = done;
     }
 
     @Override
-    public void postLast(Event.ClientGone gone, Runnable taken) {
-        var _ = taking.thenRun(taken);
+    public void postLast(Event.ClientDisconnected gone, Runnable onDrained) {
+        var _ = drained.thenRun(onDrained);
         post(gone);
     }
 
@@ -30,11 +30,11 @@ public final class Mailbox implements Inbox {
         events.add(event);
     }
 
-    /// The next event, which must have this type. `BytesMoved` can occur at any time, and is skipped unless
+    /// The next event, which must have this type. `TransferProgress` can occur at any time, and is skipped unless
     /// requested.
     public <E extends Event> E next(Class<E> type) throws InterruptedException {
         Event event = events.poll(20, TimeUnit.SECONDS);
-        while (event instanceof Event.BytesMoved && !type.isInstance(event)) {
+        while (event instanceof Event.TransferProgress && !type.isInstance(event)) {
             event = events.poll(20, TimeUnit.SECONDS);
         }
         assertThat(event).isInstanceOf(type);

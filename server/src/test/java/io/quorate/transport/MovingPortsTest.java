@@ -32,7 +32,7 @@ final class MovingPortsTest {
     private static final InetAddress OWN = InetAddress.getLoopbackAddress();
     private static final InetSocketAddress UNKNOWN = InetSocketAddress.createUnresolved("no-such-host.invalid", 3888);
 
-    private static final int MOST_ATTEMPTS = 2_000;
+    private static final int MAX_ATTEMPTS = 2_000;
     private static final long BETWEEN_ATTEMPTS_NANOS = 10_000_000;
 
     private final List<AutoCloseable> opened = new ArrayList<>();
@@ -49,61 +49,61 @@ final class MovingPortsTest {
         Mailbox mailbox = new Mailbox();
         InetSocketAddress late;
         ElectionPort two;
-        InetSocketAddress early = vacant();
+        InetSocketAddress early = freeAddress();
         try (ServerSocket squatter = new ServerSocket(0, 1, OWN)) {
             late = (InetSocketAddress) squatter.getLocalSocketAddress();
             two = election(2, List.of(UNKNOWN, late, early), mailbox);
             assertThat(two.start()).isEqualTo(early.getPort());
-            hears(mailbox, early);
+            assertReachable(mailbox, early);
         }
-        hears(mailbox, late);
+        assertReachable(mailbox, late);
     }
 
     /// Covers both a peer whose connection is kept, and one that is dialed back.
     @ParameterizedTest
     @ValueSource(longs = {1, 3})
-    void whoMovesIsFoundWhereItIs(long id) throws Exception {
+    void aMovedServerIsReachedAtItsNewAddress(long id) throws Exception {
         Mailbox mailbox = new Mailbox();
         Mailbox others = new Mailbox();
-        InetSocketAddress before = vacant();
-        InetSocketAddress after = vacant();
-        InetSocketAddress there = vacant();
+        InetSocketAddress before = freeAddress();
+        InetSocketAddress after = freeAddress();
+        InetSocketAddress there = freeAddress();
         ElectionPort two = started(2, before, mailbox);
         ElectionPort other = started(id, there, others);
         two.members(Map.of(new ServerId(id), List.of(there)));
         other.members(Map.of(new ServerId(2), List.of(before)));
-        other.notify(new ServerId(2), saying(1));
+        other.notify(new ServerId(2), notification(1));
         assertThat(mailbox.nextOf(Event.NotificationReceived.class).notification())
-                .isEqualTo(saying(1));
+                .isEqualTo(notification(1));
 
         two.listenAt(List.of(after), List.of());
         assertThat(isOpen(before)).isFalse();
         other.members(Map.of(new ServerId(2), List.of(after)));
-        other.notify(new ServerId(2), saying(2));
-        Event.NotificationReceived heard;
+        other.notify(new ServerId(2), notification(2));
+        Event.NotificationReceived received;
         do {
             // The last notification may be resent on a new connection.
-            heard = mailbox.nextOf(Event.NotificationReceived.class);
-        } while (heard.notification().equals(saying(1)));
-        assertThat(heard.notification()).isEqualTo(saying(2));
+            received = mailbox.nextOf(Event.NotificationReceived.class);
+        } while (received.notification().equals(notification(1)));
+        assertThat(received.notification()).isEqualTo(notification(2));
     }
 
     /// The server was down during the reconfiguration that changed its own and its peer's address.
     @ParameterizedTest
     @ValueSource(longs = {1, 3})
-    void whoDoesNotKnowThatItHasMovedIsFoundWhereItWas(long id) throws Exception {
-        InetSocketAddress before = vacant();
-        ElectionPort two = started(2, vacant(), new Mailbox());
+    void aServerThatMissedItsMoveIsReachedAtItsOldAddress(long id) throws Exception {
+        InetSocketAddress before = freeAddress();
+        ElectionPort two = started(2, freeAddress(), new Mailbox());
         two.members(Map.of(new ServerId(id), List.of(before)));
-        two.notify(new ServerId(id), saying(5));
-        two.members(Map.of(new ServerId(id), List.of(vacant())));
-        two.listenAt(List.of(vacant()), List.of());
+        two.notify(new ServerId(id), notification(5));
+        two.members(Map.of(new ServerId(id), List.of(freeAddress())));
+        two.listenAt(List.of(freeAddress()), List.of());
 
         Mailbox mailbox = new Mailbox();
         ElectionPort back = started(id, before, mailbox);
-        back.members(Map.of(new ServerId(2), List.of(vacant())));
+        back.members(Map.of(new ServerId(2), List.of(freeAddress())));
         assertThat(mailbox.nextOf(Event.NotificationReceived.class).notification())
-                .isEqualTo(saying(5));
+                .isEqualTo(notification(5));
     }
 
     /// Each server must release its port before the other can bind it.
@@ -111,14 +111,14 @@ final class MovingPortsTest {
     void twoServersExchangeTheirPorts() throws Exception {
         Mailbox ones = new Mailbox();
         Mailbox twos = new Mailbox();
-        InetSocketAddress first = vacant();
-        InetSocketAddress second = vacant();
+        InetSocketAddress first = freeAddress();
+        InetSocketAddress second = freeAddress();
         ElectionPort one = started(1, first, ones);
         ElectionPort two = started(2, second, twos);
         one.listenAt(List.of(second), List.of());
         two.listenAt(List.of(first), List.of());
-        hears(ones, second);
-        hears(twos, first);
+        assertReachable(ones, second);
+        assertReachable(twos, first);
     }
 
     @Test
@@ -126,21 +126,21 @@ final class MovingPortsTest {
         Mailbox leaders = new Mailbox();
         Mailbox learners = new Mailbox();
         SocketLoops loops = new SocketLoops(1);
-        InetSocketAddress before = vacant();
-        InetSocketAddress after = vacant();
+        InetSocketAddress before = freeAddress();
+        InetSocketAddress after = freeAddress();
         QuorumPort leader = quorum(loops, before, leaders);
-        QuorumPort learner = quorum(loops, vacant(), learners);
+        QuorumPort learner = quorum(loops, freeAddress(), learners);
         opened.add(loops);
         leader.acceptLearners(true);
         learner.dial(new LinkId(-1), List.of(before), 5_000);
-        learners.next(Event.LeaderDialled.class);
-        leaders.next(Event.LearnerArrived.class);
+        learners.next(Event.LeaderConnected.class);
+        leaders.next(Event.LearnerConnected.class);
 
         leader.listenAt(List.of(after), List.of());
         assertThat(isOpen(before)).isFalse();
         learner.dial(new LinkId(-2), List.of(after), 5_000);
-        assertThat(learners.next(Event.LeaderDialled.class).link()).isEqualTo(new LinkId(-2));
-        leaders.next(Event.LearnerArrived.class);
+        assertThat(learners.next(Event.LeaderConnected.class).link()).isEqualTo(new LinkId(-2));
+        leaders.next(Event.LearnerConnected.class);
 
         leader.acceptLearners(false);
         assertThat(isOpen(after)).isFalse();
@@ -172,16 +172,16 @@ final class MovingPortsTest {
     }
 
     /// Checks that a new peer reaches the owner of `mailbox` at `address`, retrying until the port is open.
-    private static void hears(Mailbox mailbox, InetSocketAddress address) throws Exception {
+    private static void assertReachable(Mailbox mailbox, InetSocketAddress address) throws Exception {
         long stranger = 10L + address.getPort();
         for (int attempt = 1; ; attempt++) {
             try (RawPeer peer = new RawPeer(address.getPort())) {
-                peer.send(RawClient.together(RawPeer.hello(stranger), RawPeer.framed(saying(stranger))));
+                peer.send(RawClient.concat(RawPeer.hello(stranger), RawPeer.framed(notification(stranger))));
                 assertThat(mailbox.nextOf(Event.NotificationReceived.class).from())
                         .isEqualTo(new ServerId(stranger));
                 return;
             } catch (IOException e) {
-                assertThat(attempt).as("attempts to find it: %s", e).isLessThan(MOST_ATTEMPTS);
+                assertThat(attempt).as("attempts to find it: %s", e).isLessThan(MAX_ATTEMPTS);
                 LockSupport.parkNanos(BETWEEN_ATTEMPTS_NANOS);
             }
         }
@@ -195,12 +195,12 @@ final class MovingPortsTest {
         }
     }
 
-    private static ElectionNotification saying(long number) {
+    private static ElectionNotification notification(long number) {
         Vote vote = new Vote(new ServerId(number), new Zxid(0x100000001L), 1, 1);
         return new ElectionNotification(ServerState.LOOKING, vote, 2, "version=0");
     }
 
-    private static InetSocketAddress vacant() throws IOException {
+    private static InetSocketAddress freeAddress() throws IOException {
         try (ServerSocket socket = new ServerSocket(0, 1, OWN)) {
             return (InetSocketAddress) socket.getLocalSocketAddress();
         }

@@ -60,7 +60,7 @@ public final class RawClient implements AutoCloseable {
     }
 
     /// Disconnects before the end of the test.
-    void leave() throws IOException {
+    void disconnect() throws IOException {
         socket.close();
     }
 
@@ -96,14 +96,14 @@ public final class RawClient implements AutoCloseable {
     }
 
     public static byte[] framed(byte[] body) {
-        return together(length(body.length), body);
+        return concat(length(body.length), body);
     }
 
     public static byte[] length(int length) {
         return new byte[] {(byte) (length >>> 24), (byte) (length >>> 16), (byte) (length >>> 8), (byte) length};
     }
 
-    public static byte[] together(byte[]... parts) {
+    public static byte[] concat(byte[]... parts) {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(all)) {
             for (byte[] part : parts) {

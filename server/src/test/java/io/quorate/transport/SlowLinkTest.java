@@ -25,13 +25,13 @@ import org.junit.jupiter.api.Test;
 
 /// The events that the replica gets while a peer is slow to transfer a message. A test socket plays the peer.
 final class SlowLinkTest {
-    private static final LinkId DIALLED = new LinkId(-1);
+    private static final LinkId DIALED = new LinkId(-1);
     private static final InetSocketAddress ANYWHERE = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
-    private final Mailbox heard = new Mailbox();
+    private final Mailbox mailbox = new Mailbox();
     private final SocketLoops loops = new SocketLoops(1);
     private final QuorumPort port =
-            new QuorumPort(loops, QuorumSettings.listeningOn(ANYWHERE), heard, zxid -> new SnapshotReceiver() {
+            new QuorumPort(loops, QuorumSettings.listeningOn(ANYWHERE), mailbox, zxid -> new SnapshotReceiver() {
                 private final TreeBuilder builder = new TreeBuilder();
 
                 @Override
@@ -60,15 +60,15 @@ final class SlowLinkTest {
     @Test
     void partOfAPacketOrOfASnapshotIsASignOfLife() throws Exception {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port.dial(DIALLED, List.of((InetSocketAddress) server.getLocalSocketAddress()), 20_000);
+            port.dial(DIALED, List.of((InetSocketAddress) server.getLocalSocketAddress()), 20_000);
             try (Socket leader = server.accept()) {
-                heard.next(Event.LeaderDialled.class);
+                mailbox.next(Event.LeaderConnected.class);
                 byte[] snap = encoded(new PeerMessage.Snap(new Zxid(1)));
                 leader.getOutputStream().write(snap, 0, snap.length - 1);
-                assertThat(heard.next(Event.BytesMoved.class).link()).isEqualTo(DIALLED);
+                assertThat(mailbox.next(Event.TransferProgress.class).link()).isEqualTo(DIALED);
 
                 leader.getOutputStream().write(snap, snap.length - 1, 1);
-                heard.next(Event.FromLeader.class);
+                mailbox.next(Event.FromLeader.class);
                 sendSessionsUntilNoticed(leader);
             }
         }
@@ -85,20 +85,20 @@ final class SlowLinkTest {
             out.writeInt(4000);
             leader.getOutputStream().write(out.toByteArray());
             out.reset();
-            next = heard.nextIfAny(5);
+            next = mailbox.nextIfAny(5);
         }
-        assertThat(next).isEqualTo(new Event.BytesMoved(DIALLED));
+        assertThat(next).isEqualTo(new Event.TransferProgress(DIALED));
     }
 
     /// The OS buffers megabytes even for a stopped process, but only a live process reads them.
     @Test
-    void whoReadsWhatHasWaitedIsAlive() throws Exception {
+    void readingQueuedOutputIsASignOfLife() throws Exception {
         port.acceptLearners(true);
         try (Socket learner = new Socket()) {
             learner.setReceiveBufferSize(4096);
             learner.connect(new InetSocketAddress(
                     InetAddress.getLoopbackAddress(), port.learnersPort().orElseThrow()));
-            LinkId link = heard.next(Event.LearnerArrived.class).link();
+            LinkId link = mailbox.next(Event.LearnerConnected.class).link();
             port.send(link, new PeerMessage.LeaderInfo(1, PeerCodec.PROTOCOL_VERSION));
             port.flush();
             PeerMessage large = new PeerMessage.NewLeader(new Zxid(1), "x".repeat(32 << 20));
@@ -110,18 +110,18 @@ final class SlowLinkTest {
             Event next = null;
             while (next == null) {
                 assertThat(in.read(some)).isPositive();
-                next = heard.nextIfAny();
+                next = mailbox.nextIfAny();
             }
-            assertThat(next).isEqualTo(new Event.BytesMoved(link));
+            assertThat(next).isEqualTo(new Event.TransferProgress(link));
         }
     }
 
     @Test
-    void whatIsTakenAtOnceSaysNothing() throws Exception {
+    void anImmediateWriteIsNoSignOfLife() throws Exception {
         port.acceptLearners(true);
         try (Socket learner =
                 new Socket(InetAddress.getLoopbackAddress(), port.learnersPort().orElseThrow())) {
-            LinkId link = heard.next(Event.LearnerArrived.class).link();
+            LinkId link = mailbox.next(Event.LearnerConnected.class).link();
             byte[] ping = encoded(new PeerMessage.LeaderPing(new Zxid(1)));
             for (int i = 0; i < 100; i++) {
                 port.send(link, new PeerMessage.LeaderPing(new Zxid(1)));
@@ -129,7 +129,7 @@ final class SlowLinkTest {
                 learner.getInputStream().readNBytes(ping.length);
             }
             port.drop(link);
-            heard.next(Event.LinkLost.class);
+            mailbox.next(Event.LinkLost.class);
         }
     }
 }

@@ -88,9 +88,9 @@ public final class BackupCommand implements Callable<Integer> {
             }
             return 0;
         } catch (CommandException e) {
-            return complain(e.sentence());
+            return reportError(e.sentence());
         } catch (StorageFailure e) {
-            return complain(String.valueOf(e.getMessage()));
+            return reportError(String.valueOf(e.getMessage()));
         }
     }
 
@@ -127,7 +127,7 @@ public final class BackupCommand implements Callable<Integer> {
         }
     }
 
-    private int complain(String sentence) {
+    private int reportError(String sentence) {
         spec.commandLine().getErr().println(sentence);
         return 1;
     }

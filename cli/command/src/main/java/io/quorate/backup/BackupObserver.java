@@ -53,7 +53,7 @@ final class BackupObserver {
     }
 
     private static final LinkId LINK = new LinkId(-1);
-    private static final int DIAL_MILLIS = 10_000;
+    private static final int CONNECT_MILLIS = 10_000;
 
     /// Leaders ping twice in a tick.
     private static final int READ_TIMEOUT_MILLIS = 60_000;
@@ -116,7 +116,7 @@ final class BackupObserver {
     ///
     /// @param leaders quorum ports to try; only a leader's is open
     End run(List<InetSocketAddress> leaders) throws IOException, InterruptedException {
-        port.dial(LINK, leaders, DIAL_MILLIS);
+        port.dial(LINK, leaders, CONNECT_MILLIS);
         port.flush();
         while (end == null) {
             Event event = received.next(READ_TIMEOUT_MILLIS);
@@ -142,7 +142,7 @@ final class BackupObserver {
 
     private void handle(Event event) throws IOException {
         switch (event) {
-            case Event.LeaderDialled ignored -> {
+            case Event.LeaderConnected ignored -> {
                 ServerId self = new ServerId(
                         Learner.FIRST_BACKUP_ID + ProcessHandle.current().pid());
                 send(new PeerMessage.LearnerInfo(true, 0, self, PeerCodec.PROTOCOL_VERSION, 0));
@@ -169,7 +169,7 @@ final class BackupObserver {
             case PeerMessage.Diff ignored -> {
                 if (chapter.isEmpty()) {
                     // The ensemble has no txn yet.
-                    chapter.install(Tree.fresh(), askedAtMillis);
+                    chapter.install(Tree.initial(), askedAtMillis);
                 }
             }
             case PeerMessage.Trunc(Zxid zxid) -> {
@@ -200,7 +200,7 @@ final class BackupObserver {
             // These carry no txn.
             case PeerMessage.Revalidated ignored -> {}
             case PeerMessage.Synced ignored -> {}
-            case PeerMessage.Unrecognised ignored -> {}
+            case PeerMessage.Unrecognized ignored -> {}
         }
     }
 

@@ -44,7 +44,7 @@ final class BackupWriter implements AutoCloseable, BackupObserver.Listener {
 
     /// Reads records of any `jute.maxbuffer`, and accepts no connections.
     private static final QuorumSettings QUORUM = new QuorumSettings(
-            List.of(new InetSocketAddress(0)), List.of(), DataFileReader.LONGEST_RECORD_BYTES, 1 << 20, 1, 100);
+            List.of(new InetSocketAddress(0)), List.of(), DataFileReader.MAX_RECORD_BYTES, 1 << 20, 1, 100);
 
     private final BackupArchive archive;
     private final Source source;

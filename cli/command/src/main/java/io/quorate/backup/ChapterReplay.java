@@ -52,7 +52,7 @@ final class ChapterReplay {
         progress.show(() -> chapter.name() + ": reading the snapshot");
         TreeBuilder builder = new TreeBuilder(TtlForms.MARKED);
         try {
-            snapshot.read(Chapter.DISK, DataFileReader.LONGEST_RECORD_BYTES, builder);
+            snapshot.read(Chapter.DISK, DataFileReader.MAX_RECORD_BYTES, builder);
         } catch (MalformedException | IOException e) {
             return unreadable(snapshot.path() + " cannot be read: " + e.getMessage());
         }
@@ -60,7 +60,7 @@ final class ChapterReplay {
     }
 
     private static Result unreadable(String fault) {
-        return new Result(Tree.fresh(), null, null, fault);
+        return new Result(Tree.initial(), null, null, fault);
     }
 
     private Result replay(Chapter chapter, Progress progress) throws IOException {
@@ -73,7 +73,7 @@ final class ChapterReplay {
             // again.
             boolean mayBeCut = i == logs.size() - 1 && end.tail() != LogTail.DAMAGED;
             if (result == null && end.tail() != LogTail.CLEAN && !mayBeCut && !hasReachedMoment()) {
-                result = failed(end.complaint());
+                result = failed(end.problem());
             }
         }
         if (result == null && !hasReachedMoment()) {

@@ -5,10 +5,10 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.snapshot.SnapshotSink;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.runtime.disk.TreeRecovery;
-import io.quorate.storage.DataDirectory;
 import io.quorate.storage.StorageFailure;
-import io.quorate.storage.StorageSettings;
-import io.quorate.storage.TreeLoader;
+import io.quorate.storage.directory.DataDirectory;
+import io.quorate.storage.directory.StorageSettings;
+import io.quorate.storage.directory.TreeLoader;
 import io.quorate.storage.inspection.DataFileReader;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TtlForms;
@@ -23,7 +23,7 @@ final class ChapterWriter implements AutoCloseable {
 
     private final Chapter chapter;
     private final DataDirectory files;
-    private HistoryReplay history = new HistoryReplay(Tree.fresh());
+    private HistoryReplay history = new HistoryReplay(Tree.initial());
 
     /// The index as it is on disk.
     private ChapterIndex index = ChapterIndex.EMPTY;
@@ -55,8 +55,7 @@ final class ChapterWriter implements AutoCloseable {
     }
 
     private static StorageSettings settings() {
-        return new StorageSettings(
-                PREALLOCATED_BYTES, 0, true, 1, DataFileReader.LONGEST_RECORD_BYTES, true, true, false);
+        return new StorageSettings(PREALLOCATED_BYTES, 0, true, 1, DataFileReader.MAX_RECORD_BYTES, true, true, false);
     }
 
     private void load() throws IOException, CommandException {

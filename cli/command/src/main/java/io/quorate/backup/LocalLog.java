@@ -53,7 +53,7 @@ final class LocalLog {
     }
 
     private void read(LogFile file) {
-        try (LogReader header = LogReader.open(Chapter.DISK, file, DataFileReader.LONGEST_RECORD_BYTES)) {
+        try (LogReader header = LogReader.open(Chapter.DISK, file, DataFileReader.MAX_RECORD_BYTES)) {
             // ZooKeeper's files do not record the previous zxid.
             previous = header.previous().equals(Zxid.ZERO) ? previous : header.previous();
             // Txns after a damaged or partial record cannot continue the chapter, so the damage is not reported.

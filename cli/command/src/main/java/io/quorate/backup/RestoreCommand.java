@@ -120,7 +120,7 @@ public final class RestoreCommand implements Callable<Integer> {
             long firstEpoch = firstEpoch(archive, state, targets);
             // The zxid is higher than any earlier one, so no server replays an old log on top of the restored
             // tree or sends it a DIFF. The zxid's counter distinguishes restores to different points in time.
-            Tree restored = state.tree().as(Zxid.of(firstEpoch, zxid.counter()));
+            Tree restored = state.tree().withZxid(Zxid.of(firstEpoch, zxid.counter()));
             for (int i = 0; i < targets.size(); i++) {
                 RestoreTarget target = targets.get(i);
                 progress.show(() -> "Writing " + target.data());

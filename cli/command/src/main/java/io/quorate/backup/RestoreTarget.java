@@ -8,9 +8,9 @@ import io.quorate.model.ServerId;
 import io.quorate.runtime.configuration.InvalidConfigException;
 import io.quorate.runtime.configuration.MyId;
 import io.quorate.runtime.disk.TreeRecovery;
-import io.quorate.storage.DataDirectory;
 import io.quorate.storage.Disk;
-import io.quorate.storage.StorageSettings;
+import io.quorate.storage.directory.DataDirectory;
+import io.quorate.storage.directory.StorageSettings;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TtlForms;
 import java.io.IOException;
@@ -31,7 +31,7 @@ record RestoreTarget(Path data, Path log) {
     static RestoreTarget ofConfig(Path file) throws IOException, CommandException {
         ConfiguredServer server = ConfiguredServer.read(file, null, null);
         if (server.data() == null || server.log() == null) {
-            throw new CommandException(server.complaint().orElse(file + " does not name a dataDir."));
+            throw new CommandException(server.configError().orElse(file + " does not name a dataDir."));
         }
         return new RestoreTarget(server.data(), server.log());
     }
@@ -80,12 +80,12 @@ record RestoreTarget(Path data, Path log) {
             out.sync();
         }
         DISK.syncDirectory(data);
-        handOver(file);
+        changeOwner(file);
     }
 
     /// `version-2` is created atomically, so that a server cannot start on the remains of an interrupted restore.
     void write(Tree state) throws IOException {
-        Path unfinished = data.resolve(DataDirectory.UNFINISHED + "restore");
+        Path unfinished = data.resolve(DataDirectory.UNFINISHED_PREFIX + "restore");
         deleteAll(unfinished);
         try (DataDirectory made = DataDirectory.open(DISK, unfinished, unfinished, StorageSettings.defaults())) {
             var unused = made.load(new TreeRecovery(TtlForms.MARKED));
@@ -96,15 +96,15 @@ record RestoreTarget(Path data, Path log) {
         DISK.rename(unfinished.resolve(ConfiguredServer.VERSION_DIRECTORY), files);
         DISK.delete(unfinished);
         DISK.syncDirectory(data);
-        handOver(files);
+        changeOwner(files);
         // With `datadir.autocreate=false`, a server does not create this directory.
         Path logFiles = log.resolve(ConfiguredServer.VERSION_DIRECTORY);
         DISK.createDirectories(logFiles);
-        handOver(logFiles);
+        changeOwner(logFiles);
     }
 
     /// Files that root restores go to the owner of their directory: the server runs as that user.
-    private static void handOver(Path made) throws IOException {
+    private static void changeOwner(Path made) throws IOException {
         UserPrincipal owner = Files.getOwner(made.resolveSibling("."));
         if (Files.getOwner(made).getName().equals("root") && !owner.getName().equals("root")) {
             for (Path path : withContent(made)) {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// SASL settings from `zookeeper.sasl.*` and the client section of the JAAS configuration.
 final class SaslProperties {
     private static final String SECTION = "zookeeper.sasl.clientconfig";
-    private static final String USUAL_SECTION = "Client";
+    private static final String DEFAULT_SECTION = "Client";
 
     private SaslProperties() {}
 
@@ -18,7 +18,7 @@ final class SaslProperties {
     ///
     /// @throws IOException if the login fails
     static @Nullable Sasl read(Properties properties) throws IOException {
-        String section = properties.getProperty(SECTION, USUAL_SECTION);
+        String section = properties.getProperty(SECTION, DEFAULT_SECTION);
         try {
             boolean wanted = Boolean.parseBoolean(properties.getProperty("zookeeper.sasl.client", "true"));
             if (!wanted || !(properties.containsKey(SECTION) || Login.mechanismOf(section) != null)) {

@@ -24,8 +24,8 @@ import io.quorate.installation.ConfiguredServer;
 import io.quorate.installation.ServerProcessFinder;
 import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
-import io.quorate.storage.OversizedRecord;
 import io.quorate.storage.RealDisk;
+import io.quorate.storage.directory.OversizedRecord;
 import io.quorate.storage.log.LogSummary;
 import io.quorate.storage.snapshot.SnapshotSummary;
 import java.io.IOException;
@@ -62,11 +62,11 @@ final class Doctor {
     /// @param probe for the running servers
     Doctor run(Probe probe) throws InterruptedException {
         for (ConfiguredServer configured : configurations) {
-            ConfigurationCheck.examine(configured, findings);
-            JvmOptionsCheck.examine(configured, findings);
+            ConfigurationCheck.check(configured, findings);
+            JvmOptionsCheck.check(configured, findings);
         }
-        ServerListCheck.examine(configurations, findings);
-        MyIdCheck.examine(configurations, myId, findings);
+        ServerListCheck.check(configurations, findings);
+        MyIdCheck.check(configurations, myId, findings);
         List<Path> seen = new ArrayList<>();
         for (ConfiguredServer configured : configurations) {
             Path data = configured.data();
@@ -78,13 +78,13 @@ final class Doctor {
         if (!addresses.isEmpty()) {
             List<RunningServer> servers =
                     ApacheAdminServer.withDigests(RunningServer.ask(addresses, probe), configurations);
-            RunningEnsembleCheck.examine(servers, configurations, findings);
-            VulnerabilityCheck.examine(servers, ZooKeeperVulnerabilities.read(), findings);
-            ClockCheck.examine(servers, configurations, findings);
+            RunningEnsembleCheck.check(servers, configurations, findings);
+            VulnerabilityCheck.check(servers, ZooKeeperVulnerabilities.read(), findings);
+            ClockCheck.check(servers, configurations, findings);
             servers.forEach(server -> summary.add(server.name() + ": "
                     + server.mode().map(mode -> mode + ", ").orElse("")
                     + server.version().orElse(server.refuses() ? "runs, but " + server.silence() : "no answer")
-                    + HeapCheck.examine(server, findings)
+                    + HeapCheck.check(server, findings)
                             .map(contents -> "; " + contents.znodes() + " znodes with "
                                     + ByteSize.text(contents.bytes()) + ", " + contents.need())
                             .orElse("")));
@@ -101,19 +101,19 @@ final class Doctor {
         try {
             Optional<String> runningServer = ServerProcessFinder.of(configured);
             boolean inUse = runningServer.isPresent();
-            if (!DirectoryCheck.examine(configured, inUse, findings)) {
+            if (!DirectoryCheck.check(configured, inUse, findings)) {
                 summary.add(data + ": no data yet");
                 return;
             }
             int longest = longestRecord(configured, data, log, inUse);
             DataFiles folder = DataFiles.read(data, log, longest, inUse);
-            SnapshotCheck.examine(configured, folder, findings);
-            LogFileCheck.examine(folder, findings);
-            EpochCheck.examine(folder, findings);
-            DiskSpaceCheck.examine(configured, folder, findings);
+            SnapshotCheck.check(configured, folder, findings);
+            LogFileCheck.check(folder, findings);
+            EpochCheck.check(folder, findings);
+            DiskSpaceCheck.check(configured, folder, findings);
             String start = inUse
                     ? runningServer.get() + " is at work in it"
-                    : StartCheck.examine(configured, data, log, longest, findings);
+                    : StartCheck.check(configured, data, log, longest, findings);
             summary.add(data + ": " + contents(folder) + (start.isEmpty() ? "" : "; " + start));
         } catch (IOException failure) {
             findings.error(data, "It cannot be read: " + failure + ".", "Run this command as the user of the server.");
@@ -137,7 +137,7 @@ final class Doctor {
                     oversize.file(),
                     "It holds " + oversize.bytes() + " bytes in one piece, and a server reads at most " + limit
                             + " with this jute.maxbuffer. Nothing is damaged, but a server would not start.",
-                    "Set -Djute.maxbuffer=" + oversize.setting()
+                    "Set -Djute.maxbuffer=" + oversize.suggestedMaxBuffer()
                             + " in SERVER_JVMFLAGS on every server, or the value that it was written with.");
         }
         return (int) oversize.bytes();
@@ -149,7 +149,7 @@ final class Doctor {
         long bytes = folder.snapshots().stream()
                         .mapToLong(SnapshotSummary::sizeBytes)
                         .sum()
-                + folder.logs().stream().mapToLong(LogSummary::goodUntil).sum();
+                + folder.logs().stream().mapToLong(LogSummary::validBytes).sum();
         return snapshots
                 + (snapshots == 1 ? " snapshot, " : " snapshots, ")
                 + logs

@@ -169,7 +169,7 @@ public final class DoctorCommand implements Callable<Integer> {
             say("Nothing was done.");
             return before;
         }
-        carryOut(repairs);
+        apply(repairs);
         say("");
         say("Afterwards:");
         Doctor after = doctor(addresses);
@@ -190,11 +190,11 @@ public final class DoctorCommand implements Callable<Integer> {
         }
     }
 
-    private void carryOut(List<Repair> repairs) throws CommandException {
+    private void apply(List<Repair> repairs) throws CommandException {
         String aside = "doctor-" + TIME.format(LocalDateTime.now(java.time.ZoneId.systemDefault()));
         for (Repair one : repairs) {
             try {
-                one.carryOut(aside);
+                one.apply(aside);
             } catch (IOException failure) {
                 throw new CommandException(
                         "It went wrong, and nothing more was done: " + one.sentence() + " " + failure);

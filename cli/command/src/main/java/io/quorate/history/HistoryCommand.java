@@ -69,7 +69,7 @@ public final class HistoryCommand implements Callable<Integer> {
         for (Path log : logs) {
             DataFileReader.End end = reader.read(log, changes::add);
             if (end.tail() != LogTail.CLEAN) {
-                spec.commandLine().getErr().println(end.complaint());
+                spec.commandLine().getErr().println(end.problem());
             }
         }
         out.flush();
@@ -91,7 +91,7 @@ public final class HistoryCommand implements Callable<Integer> {
         }
         String name = logs.getFirst().getFileName().toString();
         Zxid first = new Zxid(Long.parseUnsignedLong(name.substring(name.indexOf('.') + 1), 16));
-        Optional<Zxid> unused = reader.before(place.snapshots(spec.commandLine()), first, changes);
+        Optional<Zxid> unused = reader.readSnapshotAtOrBefore(place.snapshots(spec.commandLine()), first, changes);
     }
 
     private static String json(ZnodeChange change) {

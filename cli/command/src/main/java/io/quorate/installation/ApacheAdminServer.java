@@ -23,9 +23,9 @@ public final class ApacheAdminServer {
     private static final int ANSWER_MILLIS = 5_000;
 
     /// More than the size of a thousand digests.
-    private static final int MOST_BYTES = 1 << 20;
+    private static final int MAX_BYTES = 1 << 20;
 
-    private static final String USUAL_PORT = "8080";
+    private static final String DEFAULT_PORT = "8080";
     private static final Pattern RECORD = Pattern.compile("\\{[^{}]*}");
     private static final Pattern ZXID = Pattern.compile("\"zxid\"\\s*:\\s*(\\d{1,18})\\b");
     private static final Pattern DIGEST = Pattern.compile("\"digest\"\\s*:\\s*(-?\\d{1,19})\\b");
@@ -76,7 +76,7 @@ public final class ApacheAdminServer {
             socket.getOutputStream()
                     .write(("GET /commands/" + command + " HTTP/1.0\r\nHost: " + server.host() + "\r\n\r\n")
                             .getBytes(StandardCharsets.US_ASCII));
-            return Optional.of(new String(socket.getInputStream().readNBytes(MOST_BYTES), StandardCharsets.ISO_8859_1));
+            return Optional.of(new String(socket.getInputStream().readNBytes(MAX_BYTES), StandardCharsets.ISO_8859_1));
         } catch (IOException | IllegalArgumentException ignored) {
             // The port may be disabled or restricted.
             return Optional.empty();
@@ -94,7 +94,7 @@ public final class ApacheAdminServer {
                 .map(configured ->
                         configured.setting("admin.enableServer", "true").equals("false")
                                 ? ""
-                                : configured.setting("admin.serverPort", USUAL_PORT))
-                .orElse(USUAL_PORT);
+                                : configured.setting("admin.serverPort", DEFAULT_PORT))
+                .orElse(DEFAULT_PORT);
     }
 }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// @param entries all keys and values
 /// @param servers the `server.N` lines
 /// @param config the parsed configuration; null if a server would not start with it
-/// @param complaint why it would not
+/// @param configError why it would not
 /// @param jaasAssumed see {@link ForeignConfig}
 /// @param data the dataDir; null if it is unknown
 /// @param log the dataLogDir; the same as `data` by default
@@ -31,7 +31,7 @@ public record ConfiguredServer(
         List<ServerEntry> servers,
         @Nullable ServerConfig config,
         Map<String, ConfigWarningKind> warnings,
-        Optional<String> complaint,
+        Optional<String> configError,
         boolean jaasAssumed,
         @Nullable Path data,
         @Nullable Path log,
@@ -39,7 +39,7 @@ public record ConfiguredServer(
     /// The directory below dataDir and dataLogDir that holds the files.
     public static final String VERSION_DIRECTORY = "version-2";
 
-    private static final int USUAL_FRAME_BYTES = 1_048_575;
+    private static final int DEFAULT_FRAME_BYTES = 1_048_575;
 
     public ConfiguredServer {
         entries = Map.copyOf(entries);
@@ -66,12 +66,12 @@ public record ConfiguredServer(
         JvmFlags flags = JvmFlags.beside(file);
         Map<String, String> entries = Map.of();
         ForeignConfig read = null;
-        Optional<String> complaint = Optional.empty();
+        Optional<String> configError = Optional.empty();
         try {
             entries = ConfigText.read(file).entries();
             read = ForeignConfig.read(file, flags.properties());
         } catch (InvalidConfigException failure) {
-            complaint = Optional.of(String.valueOf(failure.getMessage()));
+            configError = Optional.of(String.valueOf(failure.getMessage()));
         }
         Path ownData = data != null ? data : path(entries.get("dataDir"));
         Path ownLog = log != null ? log : data != null ? data : path(entries.get("dataLogDir"));
@@ -81,7 +81,7 @@ public record ConfiguredServer(
                 ServerEntry.in(withDynamic(entries)),
                 read == null ? null : read.config(),
                 read == null ? Map.of() : read.checked().warnings(),
-                complaint,
+                configError,
                 read != null && read.jaasAssumed(),
                 ownData,
                 ownLog == null ? ownData : ownLog,
@@ -135,7 +135,7 @@ public record ConfiguredServer(
     /// Whether `jute.maxbuffer` is above the default and set in the file only: ZooKeeper reads it as a JVM option.
     public boolean isBufferOnlyInFile() {
         String key = "jute.maxbuffer";
-        return number(key, 0) > USUAL_FRAME_BYTES
+        return number(key, 0) > DEFAULT_FRAME_BYTES
                 && entries.containsKey(key)
                 && !flags.properties().containsKey(key);
     }

@@ -9,9 +9,9 @@ import java.util.stream.IntStream;
 /// follow. It explains the observed states and assumes none.
 final class ElectionTutorial {
     /// Long enough for the user to see the state, and for a majority to form.
-    private static final long LOOK_MILLIS = 3_000;
+    private static final long PAUSE_MILLIS = 3_000;
 
-    private static final long PATIENCE_MILLIS = 20_000;
+    private static final long TIMEOUT_MILLIS = 20_000;
 
     private final int total;
     private final boolean fresh;
@@ -31,14 +31,14 @@ final class ElectionTutorial {
     /// @param statuses of the servers started so far, in the order of their ids
     /// @param sinceMillis how long ago the last of them was started
     boolean settled(List<ServerStatus> statuses, long sinceMillis) {
-        if (sinceMillis >= PATIENCE_MILLIS) {
+        if (sinceMillis >= TIMEOUT_MILLIS) {
             return true;
         }
         if (statuses.size() < majority()) {
-            return sinceMillis >= LOOK_MILLIS
+            return sinceMillis >= PAUSE_MILLIS
                     && statuses.stream().allMatch(status -> status.state() == ServerStatus.State.LOOKING);
         }
-        return sinceMillis >= LOOK_MILLIS
+        return sinceMillis >= PAUSE_MILLIS
                 && statuses.stream().allMatch(status -> status.state().serving());
     }
 
@@ -46,7 +46,7 @@ final class ElectionTutorial {
     List<String> explain(List<ServerStatus> statuses) {
         int started = statuses.size();
         OptionalInt leader = IntStream.rangeClosed(1, started)
-                .filter(id -> statuses.get(id - 1).state().decides())
+                .filter(id -> statuses.get(id - 1).state().ordersWrites())
                 .findFirst();
         if (total == 1) {
             return List.of("One server is an ensemble of its own: it needs nobody's vote, and serves alone.");

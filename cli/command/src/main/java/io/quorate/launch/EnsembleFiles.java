@@ -32,7 +32,7 @@ final class EnsembleFiles {
     /// If one of these keys is set, the user has configured the console's write access.
     private static final Pattern DECIDED = Pattern.compile("[\\s#!]*(console\\.changes|admin\\.serverAddress)\\b.*");
 
-    private static final String USUAL_ADMIN_PORT = "8080";
+    private static final String DEFAULT_ADMIN_PORT = "8080";
 
     private final Path directory;
 
@@ -99,7 +99,8 @@ final class EnsembleFiles {
     }
 
     private static int adminPort(Path config, Properties settings) throws CommandException {
-        String port = settings.getProperty("admin.serverPort", USUAL_ADMIN_PORT).strip();
+        String port =
+                settings.getProperty("admin.serverPort", DEFAULT_ADMIN_PORT).strip();
         boolean enabled =
                 !settings.getProperty("admin.enableServer", "true").strip().equals("false");
         return enabled && !port.equals("0") ? port(config, "admin.serverPort", port) : 0;

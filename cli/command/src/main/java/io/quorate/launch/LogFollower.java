@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 /// slow terminal never blocks it.
 final class LogFollower {
     /// The logger `io.quorate.election` explains elections in whole sentences. Log patterns may abbreviate its name.
-    private static final Pattern ELECTION_NEWS = Pattern.compile("i[a-z]*\\.q[a-z]*\\.election\\S*\\s+-\\s+(.*)");
+    private static final Pattern ELECTION_LOG_LINE = Pattern.compile("i[a-z]*\\.q[a-z]*\\.election\\S*\\s+-\\s+(.*)");
 
     private static final int CHUNK_BYTES = 1 << 16;
 
@@ -55,8 +55,8 @@ final class LogFollower {
     }
 
     /// The message, if the line comes from that logger.
-    static Optional<String> electionNews(String line) {
-        Matcher matcher = ELECTION_NEWS.matcher(line);
+    static Optional<String> electionMessage(String line) {
+        Matcher matcher = ELECTION_LOG_LINE.matcher(line);
         return matcher.find() ? Optional.of(String.valueOf(matcher.group(1)).strip()) : Optional.empty();
     }
 

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 
 /// Checks before the start that all ports of an ensemble are free.
 final class PortCheck {
-    private static final int PATIENCE_MILLIS = 300;
+    private static final int TIMEOUT_MILLIS = 300;
     private static final int MAX_PORT = 65_535;
 
     /// Ensembles have up to nine servers on consecutive ports.
@@ -100,7 +100,7 @@ final class PortCheck {
         }
         // macOS allows this even if another process listens on all addresses, so try to connect as well.
         try (Socket socket = new Socket()) {
-            socket.connect(address, PATIENCE_MILLIS);
+            socket.connect(address, TIMEOUT_MILLIS);
             return false;
         } catch (IOException e) {
             return true;
@@ -119,7 +119,7 @@ final class PortCheck {
 
     private static boolean answersSrvr(int port) {
         RunningServer server =
-                RunningServer.askBriefly(new ServerAddress(LocalServer.HOST, port), Probe.PLAIN, PATIENCE_MILLIS);
+                RunningServer.askBriefly(new ServerAddress(LocalServer.HOST, port), Probe.PLAIN, TIMEOUT_MILLIS);
         return server.answersAtAll() && ServerStatus.of(server).state() != ServerStatus.State.UNKNOWN;
     }
 }

@@ -33,7 +33,7 @@ public final class RehearseCommand implements Callable<Integer> {
     private static final int ROUNDS = 300;
     private static final int MANY = 40_000;
     private static final int AT_ONCE = 500;
-    private static final int PATIENCE_SECONDS = 30;
+    private static final int TIMEOUT_SECONDS = 30;
 
     /// All ports of the ensemble stay below those that systems use for outgoing connections.
     private static final int FIRST_PORT = 12_000;
@@ -98,8 +98,8 @@ public final class RehearseCommand implements Callable<Integer> {
 
     private static void awaitServing(Server server) throws CommandException, InterruptedException {
         for (int i = 0; !server.status().serving(); i++) {
-            if (i == 100 * PATIENCE_SECONDS) {
-                throw new CommandException("No leader was found within " + PATIENCE_SECONDS + " s.");
+            if (i == 100 * TIMEOUT_SECONDS) {
+                throw new CommandException("No leader was found within " + TIMEOUT_SECONDS + " s.");
             }
             Thread.sleep(10);
         }
@@ -162,7 +162,7 @@ public final class RehearseCommand implements Callable<Integer> {
                     quit
                     """);
         }
-        if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+        if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
             process.destroyForcibly();
         }
     }

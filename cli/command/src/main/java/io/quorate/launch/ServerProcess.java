@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A server in a process of its own, with the Java, class path and JVM options of this process.
 final class ServerProcess {
-    enum Life {
+    enum Lifecycle {
         NOT_STARTED,
         RUNNING,
         /// Stopped by the user.
@@ -29,7 +29,7 @@ final class ServerProcess {
     private final LocalServer server;
     private LogFollower log;
     private @Nullable Process process;
-    private Life life = Life.NOT_STARTED;
+    private Lifecycle life = Lifecycle.NOT_STARTED;
 
     ServerProcess(LocalServer server) {
         this.server = server;
@@ -44,7 +44,7 @@ final class ServerProcess {
         return log;
     }
 
-    Life life() {
+    Lifecycle life() {
         return life;
     }
 
@@ -68,7 +68,7 @@ final class ServerProcess {
                     .redirectOutput(
                             ProcessBuilder.Redirect.appendTo(server.log().toFile()))
                     .start();
-            life = Life.RUNNING;
+            life = Lifecycle.RUNNING;
             Files.writeString(server.pid(), process.pid() + "\n");
         } catch (IOException e) {
             throw new CommandException("Cannot start server " + server.id() + ": " + e.getMessage() + ".");
@@ -93,8 +93,8 @@ final class ServerProcess {
 
     /// Sends TERM, or KILL if `force`, and does not wait.
     void stop(boolean force) {
-        if (life == Life.RUNNING) {
-            life = Life.STOPPED;
+        if (life == Lifecycle.RUNNING) {
+            life = Lifecycle.STOPPED;
         }
         if (process != null) {
             if (force) {
@@ -117,7 +117,7 @@ final class ServerProcess {
 
     /// Records that the process has ended by itself.
     void markDied() {
-        life = Life.DIED;
+        life = Lifecycle.DIED;
         removePid();
     }
 

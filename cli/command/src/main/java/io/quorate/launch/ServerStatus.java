@@ -40,7 +40,7 @@ record ServerStatus(State state, OptionalLong epoch, OptionalLong zxid, Optional
         }
 
         /// Whether it orders writes: as the leader or standalone.
-        boolean decides() {
+        boolean ordersWrites() {
             return this == LEADING || this == STANDALONE;
         }
     }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// The status of servers as a text table that fits a width.
 final class ServerTable {
     /// Columns that are omitted on a narrow terminal, in this order.
-    private static final List<Integer> DISPENSABLE = List.of(6, 5, 3, 4);
+    private static final List<Integer> OPTIONAL_COLUMNS = List.of(6, 5, 3, 4);
 
     private static final List<String> TITLES =
             List.of("server", "address", "state", "epoch", "last zxid", "connections", "");
@@ -68,7 +68,7 @@ final class ServerTable {
                 dropped.add(column);
             }
         }
-        for (int candidate : DISPENSABLE) {
+        for (int candidate : OPTIONAL_COLUMNS) {
             int total = 0;
             for (int column = 0; column < TITLES.size(); column++) {
                 // The last column is cut rather than omitted as long as a word of it fits.

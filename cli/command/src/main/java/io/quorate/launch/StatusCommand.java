@@ -59,8 +59,8 @@ public final class StatusCommand implements Callable<Integer> {
             print(replies);
             RunningServer.refusals(replies).forEach(spec.commandLine().getErr()::println);
             boolean decided = replies.stream()
-                    .anyMatch(server -> ServerStatus.of(server).state().decides());
-            return decided && (!all || areInStep(addresses, probe, replies)) ? 0 : 1;
+                    .anyMatch(server -> ServerStatus.of(server).state().ordersWrites());
+            return decided && (!all || areSynchronized(addresses, probe, replies)) ? 0 : 1;
         } catch (CommandException e) {
             spec.commandLine().getErr().println(e.sentence());
             return 2;
@@ -92,7 +92,7 @@ public final class StatusCommand implements Callable<Integer> {
     }
 
     /// Whether all servers serve, and soon reach the highest zxid of the first sample.
-    private boolean areInStep(List<ServerAddress> addresses, Probe probe, List<RunningServer> first)
+    private boolean areSynchronized(List<ServerAddress> addresses, Probe probe, List<RunningServer> first)
             throws InterruptedException {
         long wanted = highestZxid(first);
         List<RunningServer> replies = first;
@@ -101,7 +101,7 @@ public final class StatusCommand implements Callable<Integer> {
                     names(replies, status -> !status.state().serving() && status.state() != ServerStatus.State.REFUSED);
             String behind = names(replies, status -> status.zxid().orElse(0) < wanted);
             if (!missing.isEmpty()) {
-                return complain("Not serving: " + missing);
+                return reportError("Not serving: " + missing);
             }
             if (replies.stream().anyMatch(RunningServer::refuses)) {
                 return false;
@@ -110,7 +110,7 @@ public final class StatusCommand implements Callable<Integer> {
                 return true;
             }
             if (round == CATCH_UP_ROUNDS) {
-                return complain("Behind: " + behind);
+                return reportError("Behind: " + behind);
             }
             TimeUnit.MILLISECONDS.sleep(ROUND_MILLIS);
             replies = RunningServer.askBriefly(addresses, probe);
@@ -124,7 +124,7 @@ public final class StatusCommand implements Callable<Integer> {
                 .collect(Collectors.joining(", "));
     }
 
-    private boolean complain(String sentence) {
+    private boolean reportError(String sentence) {
         spec.commandLine().getErr().println(sentence);
         return false;
     }

@@ -2,7 +2,7 @@ package io.quorate.launch;
 
 import io.quorate.command.CommandException;
 import io.quorate.installation.ConfiguredServer;
-import io.quorate.launch.ServerProcess.Life;
+import io.quorate.launch.ServerProcess.Lifecycle;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ final class UpRun {
     private static final long STOP_MILLIS = 10_000;
 
     /// Ctrl-C reaches all processes at once. Wait this long before reporting that a server has died.
-    private static final long DOUBT_MILLIS = 500;
+    private static final long EXIT_GRACE_MILLIS = 500;
 
     private static final int LAST_LINES = 8;
 
@@ -32,7 +32,7 @@ final class UpRun {
     private final UpOptions options;
     private final ElectionTutorial tutorial;
     private final List<ServerProcess> processes;
-    private final LeaderNews leaderNews = new LeaderNews();
+    private final LeaderReporter leaderNews = new LeaderReporter();
     private final Queue<String> input = new ConcurrentLinkedQueue<>();
 
     /// Servers are only started under this lock, and never after `stopping` is set.
@@ -76,7 +76,7 @@ final class UpRun {
                 if (Keyboard.isQuit(line)) {
                     return 0;
                 }
-                carryOut(Keyboard.parse(line, processes.size()));
+                execute(Keyboard.parse(line, processes.size()));
             }
             round();
             if (noneLeft()) {
@@ -112,10 +112,10 @@ final class UpRun {
     private boolean noneLeft() {
         // The user can restart servers that were stopped by a command.
         return processes.stream().noneMatch(ServerProcess::alive)
-                && processes.stream().noneMatch(process -> process.life() == Life.STOPPED);
+                && processes.stream().noneMatch(process -> process.life() == Lifecycle.STOPPED);
     }
 
-    private void carryOut(Keyboard.Request request) throws CommandException {
+    private void execute(Keyboard.Request request) throws CommandException {
         switch (request) {
             case Keyboard.Request.Start(int id) -> {
                 ServerProcess process = processes.get(id - 1);
@@ -156,9 +156,9 @@ final class UpRun {
         } else {
             news.ifPresent(sentence -> screen.print("=> " + sentence));
             if (!connectable
-                    && statuses.stream().anyMatch(status -> status.state().decides())) {
+                    && statuses.stream().anyMatch(status -> status.state().ordersWrites())) {
                 connectable = true;
-                sayHowToConnect();
+                printHowToConnect();
             }
         }
         screen.showServers(
@@ -171,15 +171,15 @@ final class UpRun {
     private void printLog(ServerProcess process) throws InterruptedException {
         int id = process.server().id();
         for (String line : process.log().newLines()) {
-            LogFollower.electionNews(line).ifPresent(sentence -> {
-                leaderNews.hear(sentence);
+            LogFollower.electionMessage(line).ifPresent(sentence -> {
+                leaderNews.onElectionLog(sentence);
                 screen.print("server " + id + ": " + sentence);
             });
         }
-        if (process.life() != Life.RUNNING || process.alive()) {
+        if (process.life() != Lifecycle.RUNNING || process.alive()) {
             return;
         }
-        TimeUnit.MILLISECONDS.sleep(DOUBT_MILLIS);
+        TimeUnit.MILLISECONDS.sleep(EXIT_GRACE_MILLIS);
         if (!stopping) {
             process.markDied();
             screen.print("server " + id + ": ended by itself with exit code " + process.exitCode() + "; the end of "
@@ -236,7 +236,7 @@ final class UpRun {
         }
     }
 
-    private void sayHowToConnect() {
+    private void printHowToConnect() {
         screen.print("");
         screen.print("Clients are served. Their connect string:");
         screen.print("    " + ensemble.connectString());

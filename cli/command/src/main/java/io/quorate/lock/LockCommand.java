@@ -63,7 +63,7 @@ public final class LockCommand implements Callable<Integer> {
     static final int NOT_STARTED = 126;
 
     /// After this time without a connection, the reasons are printed.
-    private static final int GREETING_MILLIS = 3000;
+    private static final int CONNECT_NOTICE_MILLIS = 3000;
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -194,7 +194,7 @@ public final class LockCommand implements Callable<Integer> {
 
     private int runLocked(ZnodeLock lock, StopSignals signals, PrintWriter err) throws InterruptedException {
         long limit = noWait ? 0 : waitSeconds == null ? Long.MAX_VALUE : TimeUnit.SECONDS.toNanos(waitSeconds);
-        if (!lock.acquire(limit, owner -> tellOwner(owner, err))) {
+        if (!lock.acquire(limit, owner -> reportOwner(owner, err))) {
             return BUSY;
         }
         long begin = System.nanoTime();
@@ -212,7 +212,7 @@ public final class LockCommand implements Callable<Integer> {
         return exitCode;
     }
 
-    private void tellOwner(String owner, PrintWriter err) {
+    private void reportOwner(String owner, PrintWriter err) {
         if (!quiet) {
             err.println((owner.isBlank() ? "Another client" : owner) + " has " + path + (noWait ? "." : "; waiting."));
             err.flush();
@@ -229,7 +229,7 @@ public final class LockCommand implements Callable<Integer> {
     }
 
     private boolean connect(Client client, ClientSettings settings, PrintWriter err) throws InterruptedException {
-        ConnectionState state = client.awaitConnected(GREETING_MILLIS);
+        ConnectionState state = client.awaitConnected(CONNECT_NOTICE_MILLIS);
         if (!state.isConnected() && !state.isFinal()) {
             List<RunningServer> asked =
                     RunningServer.askBriefly(settings.servers().servers(), Probe.with(settings.tls()));

@@ -45,7 +45,7 @@ record EnsembleStatus(List<Planned> planned, List<RunningServer> servers) {
 
     /// Why the ensemble is not healthy, apart from `away`; empty if all servers serve, one leads, and all its
     /// followers are synchronised.
-    Optional<String> complaint(Optional<Planned> away) {
+    Optional<String> problem(Optional<Planned> away) {
         for (Planned server : planned) {
             if (!away.equals(Optional.of(server)) && !of(server).isServing()) {
                 return Optional.of(server.name()

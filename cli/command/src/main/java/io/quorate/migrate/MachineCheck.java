@@ -24,11 +24,11 @@ import java.util.stream.Stream;
 /// a command.
 final class MachineCheck {
     private static final int CONNECT_MILLIS = 2_000;
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /// A script that prints the time, then `misses` for each unreachable port. It is passed in single quotes,
     /// so it must not contain any.
-    private static final String LOOK = "date +%s; command -v bash >/dev/null && command -v timeout >/dev/null"
+    private static final String PROBE_SCRIPT = "date +%s; command -v bash >/dev/null && command -v timeout >/dev/null"
             + " && for port in PORTS; do"
             + " timeout 3 bash -c \"exec 3<>/dev/tcp/$port\" 2>/dev/null || echo \"misses $port\"; done; true";
 
@@ -70,7 +70,7 @@ final class MachineCheck {
                         .map(java -> server.name() + ", on Java " + java)
                         .orElse(server.name()));
             } else {
-                version(server, OperatorCommands.ask(command, PATIENCE));
+                version(server, OperatorCommands.ask(command, TIMEOUT));
             }
         }
         if (!unasked.isEmpty()) {
@@ -114,7 +114,7 @@ final class MachineCheck {
             }
             Instant before = Instant.now();
             OperatorCommands.Output output =
-                    OperatorCommands.ask(shell + " '" + LOOK.replace("PORTS", portsFor(server)) + "'", PATIENCE);
+                    OperatorCommands.ask(shell + " '" + PROBE_SCRIPT.replace("PORTS", portsFor(server)) + "'", TIMEOUT);
             List<String> lines = output.lines();
             // Shells may print a greeting first.
             Optional<String> time =
@@ -136,7 +136,7 @@ final class MachineCheck {
                             : there.isBefore(before) ? Duration.between(before, there) : Duration.ZERO);
             unreachablePorts(server, lines);
         }
-        ClockCheck.judge(ahead, findings);
+        ClockCheck.evaluate(ahead, findings);
         if (!unasked.isEmpty()) {
             reachFromHere();
             findings.note(

@@ -173,7 +173,7 @@ public final class MigrateCommand implements Callable<Integer> {
                 probe,
                 direction,
                 progress,
-                new Migration.Pace(Duration.ofSeconds(timeout), Duration.ofSeconds(settle)),
+                new Migration.Timing(Duration.ofSeconds(timeout), Duration.ofSeconds(settle)),
                 this::say);
         EnsembleStatus ensemble = EnsembleStatus.ask(plan, probe);
         List<Planned> remaining = migration.remaining(ensemble);
@@ -199,7 +199,7 @@ public final class MigrateCommand implements Callable<Integer> {
             remaining.forEach(server -> migration.show(ensemble, server));
             return 0;
         }
-        if (!migration.carryOut(this::isConfirmed)) {
+        if (!migration.execute(this::isConfirmed)) {
             say("Nothing more was done. Run the same command to continue"
                     + (back ? "." : "; with --back it goes back."));
             return REFUSED;
@@ -222,7 +222,7 @@ public final class MigrateCommand implements Callable<Integer> {
                 && interrupted.isPresent()
                 && !ensemble.of(interrupted.get()).isServing()) {
             say(interrupted.get().name() + " was being replaced when this command ended; it comes first.");
-            Optional<String> complaint = ensemble.complaint(interrupted);
+            Optional<String> complaint = ensemble.problem(interrupted);
             complaint.ifPresent(this::say);
             return complaint.isEmpty();
         }

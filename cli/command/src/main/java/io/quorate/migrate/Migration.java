@@ -23,13 +23,13 @@ final class Migration {
 
     /// @param timeout of each step
     /// @param settling how long the ensemble must stay healthy before the next server is stopped
-    record Pace(Duration timeout, Duration settling) {}
+    record Timing(Duration timeout, Duration settling) {}
 
     private final MigrationPlan plan;
     private final Probe probe;
     private final Direction direction;
     private final MigrationState progress;
-    private final Pace pace;
+    private final Timing pace;
     private final Consumer<String> say;
     private final OperatorCommands commands;
 
@@ -38,7 +38,7 @@ final class Migration {
             Probe probe,
             Direction direction,
             MigrationState progress,
-            Pace pace,
+            Timing pace,
             Consumer<String> say) {
         this.plan = plan;
         this.probe = probe;
@@ -86,7 +86,7 @@ final class Migration {
     /// Replaces all servers; `confirmed` is asked before each.
     ///
     /// @return false if the user has said no
-    boolean carryOut(BooleanSupplier confirmed) throws MigrationAborted, IOException, InterruptedException {
+    boolean execute(BooleanSupplier confirmed) throws MigrationAborted, IOException, InterruptedException {
         int step = 0;
         EnsembleStatus ensemble = EnsembleStatus.ask(plan, probe);
         int steps = remaining(ensemble).size();
@@ -116,7 +116,7 @@ final class Migration {
         if (!away) {
             EnsembleStatus unused = await(
                     "The ensemble is not healthy, so " + server.name() + " was not stopped",
-                    now -> now.complaint(Optional.empty()));
+                    now -> now.problem(Optional.empty()));
         }
         boolean mayBeComing = away && progress.of(server) == Progress.STARTING;
         if (mayBeComing && progress.isReversed()) {
@@ -173,7 +173,7 @@ final class Migration {
         }
         EnsembleStatus now = await(
                 server.name() + " is stopped, and the others have no quorum without it",
-                ask -> ask.complaint(Optional.of(server)),
+                ask -> ask.problem(Optional.of(server)),
                 "Start it again as it was" + how(server, direction.opposite().start()) + ".");
         now.leader().ifPresent(leader -> say.accept("  the others continue; " + leader.name() + " leads"));
     }
@@ -211,7 +211,7 @@ final class Migration {
         long well = System.nanoTime();
         while (System.nanoTime() - well < pace.settling().toNanos()) {
             Thread.sleep(PAUSE);
-            Optional<String> complaint = EnsembleStatus.ask(plan, probe).complaint(Optional.empty());
+            Optional<String> complaint = EnsembleStatus.ask(plan, probe).problem(Optional.empty());
             if (complaint.isPresent()) {
                 throw new MigrationAborted(
                         "The ensemble was healthy, and is not any more: " + complaint.get() + ". " + back);
@@ -240,7 +240,7 @@ final class Migration {
             return Optional.of(
                     "it is at " + now.of(server).zxid().orElse(Zxid.ZERO) + ", and the leader was at " + end);
         }
-        return now.complaint(Optional.empty());
+        return now.problem(Optional.empty());
     }
 
     private String how(Planned server, String action) {

@@ -15,11 +15,11 @@ import java.util.function.Consumer;
 
 /// Runs the commands of a plan.
 final class OperatorCommands {
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final int LAST_LINES = 15;
 
     /// The exit code of a command that timed out.
-    private static final int STILL_RUNS = -1;
+    private static final int STILL_RUNNING = -1;
 
     private final Consumer<String> say;
 
@@ -37,12 +37,12 @@ final class OperatorCommands {
             end(server);
             return;
         }
-        Output output = ask(command, PATIENCE);
+        Output output = ask(command, TIMEOUT);
         List<String> lines = output.lines();
         lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()).forEach(line -> say.accept("  | " + line));
-        if (output.exitCode() == STILL_RUNS) {
+        if (output.exitCode() == STILL_RUNNING) {
             throw new MigrationAborted(
-                    "'" + command + "' has not ended after " + PATIENCE.toSeconds() + " s, and still runs.");
+                    "'" + command + "' has not ended after " + TIMEOUT.toSeconds() + " s, and still runs.");
         }
         if (output.exitCode() != 0) {
             throw new MigrationAborted("'" + command + "' ended with " + output.exitCode() + ".");
@@ -61,7 +61,7 @@ final class OperatorCommands {
                     .start();
             boolean ended = process.waitFor(timeout.toSeconds(), TimeUnit.SECONDS);
             return new Output(
-                    ended ? process.exitValue() : STILL_RUNS,
+                    ended ? process.exitValue() : STILL_RUNNING,
                     Files.readString(output, StandardCharsets.ISO_8859_1)
                             .lines()
                             .toList());
@@ -85,7 +85,7 @@ final class OperatorCommands {
             throw new MigrationAborted(
                     "Process " + process.get().pid() + " cannot be stopped: does it belong to another user?");
         }
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (process.get().isAlive()) {
             if (System.nanoTime() - deadline > 0) {
                 throw new MigrationAborted("Process " + process.get().pid() + " was sent TERM and still runs.");

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /// Checks before the first server is stopped.
 final class PreflightCheck {
     /// Keys that Apache's servers read only as JVM options, not from the file.
-    private static final List<String> OPTIONS_THERE = List.of(
+    private static final List<String> JVM_ONLY_KEYS = List.of(
             "jute.maxbuffer",
             "readonlymode.enabled",
             "znode.container.checkIntervalMs",
@@ -48,7 +48,7 @@ final class PreflightCheck {
             throws IOException, InterruptedException {
         PreflightCheck preflight = new PreflightCheck(plan, direction, ensemble);
         List<ConfiguredServer> configurations = preflight.configurations();
-        RunningEnsembleCheck.examineInAChange(
+        RunningEnsembleCheck.checkDuringMigration(
                 ApacheAdminServer.withDigests(ensemble.servers(), configurations), configurations, preflight.findings);
         preflight.versions();
         preflight.members();
@@ -142,7 +142,7 @@ final class PreflightCheck {
     }
 
     private void knownToApache(Path config, ConfiguredServer configured) {
-        for (String key : OPTIONS_THERE) {
+        for (String key : JVM_ONLY_KEYS) {
             if (configured.entries().containsKey(key)
                     && !(key.equals("jute.maxbuffer") && configured.isBufferOnlyInFile())) {
                 findings.warning(

@@ -35,7 +35,7 @@ final class TreeCheck {
     private static final String QUOTAS = "/zookeeper/quota";
     private static final int CONNECT_MILLIS = 10_000;
     private static final int IN_FLIGHT = 100;
-    private static final int MOST_FINDINGS = 10;
+    private static final int MAX_FINDINGS = 10;
     private static final int SHOWN_LENGTH = 60;
 
     private final Client client;
@@ -121,9 +121,9 @@ final class TreeCheck {
 
     private void quotas() throws InterruptedException {
         Deque<String> left = new ArrayDeque<>(below(ZnodePath.ROOT));
-        while (!left.isEmpty() && found < MOST_FINDINGS) {
+        while (!left.isEmpty() && found < MAX_FINDINGS) {
             String path = left.pop();
-            if (ZooKeeperLimits.areLimitsOfNothing(path)) {
+            if (ZooKeeperLimits.isInvalidLimitsPath(path)) {
                 warn(
                         path + " holds quota limits that belong to no subtree. Apache's servers before 3.9.7 end when"
                                 + " they load it, and all others when it is deleted.",
@@ -150,13 +150,13 @@ final class TreeCheck {
 
     private void depth() throws InterruptedException {
         Deque<String> left = new ArrayDeque<>(List.of(ZnodePath.ROOT));
-        while (!left.isEmpty() && found < MOST_FINDINGS) {
+        while (!left.isEmpty() && found < MAX_FINDINGS) {
             List<String> some = new ArrayList<>();
             while (!left.isEmpty() && some.size() < IN_FLIGHT) {
                 some.add(left.pop());
             }
             List<@Nullable Integer> counts = all(some, client::getAllChildrenNumber);
-            for (int i = 0; i < some.size() && found < MOST_FINDINGS; i++) {
+            for (int i = 0; i < some.size() && found < MAX_FINDINGS; i++) {
                 String path = some.get(i);
                 Integer count = counts.get(i);
                 int depth = depthOf(path);

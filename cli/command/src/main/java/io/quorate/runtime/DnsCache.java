@@ -12,7 +12,7 @@ final class DnsCache {
     private static final String UNKNOWN = "networkaddress.cache.negative.ttl";
 
     /// The default in the JVM's `java.security`.
-    private static final String USUAL_FOR_UNKNOWN = "10";
+    private static final String DEFAULT_FOR_UNKNOWN = "10";
 
     private DnsCache() {}
 
@@ -21,7 +21,7 @@ final class DnsCache {
         if (Security.getProperty(KNOWN) == null && System.getProperty("sun.net.inetaddr.ttl") == null) {
             Security.setProperty(KNOWN, SECONDS);
         }
-        if (USUAL_FOR_UNKNOWN.equals(Security.getProperty(UNKNOWN))
+        if (DEFAULT_FOR_UNKNOWN.equals(Security.getProperty(UNKNOWN))
                 && System.getProperty("sun.net.inetaddr.negative.ttl") == null) {
             Security.setProperty(UNKNOWN, SECONDS);
         }

@@ -88,8 +88,8 @@ public final class QuorateMain implements Callable<Integer> {
         @Override
         public String[] getVersion() {
             return new String[] {
-                "Quorate " + Version.current().number() + ", compatible with ZooKeeper " + Version.SPOKEN + ", on Java "
-                        + Runtime.version() + " (commit " + Commit.current() + ")"
+                "Quorate " + Version.current().number() + ", compatible with ZooKeeper " + Version.ZOOKEEPER_VERSION
+                        + ", on Java " + Runtime.version() + " (commit " + Commit.current() + ")"
             };
         }
     }

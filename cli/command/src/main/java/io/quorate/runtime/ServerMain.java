@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 public final class ServerMain {
     private static final Logger LOG = LoggerFactory.getLogger(ServerMain.class);
     private static final String USAGE = "Usage: ServerMain configfile | port datadir [ticktime] [maxcnxns]";
-    private static final int MOST_ARGUMENTS = 4;
+    private static final int MAX_ARGUMENTS = 4;
 
     private ServerMain() {}
 
@@ -34,7 +34,7 @@ public final class ServerMain {
     }
 
     private static int run(List<String> arguments) {
-        if (arguments.isEmpty() || arguments.size() > MOST_ARGUMENTS) {
+        if (arguments.isEmpty() || arguments.size() > MAX_ARGUMENTS) {
             LOG.error("Invalid arguments, exiting abnormally: {}", arguments);
             System.err.println(USAGE);
             System.err.println("Invalid arguments, exiting abnormally");

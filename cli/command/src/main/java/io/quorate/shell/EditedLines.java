@@ -40,8 +40,8 @@ final class EditedLines implements LineSource {
         if (file != null) {
             builder.history(new HistoryFile())
                     .variable(LineReader.HISTORY_FILE, file)
-                    .variable(LineReader.HISTORY_SIZE, HistoryFile.MOST_LINES)
-                    .variable(LineReader.HISTORY_FILE_SIZE, HistoryFile.MOST_LINES);
+                    .variable(LineReader.HISTORY_SIZE, HistoryFile.MAX_LINES)
+                    .variable(LineReader.HISTORY_FILE_SIZE, HistoryFile.MAX_LINES);
         }
         reader = builder.build();
         shell.printEventsWith(line -> {

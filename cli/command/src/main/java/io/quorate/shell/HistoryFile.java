@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// The history of `quorate shell`, which is kept between sessions in a file that only its owner can read. Lines with
 /// credentials are left out.
 final class HistoryFile extends DefaultHistory {
-    static final int MOST_LINES = 10_000;
+    static final int MAX_LINES = 10_000;
 
     /// Creates the file below the XDG state directory.
     ///

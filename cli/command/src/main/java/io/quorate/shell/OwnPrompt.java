@@ -10,7 +10,7 @@ record OwnPrompt(ShellSession shell, boolean colours) {
     private static final String PLAIN = "\u001b[0m";
 
     /// Longer connect strings are cut, as the line to type is more important.
-    private static final int LONGEST_SERVER = 30;
+    private static final int MAX_SERVER = 30;
 
     String text() {
         String state = switch (shell.state()) {
@@ -27,7 +27,7 @@ record OwnPrompt(ShellSession shell, boolean colours) {
 
     private String server() {
         String server = shell.server();
-        return server.length() > LONGEST_SERVER ? server.substring(0, LONGEST_SERVER - 3) + "..." : server;
+        return server.length() > MAX_SERVER ? server.substring(0, MAX_SERVER - 3) + "..." : server;
     }
 
     private String coloured(String colour, String text) {

@@ -21,16 +21,16 @@ import org.jline.reader.Candidate;
 /// Finds the znodes that can complete a partial path. The requests to the server are limited in time and size.
 final class PathCandidates {
     /// How long each request may take.
-    private static final long PATIENCE_MILLIS = 1000;
+    private static final long TIMEOUT_MILLIS = 1000;
 
     /// The most candidates to show. It is below the number at which the terminal asks before listing them.
-    private static final int MOST_SHOWN = 99;
+    private static final int MAX_SHOWN = 99;
 
     /// A list of more children is requested in parts.
     private static final int MANY = 2000;
 
     /// The longest list to request from a server that does not support paging.
-    private static final int MOST_CHILDREN = 50_000;
+    private static final int MAX_CHILDREN = 50_000;
 
     private final ShellSession shell;
 
@@ -72,7 +72,7 @@ final class PathCandidates {
                 .sorted()
                 .toList();
         List<Candidate> candidates = new ArrayList<>();
-        if (names.size() > MOST_SHOWN) {
+        if (names.size() > MAX_SHOWN) {
             // Add a candidate for the names that are not shown, or the terminal would complete the common
             // prefix of the shown ones.
             String common = common(names.getFirst(), names.getLast());
@@ -80,12 +80,12 @@ final class PathCandidates {
                     typedParent + common, PrintableText.of(common) + "...", null, "more", null, null, false));
         }
         Map<String, CompletableFuture<Optional<Stat>>> stats = new LinkedHashMap<>();
-        for (String name : names.subList(0, Math.min(names.size(), MOST_SHOWN))) {
+        for (String name : names.subList(0, Math.min(names.size(), MAX_SHOWN))) {
             stats.put(name, client.exists(child(parent, name), false));
         }
         for (Map.Entry<String, CompletableFuture<Optional<Stat>>> entry : stats.entrySet()) {
             boolean hasChildren = entry.getValue()
-                    .get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS)
+                    .get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
                     .map(stat -> stat.numChildren() > 0)
                     .orElse(false);
             String name = entry.getKey();
@@ -107,7 +107,7 @@ final class PathCandidates {
                 // Not one of Quorate's servers.
             }
         }
-        return count > MOST_CHILDREN
+        return count > MAX_CHILDREN
                 ? List.of()
                 : get(client.getChildren(parent, false)).names();
     }
@@ -136,7 +136,7 @@ final class PathCandidates {
 
     private static <T> T get(CompletableFuture<T> call)
             throws InterruptedException, ExecutionException, TimeoutException {
-        return call.get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+        return call.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private static String common(String first, String last) {

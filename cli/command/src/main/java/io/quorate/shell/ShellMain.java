@@ -26,10 +26,10 @@ import org.jspecify.annotations.Nullable;
 
 /// The main class of `zkCli.sh`. Exit codes: see {@link ExitCode}.
 public final class ShellMain {
-    private static final int LEAST_REQUEST_TIMEOUT_MILLIS = 60_000;
+    private static final int MIN_REQUEST_TIMEOUT_MILLIS = 60_000;
 
     /// How long the first prompt waits for the connection, in order to show its state.
-    private static final int GREETING_MILLIS = 2000;
+    private static final int FIRST_CONNECT_MILLIS = 2000;
 
     private static final int GLANCE_MILLIS = 20;
 
@@ -167,7 +167,7 @@ public final class ShellMain {
     private ClientSettings settings(ClientSettings defaults) {
         return defaults.withSessionTimeout(Duration.ofMillis(options.timeoutMillis()))
                 .withRequestTimeout(
-                        Duration.ofMillis(Math.max(2L * options.timeoutMillis(), LEAST_REQUEST_TIMEOUT_MILLIS)))
+                        Duration.ofMillis(Math.max(2L * options.timeoutMillis(), MIN_REQUEST_TIMEOUT_MILLIS)))
                 .withReadOnlyAllowed(options.readOnly());
     }
 
@@ -207,7 +207,8 @@ public final class ShellMain {
     /// Waits briefly for the connection, and prints the servers that do not reply.
     private static void greet(ShellSession shell) throws InterruptedException {
         Client client = shell.client();
-        long deadline = System.nanoTime() + Duration.ofMillis(GREETING_MILLIS).toNanos();
+        long deadline =
+                System.nanoTime() + Duration.ofMillis(FIRST_CONNECT_MILLIS).toNanos();
         while (client.awaitConnected(GLANCE_MILLIS) == ConnectionState.CONNECTING && System.nanoTime() < deadline) {
             String unanswered = client.unanswered();
             if (!unanswered.isEmpty()) {

@@ -1,8 +1,8 @@
 package io.quorate.shell;
 
 import io.quorate.shell.session.CommandFailedException;
+import io.quorate.shell.session.ConnectTimeout;
 import io.quorate.shell.session.NearestName;
-import io.quorate.shell.session.Patience;
 import io.quorate.shell.session.ShellStyle;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -64,7 +64,7 @@ final class ShellOptions {
     private final Map<Option, String> given = new HashMap<>();
     private final List<String> command = new ArrayList<>();
     private final int timeoutMillis;
-    private final Patience patience;
+    private final ConnectTimeout patience;
 
     private ShellOptions(ShellStyle style, Map<String, String> environment, List<String> arguments) {
         this.style = style;
@@ -72,8 +72,8 @@ final class ShellOptions {
         read(arguments);
         timeoutMillis = millis(TIMEOUT, 30_000);
         patience = given.containsKey(CONNECT_TIMEOUT)
-                ? new Patience(millis(CONNECT_TIMEOUT, 0), true)
-                : given.containsKey(WAIT) ? new Patience(timeoutMillis, true) : Patience.USUAL;
+                ? new ConnectTimeout(millis(CONNECT_TIMEOUT, 0), true)
+                : given.containsKey(WAIT) ? new ConnectTimeout(timeoutMillis, true) : ConnectTimeout.DEFAULT;
         String form = given.getOrDefault(OUTPUT, "text");
         if (!form.equals("text") && !form.equals("json")) {
             throw wrong("--output is \"" + form + "\"; expected text or json");
@@ -187,7 +187,7 @@ final class ShellOptions {
         return timeoutMillis;
     }
 
-    Patience patience() {
+    ConnectTimeout patience() {
         return patience;
     }
 

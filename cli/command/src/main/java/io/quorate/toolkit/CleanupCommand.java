@@ -1,8 +1,8 @@
 package io.quorate.toolkit;
 
 import io.quorate.command.DataDirectoryOptions;
-import io.quorate.storage.Purge;
 import io.quorate.storage.RealDisk;
+import io.quorate.storage.directory.Purge;
 import io.quorate.storage.inspection.DataFileReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
             "Servers can do this themselves: set autopurge.purgeInterval."
         })
 public final class CleanupCommand implements Callable<Integer> {
-    private static final int LEAST = 3;
+    private static final int MIN_RETAINED = 3;
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -43,17 +43,17 @@ public final class CleanupCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        if (retain < LEAST) {
-            spec.commandLine().getErr().println("count should be greater than or equal to " + LEAST);
+        if (retain < MIN_RETAINED) {
+            spec.commandLine().getErr().println("count should be greater than or equal to " + MIN_RETAINED);
             return 1;
         }
         Path snapshots = place.snapshots(spec.commandLine());
         Path logs = place.logs(spec.commandLine());
         Map<Path, Long> times = modified(snapshots);
         times.putAll(modified(logs));
-        Purge purge = new Purge(new RealDisk(), snapshots, logs, DataFileReader.LONGEST_RECORD_BYTES, retain);
+        Purge purge = new Purge(new RealDisk(), snapshots, logs, DataFileReader.MAX_RECORD_BYTES, retain);
         purge.verify();
-        for (Path file : purge.carryOut()) {
+        for (Path file : purge.execute()) {
             String time = DateFormat.getDateTimeInstance().format(times.getOrDefault(file, 0L));
             spec.commandLine().getOut().println("Removing file: " + time + "\t" + file);
         }

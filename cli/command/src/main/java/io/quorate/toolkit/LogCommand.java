@@ -4,8 +4,8 @@ import io.quorate.command.TerminalWriter;
 import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.TxnCodec;
-import io.quorate.storage.OversizedRecord;
 import io.quorate.storage.RealDisk;
+import io.quorate.storage.directory.OversizedRecord;
 import io.quorate.storage.inspection.DataFileReader;
 import io.quorate.storage.log.LogCopy;
 import io.quorate.storage.log.LogRecords;
@@ -88,30 +88,31 @@ public final class LogCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if ((chop || recover) && !filter.isEmpty()) {
-            return complain(UNUSABLE, "--recover and --chop copy all txns: omit --below, --session, --from and --to.");
+            return reportError(
+                    UNUSABLE, "--recover and --chop copy all txns: omit --below, --session, --from and --to.");
         }
         if (!Files.isReadable(file)) {
-            return complain(UNUSABLE, "File doesn't exist or not readable: " + file);
+            return reportError(UNUSABLE, "File doesn't exist or not readable: " + file);
         }
         LogRecords records;
         try {
             records = LogRecords.open(file);
         } catch (MalformedException ignored) {
-            return complain(UNUSABLE, "Invalid magic number for " + file.getFileName());
+            return reportError(UNUSABLE, "Invalid magic number for " + file.getFileName());
         }
         try (records) {
             return dump || !(chop || recover) ? dump(records) : chop ? chop(records) : recover(records);
         } catch (MalformedException ignored) {
-            OversizedRecord oversize = OversizedRecord.inLog(new RealDisk(), file, DataFileReader.LONGEST_RECORD_BYTES);
-            return complain(
+            OversizedRecord oversize = OversizedRecord.inLog(new RealDisk(), file, DataFileReader.MAX_RECORD_BYTES);
+            return reportError(
                     1,
                     oversize == null
                             ? "Last transaction was partial."
-                            : oversize.sentence() + ": " + oversize.remedy() + ".");
+                            : oversize.description() + ": " + oversize.remedy() + ".");
         } catch (IllegalArgumentException e) {
-            return complain(UNUSABLE, String.valueOf(e.getMessage()));
+            return reportError(UNUSABLE, String.valueOf(e.getMessage()));
         } catch (Abandoned ignored) {
-            return complain(0, "Recovery aborted.");
+            return reportError(0, "Recovery aborted.");
         } finally {
             out().flush();
         }
@@ -121,13 +122,13 @@ public final class LogCommand implements Callable<Integer> {
         return TerminalWriter.ifTerminal(spec.commandLine().getOut());
     }
 
-    private int complain(int code, String sentence) {
+    private int reportError(int code, String sentence) {
         spec.commandLine().getErr().println(sentence);
         return code;
     }
 
     private void announce(LogRecords records) {
-        out().println("ZooKeeper Transactional Log File with dbid " + records.database() + " txnlog format version "
+        out().println("ZooKeeper Transactional Log File with dbid " + records.dbid() + " txnlog format version "
                 + records.version());
     }
 
@@ -139,7 +140,7 @@ public final class LogCommand implements Callable<Integer> {
             if (!isWanted(entry, wanted)) {
                 continue;
             }
-            if (!entry.isSound()) {
+            if (!entry.hasValidChecksum()) {
                 out().println("CRC ERROR - " + line(entry));
             }
             out().println(line(entry));
@@ -161,15 +162,15 @@ public final class LogCommand implements Callable<Integer> {
     private int recover(LogRecords records) throws IOException, Abandoned {
         Path target = file.resolveSibling(file.getFileName() + ".fixed");
         if (Files.exists(target)) {
-            return complain(UNUSABLE, "Recovery file " + target + " already exists or not writable");
+            return reportError(UNUSABLE, "Recovery file " + target + " already exists or not writable");
         }
         int count = 0;
-        int mended = 0;
+        int repaired = 0;
         try (LogCopy copy = LogCopy.create(target, records)) {
             announce(records);
             for (LogRecords.Entry entry = records.next(); entry != null; entry = records.next()) {
-                LogRecords.Entry kept = entry.isSound() ? entry : mended(entry);
-                mended += kept.equals(entry) ? 0 : 1;
+                LogRecords.Entry kept = entry.hasValidChecksum() ? entry : repaired(entry);
+                repaired += kept.equals(entry) ? 0 : 1;
                 if (verbose) {
                     out().println(line(entry));
                 }
@@ -178,12 +179,12 @@ public final class LogCommand implements Callable<Integer> {
             }
         }
         out().println("EOF reached after " + count + " txns.");
-        out().println("Recovery file " + target + " has been written with " + mended + " fixed CRC error(s)");
+        out().println("Recovery file " + target + " has been written with " + repaired + " fixed CRC error(s)");
         return 0;
     }
 
-    private LogRecords.Entry mended(LogRecords.Entry entry) throws IOException, Abandoned {
-        LogRecords.Entry right = new LogRecords.Entry(entry.rightChecksum(), entry.txn());
+    private LogRecords.Entry repaired(LogRecords.Entry entry) throws IOException, Abandoned {
+        LogRecords.Entry right = new LogRecords.Entry(entry.computeChecksum(), entry.txn());
         if (yes) {
             out().println("CRC FIXED - " + line(entry));
             return right;
@@ -220,11 +221,11 @@ public final class LogCommand implements Callable<Integer> {
         try {
             last = Long.decode(String.valueOf(zxid));
         } catch (NumberFormatException ignored) {
-            return complain(UNUSABLE, "Name the last txn to keep: --zxid 0x100000005");
+            return reportError(UNUSABLE, "Name the last txn to keep: --zxid 0x100000005");
         }
         Path target = file.resolveSibling(file.getFileName() + ".chopped" + last);
         if (Files.exists(target)) {
-            return complain(UNUSABLE, target + " exists already.");
+            return reportError(UNUSABLE, target + " exists already.");
         }
         boolean found = false;
         try (LogCopy copy = LogCopy.create(target, records)) {
@@ -234,7 +235,7 @@ public final class LogCommand implements Callable<Integer> {
                 Files.delete(target);
             }
         }
-        return found ? 0 : complain(1, "Failed to chop " + file.getFileName() + ": it has no txn " + zxid + ".");
+        return found ? 0 : reportError(1, "Failed to chop " + file.getFileName() + ": it has no txn " + zxid + ".");
     }
 
     /// Does not read beyond the last txn: damage there may be the reason for the copy.

@@ -4,8 +4,8 @@ import io.quorate.command.TerminalWriter;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.txn.DigestAt;
-import io.quorate.storage.OversizedRecord;
 import io.quorate.storage.RealDisk;
+import io.quorate.storage.directory.OversizedRecord;
 import io.quorate.storage.inspection.DataFileReader;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TreeBuilder;
@@ -83,15 +83,15 @@ public final class SnapshotCommand implements Callable<Integer> {
             named = new DataFileReader(new RealDisk()).read(file, builder);
         } catch (MalformedException e) {
             OversizedRecord oversize =
-                    OversizedRecord.inSnapshot(new RealDisk(), file, DataFileReader.LONGEST_RECORD_BYTES);
+                    OversizedRecord.inSnapshot(new RealDisk(), file, DataFileReader.MAX_RECORD_BYTES);
             err.println(
                     oversize == null
                             ? file + " is damaged: " + e.getMessage()
-                            : oversize.sentence() + ": " + oversize.remedy() + ".");
+                            : oversize.description() + ": " + oversize.remedy() + ".");
             return 1;
         }
         Tree tree = builder.build(named);
-        DigestAt digest = builder.promise();
+        DigestAt digest = builder.recordedDigest();
         if (!below.isEmpty()) {
             if (tree.find(below) == null) {
                 err.println("There is no znode " + below + " in " + file + ".");

@@ -24,7 +24,7 @@ final class SnapshotJson {
             json.writeStringField("progver", "0.01");
             json.writeNumberField("timestamp", System.currentTimeMillis());
             json.writeEndObject();
-            print("/", Invariant.present(tree.find("/"), "a tree has a root"), json);
+            print("/", Invariant.requireNonNull(tree.find("/"), "a tree has a root"), json);
             json.writeEndArray();
         }
         out.println();
@@ -44,7 +44,7 @@ final class SnapshotJson {
         json.writeEndObject();
         if (parent) {
             for (Znode child : znode.childZnodes()) {
-                print(child.ownName(), child, json);
+                print(child.nameString(), child, json);
             }
             json.writeEndArray();
         }

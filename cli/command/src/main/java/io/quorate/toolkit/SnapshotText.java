@@ -88,6 +88,6 @@ final class SnapshotText {
     }
 
     static String below(String path, Znode child) {
-        return (path.equals("/") ? "" : path) + "/" + child.ownName();
+        return (path.equals("/") ? "" : path) + "/" + child.nameString();
     }
 }

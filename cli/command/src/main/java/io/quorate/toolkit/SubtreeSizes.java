@@ -13,7 +13,7 @@ import java.util.List;
 /// @param bytes of data, its own included
 record SubtreeSizes(String path, long znodes, long bytes, List<SubtreeSizes> children) {
     static SubtreeSizes of(Tree tree, String path) {
-        return of(path, Invariant.present(tree.find(path), "there is no znode %s", path));
+        return of(path, Invariant.requireNonNull(tree.find(path), "there is no znode %s", path));
     }
 
     private static SubtreeSizes of(String path, Znode znode) {

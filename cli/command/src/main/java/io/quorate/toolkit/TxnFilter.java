@@ -54,7 +54,7 @@ final class TxnFilter {
 
     private static boolean concerns(Txn txn, String top) {
         return switch (txn) {
-            case Txn.OfZnode change -> isAt(change.path(), top);
+            case Txn.ZnodeTxn change -> isAt(change.path(), top);
             case Txn.CloseSession(List<String> ephemerals) ->
                 ephemerals != null && ephemerals.stream().anyMatch(path -> isAt(path, top));
             case Txn.Multi(List<Txn> txns) -> txns.stream().anyMatch(member -> concerns(member, top));

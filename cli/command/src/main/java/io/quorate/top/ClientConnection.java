@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// @param perSecond requests per second since the previous reply; empty for the first reply
 record ClientConnection(String address, Map<String, String> fields, OptionalDouble perSecond) {
     /// No terminal shows more.
-    private static final int MOST = 10_000;
+    private static final int MAX_CONNECTIONS = 10_000;
 
     private static final String RECEIVED = "recved";
 
@@ -26,7 +26,7 @@ record ClientConnection(String address, Map<String, String> fields, OptionalDoub
         return ConnectionLine.in(reply)
                 .map(line -> new ClientConnection(line.address(), line.fields(), OptionalDouble.empty()))
                 .filter(connection -> !connection.isOurs())
-                .limit(MOST)
+                .limit(MAX_CONNECTIONS)
                 .map(connection -> connection.since(known.get(connection.address), nanos))
                 .toList();
     }

@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 /// The state of all observed servers: current problems and recent events.
 final class Ensemble {
     /// How long a change of leader is shown as a notice.
-    private static final long NEWS_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final long NEW_LEADER_NOTICE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    private static final int MOST_EVENTS = 500;
+    private static final int MAX_EVENTS = 500;
     private static final Set<Health> SILENT = EnumSet.of(Health.DOWN, Health.NO_REPLY);
 
     private final List<ObservedServer> servers;
@@ -82,7 +82,7 @@ final class Ensemble {
 
     private void record(Event event) {
         events.addFirst(event);
-        if (events.size() > MOST_EVENTS) {
+        if (events.size() > MAX_EVENTS) {
             events.removeLast();
         }
     }
@@ -123,7 +123,7 @@ final class Ensemble {
         for (ObservedServer server : servers) {
             notice(server, nanos, notices);
         }
-        if (newLeader != null && nanos - newLeader.nanos() < NEWS_NANOS) {
+        if (newLeader != null && nanos - newLeader.nanos() < NEW_LEADER_NOTICE_NANOS) {
             String since = ClockTime.text(newLeader.time());
             notices.add(new Notice(Tone.WARNING, "NEW LEADER " + since + ": " + newLeader.text()));
         }

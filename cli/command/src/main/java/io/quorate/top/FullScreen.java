@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Takes over the whole terminal, and restores it on close, on Ctrl-Z, and when a signal ends the process.
 final class FullScreen implements AutoCloseable {
-    private static final Size USUAL = Size.of(80, 24);
+    private static final Size DEFAULT_SIZE = Size.of(80, 24);
 
     /// Esc is both a key and the start of escape sequences. This is how long to wait for the rest of a sequence.
     private static final long ESCAPE_MILLIS = 100;
@@ -122,7 +122,7 @@ final class FullScreen implements AutoCloseable {
 
     Size size() {
         Size size = terminal.getSize();
-        return size.getColumns() > 0 && size.getRows() > 0 ? size : USUAL;
+        return size.getColumns() > 0 && size.getRows() > 0 ? size : DEFAULT_SIZE;
     }
 
     synchronized void draw(Size size, List<AttributedString> lines) {

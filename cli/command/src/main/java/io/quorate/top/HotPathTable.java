@@ -8,7 +8,7 @@ import java.util.Locale;
 
 /// The busiest paths as plain lines.
 final class HotPathTable {
-    private static final int MOST = 10;
+    private static final int MAX_PATHS = 10;
     private static final String TITLES = String.format(Locale.ROOT, "%10s  %10s  %s", "reads/s", "writes/s", "path");
 
     private HotPathTable() {}
@@ -22,7 +22,7 @@ final class HotPathTable {
             lines.addAll(List.of("", TITLES));
         }
         paths.stream()
-                .limit(MOST)
+                .limit(MAX_PATHS)
                 .forEach(path -> lines.add(String.format(
                         Locale.ROOT,
                         "%,10.1f  %,10.1f  %s",

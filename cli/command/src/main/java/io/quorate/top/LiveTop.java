@@ -19,13 +19,13 @@ final class LiveTop implements ServerPoll.Listener, FullScreen.Listener {
     /// Redraw even without events, to update the clock and the time since a server's last reply.
     private static final long REDRAW_MILLIS = 500;
 
-    private static final int MOST_EVENTS = 1_000;
+    private static final int MAX_EVENTS = 1_000;
 
     private final List<ServerAddress> addresses;
     private final int delaySeconds;
     private final Probe probe;
     private final Ensemble ensemble;
-    private final BlockingQueue<Event> events = new LinkedBlockingQueue<>(MOST_EVENTS);
+    private final BlockingQueue<Event> events = new LinkedBlockingQueue<>(MAX_EVENTS);
     private volatile boolean ended;
 
     private interface Event {

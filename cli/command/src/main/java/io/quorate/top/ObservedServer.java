@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// What is known of one server: its last two readings, and whether it still replies.
 final class ObservedServer {
     /// A server that takes longer is shown as one that does not reply.
-    private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(1_500);
+    private static final long TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(1_500);
 
     /// The defaults of `globalOutstandingLimit`: Quorate's and ZooKeeper's.
     private static final int REQUESTS_IN_FLIGHT = 16_384;
@@ -24,7 +24,7 @@ final class ObservedServer {
     private static final int REQUESTS_IN_FLIGHT_OF_APACHE = 1_000;
 
     /// The longest reason that fits into a row.
-    private static final int LONGEST_REASON = 80;
+    private static final int MAX_REASON = 80;
 
     private final ServerAddress address;
     private final Map<String, String> texts = new HashMap<>();
@@ -110,7 +110,7 @@ final class ObservedServer {
     }
 
     Health health(long nanos) {
-        if (askedNanos != null && nanos - askedNanos > PATIENCE_NANOS) {
+        if (askedNanos != null && nanos - askedNanos > TIMEOUT_NANOS) {
             return Health.NO_REPLY;
         }
         if (last == null) {
@@ -160,7 +160,7 @@ final class ObservedServer {
     }
 
     private static String cut(String text) {
-        return text.substring(0, Math.min(text.length(), LONGEST_REASON));
+        return text.substring(0, Math.min(text.length(), MAX_REASON));
     }
 
     @Nullable

@@ -11,7 +11,7 @@ final class PathRows {
             List.of(Column.number("reads/s", 0), Column.number("writes/s", 0), Column.flexible("busy path"));
 
     /// Less would be shown as 0.
-    private static final double LEAST = 0.05;
+    private static final double MIN_RATE = 0.05;
 
     private PathRows() {}
 
@@ -20,7 +20,7 @@ final class PathRows {
                 .filter(server -> server.current(nanos) != null)
                 .toList();
         List<Row> rows = HotPath.in(serving.stream().map(server -> server.text("hotp"))).stream()
-                .filter(path -> path.reads() + path.writes() >= LEAST)
+                .filter(path -> path.reads() + path.writes() >= MIN_RATE)
                 .map(path ->
                         new Row(path.path(), List.of(rate(path.reads()), rate(path.writes()), Cell.of(path.path()))))
                 .toList();

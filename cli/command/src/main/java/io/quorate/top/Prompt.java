@@ -5,7 +5,7 @@ import java.util.function.Consumer;
 
 /// A line that the user types at the bottom of the screen. Esc restores what was there before.
 final class Prompt {
-    private static final int LONGEST = 200;
+    private static final int MAX_LENGTH = 200;
 
     private final String question;
     private final String before;
@@ -26,7 +26,7 @@ final class Prompt {
             case ESCAPE -> text = before;
             case BACKSPACE ->
                 text = text.isEmpty() ? "" : text.substring(0, text.offsetByCodePoints(text.length(), -1));
-            case TEXT -> text = text.length() < LONGEST ? text + character : text;
+            case TEXT -> text = text.length() < MAX_LENGTH ? text + character : text;
             default -> {
                 // Other keys do not edit.
             }

@@ -18,15 +18,15 @@ final class ServerPoll implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 3_000;
 
     /// The replies to these words rarely change, or are expensive for a server with many sessions or watches.
-    private static final Set<String> SELDOM = Set.of("envi", "dump", "wchc");
+    private static final Set<String> EXPENSIVE_WORDS = Set.of("envi", "dump", "wchc");
 
-    private static final long SELDOM_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long EXPENSIVE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /// ZooKeeper interprets this word as a frame length, and logs a warning.
     private static final String ONLY_QUORATE = "hotp";
 
     private final Probe probe;
-    private final List<Asker> askers;
+    private final List<Poller> askers;
     private volatile PollPlan plan;
 
     /// Receives replies, in the threads of the servers.
@@ -44,9 +44,9 @@ final class ServerPoll implements AutoCloseable {
         this.plan = plan;
         askers = addresses.stream()
                 .distinct()
-                .map(address -> new Asker(address, listener))
+                .map(address -> new Poller(address, listener))
                 .toList();
-        askers.forEach(Asker::start);
+        askers.forEach(Poller::start);
     }
 
     void follow(PollPlan next) {
@@ -61,7 +61,7 @@ final class ServerPoll implements AutoCloseable {
         askers.forEach(asker -> asker.thread.interrupt());
     }
 
-    private final class Asker {
+    private final class Poller {
         private final ServerAddress address;
         private final Listener listener;
         private final Thread thread;
@@ -73,7 +73,7 @@ final class ServerPoll implements AutoCloseable {
         private boolean isQuorate;
         private long startedNanos;
 
-        Asker(ServerAddress address, Listener listener) {
+        Poller(ServerAddress address, Listener listener) {
             this.address = address;
             this.listener = listener;
             thread = Thread.ofPlatform().daemon().name("ask " + address).unstarted(this::run);
@@ -130,8 +130,10 @@ final class ServerPoll implements AutoCloseable {
             sent.keySet().retainAll(now.words());
             for (String word : now.words()) {
                 Long before = sent.get(word);
-                boolean old =
-                        before == null || (SELDOM.contains(word) ? System.nanoTime() - before > SELDOM_NANOS : due);
+                boolean old = before == null
+                        || (EXPENSIVE_WORDS.contains(word)
+                                ? System.nanoTime() - before > EXPENSIVE_INTERVAL_NANOS
+                                : due);
                 if (old && (isQuorate || !word.equals(ONLY_QUORATE))) {
                     sent.put(word, System.nanoTime());
                     askDetail(word);

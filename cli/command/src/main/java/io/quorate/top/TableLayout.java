@@ -16,7 +16,7 @@ final class TableLayout {
     private static final int GAP = 2;
 
     /// A flexible column is not cut below this width as long as another column can be left out.
-    private static final int LEAST_FLEXIBLE = 21;
+    private static final int MIN_FLEXIBLE = 21;
 
     private final List<Column> columns;
     private final List<Row> rows;
@@ -65,7 +65,8 @@ final class TableLayout {
                     rows.stream()
                             .filter(row -> row.cells().size() == columns.size()
                                     || column < row.cells().size() - 1)
-                            .mapToInt(row -> CutText.width(row.cell(column).text()))
+                            .mapToInt(
+                                    row -> TruncatedText.width(row.cell(column).text()))
                             .max()
                             .orElse(0));
         }
@@ -89,7 +90,7 @@ final class TableLayout {
     private int needed(boolean cut) {
         int needed = -GAP;
         for (int i = 0; i < widths.length; i++) {
-            int width = cut && columns.get(i).flexible() ? Math.min(widths[i], LEAST_FLEXIBLE) : widths[i];
+            int width = cut && columns.get(i).flexible() ? Math.min(widths[i], MIN_FLEXIBLE) : widths[i];
             needed += width == 0 ? 0 : width + GAP;
         }
         return needed;
@@ -107,8 +108,8 @@ final class TableLayout {
                 break;
             }
             Cell cell = cells.get(i);
-            String text = CutText.middle(cell.text(), room);
-            String blanks = " ".repeat(Math.max(0, (takesRest ? 0 : room) - CutText.width(text)));
+            String text = TruncatedText.middle(cell.text(), room);
+            String blanks = " ".repeat(Math.max(0, (takesRest ? 0 : room) - TruncatedText.width(text)));
             boolean right = columns.get(i).number() && !takesRest;
             AttributedStyle style = selected
                     ? cell.tone().style(colours).inverse()

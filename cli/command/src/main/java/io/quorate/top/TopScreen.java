@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
 
 /// The state of the screen: turns key presses into lines of text. It uses neither the terminal nor the clock.
 final class TopScreen {
-    private static final int LONGEST_DELAY_SECONDS = 3_600;
+    private static final int MAX_DELAY_SECONDS = 3_600;
 
     /// Higher terminals have room for blank lines and more notices.
-    private static final int ROOMY = 20;
+    private static final int TALL_TERMINAL_ROWS = 20;
 
-    private static final int MOST_NOTICES = 3;
+    private static final int MAX_NOTICES = 3;
 
     private final Ensemble ensemble;
     private final boolean colours;
@@ -114,7 +114,7 @@ final class TopScreen {
     private void delay(String text) {
         int seconds = (int) Replies.number(text).orElse(0);
         if (seconds > 0) {
-            delaySeconds = Math.min(seconds, LONGEST_DELAY_SECONDS);
+            delaySeconds = Math.min(seconds, MAX_DELAY_SECONDS);
         }
     }
 
@@ -180,9 +180,9 @@ final class TopScreen {
         lines.add(line(Tone.TITLE, header(now, time), width));
         List<Notice> notices = ensemble.notices(now);
         notices.stream()
-                .limit(height < ROOMY ? 1 : MOST_NOTICES)
+                .limit(height < TALL_TERMINAL_ROWS ? 1 : MAX_NOTICES)
                 .forEach(notice -> lines.add(line(notice.tone(), notice.text(), width)));
-        if (height >= ROOMY) {
+        if (height >= TALL_TERMINAL_ROWS) {
             lines.add(AttributedString.EMPTY);
         }
         body(lines, width, height - 1, now);
@@ -233,12 +233,12 @@ final class TopScreen {
             return;
         }
         if (view == View.SERVER && server != null) {
-            lines.addAll(ServerFacts.lines(ensemble, server, now, width));
+            lines.addAll(ServerSummary.lines(ensemble, server, now, width));
             // The clients need room for a title and two rows.
             while (lines.size() > end - 3) {
                 lines.removeLast();
             }
-            if (end >= ROOMY) {
+            if (end >= TALL_TERMINAL_ROWS) {
                 lines.add(AttributedString.EMPTY);
             }
         }
@@ -270,7 +270,7 @@ final class TopScreen {
 
     private AttributedString line(Tone tone, String text, int width) {
         return new AttributedStringBuilder()
-                .styled(tone.style(colours), CutText.end(PrintableText.of(text), width))
+                .styled(tone.style(colours), TruncatedText.end(PrintableText.of(text), width))
                 .toAttributedString();
     }
 }

@@ -11,9 +11,9 @@ import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnCodec;
 import io.quorate.protocol.txn.TxnHeader;
 import io.quorate.runtime.disk.TreeRecovery;
-import io.quorate.storage.DataDirectory;
 import io.quorate.storage.RealDisk;
-import io.quorate.storage.StorageSettings;
+import io.quorate.storage.directory.DataDirectory;
+import io.quorate.storage.directory.StorageSettings;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TtlForms;
 import java.io.IOException;
@@ -37,13 +37,13 @@ final class RestoreCommandTest {
     /// Txn `n` of a history has the zxid `0x10000000n`, happens at `10 * n` seconds and creates `/NAMEn`.
     private record History(List<Tree> states, List<LoggedTxn> txns) {
         static History of(String name, int count) {
-            History history = new History(new ArrayList<>(List.of(Tree.fresh())), new ArrayList<>());
+            History history = new History(new ArrayList<>(List.of(Tree.initial())), new ArrayList<>());
             for (int n = 1; n <= count; n++) {
                 var header = new TxnHeader(new SessionId(1), n, Zxid.of(1, n), 10_000L * n);
                 var txn = new Txn.Create(OpCode.CREATE, "/" + name + n, null, Acl.OPEN, false, n, 0);
                 history.states.add(history.states.getLast().apply(header, txn).tree());
                 history.txns.add(
-                        TxnCodec.seal(header, txn, history.states.getLast().digest()));
+                        TxnCodec.toLogged(header, txn, history.states.getLast().digest()));
             }
             return history;
         }
@@ -87,7 +87,7 @@ final class RestoreCommandTest {
         Chapter _ = chapter(1, history.states().get(2), 25, history.txns(3, 4));
         Chapter _ = chapter(2, history.states().get(7), 75, List.of());
         // Begun by a backup that reached no leader.
-        Chapter _ = chapter(3, Tree.fresh(), 80, List.of());
+        Chapter _ = chapter(3, Tree.initial(), 80, List.of());
 
         assertThat(restore(27).succeeded()).contains("as of 0x100000002");
         assertThat(restore(35).succeeded()).contains("Restored the state of 1970-01-01T00:00:30Z, zxid 0x100000003.");
@@ -130,7 +130,7 @@ final class RestoreCommandTest {
 
     @Test
     void aSnapshotThatHasPartsOfLaterTxnsIsRestoredOnlyAfterThem() throws IOException {
-        Chapter _ = chapter(1, history.states().get(4).as(Zxid.of(1, 2)), 25, history.txns(3, 6));
+        Chapter _ = chapter(1, history.states().get(4).withZxid(Zxid.of(1, 2)), 25, history.txns(3, 6));
 
         assertThat(restore("0x100000002").refused()).contains("is not exact", "from 1970-01-01T00:00:40Z");
         assertThat(restore(35).refused()).contains("is not exact");

@@ -3,9 +3,9 @@ package io.quorate.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.runtime.disk.TreeRecovery;
-import io.quorate.storage.DataDirectory;
 import io.quorate.storage.RealDisk;
-import io.quorate.storage.StorageSettings;
+import io.quorate.storage.directory.DataDirectory;
+import io.quorate.storage.directory.StorageSettings;
 import io.quorate.toolkit.CleanupCommand;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TtlForms;

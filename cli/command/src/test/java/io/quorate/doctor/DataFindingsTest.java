@@ -304,7 +304,7 @@ final class DataFindingsTest {
         Path log = server.file("log.100000001");
         Path _ = Files.setPosixFilePermissions(log, PosixFilePermissions.fromString("---------"));
         var repair = new Repair.Permit(log);
-        repair.carryOut("doctor-now");
+        repair.apply("doctor-now");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(log)))
                 .isEqualTo("rw-------");
     }

@@ -31,7 +31,7 @@ final class HeapFindingsTest {
                         "jvm.memory.max=" + heap + "MB\n"),
                 "");
         Findings findings = new Findings();
-        var _ = HeapCheck.examine(server, findings);
+        var _ = HeapCheck.check(server, findings);
         return ServerFiles.sentences(findings);
     }
 

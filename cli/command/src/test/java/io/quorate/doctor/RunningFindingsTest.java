@@ -59,7 +59,7 @@ final class RunningFindingsTest {
 
     private static List<String> found(RunningServer... servers) {
         Findings findings = new Findings();
-        RunningEnsembleCheck.examine(List.of(servers), List.of(), findings);
+        RunningEnsembleCheck.check(List.of(servers), List.of(), findings);
         return ServerFiles.sentences(findings);
     }
 
@@ -197,7 +197,7 @@ final class RunningFindingsTest {
                 ZonedDateTime.now(ZoneOffset.UTC).plusHours(1));
         try (var admin = answering("HTTP/1.1 200 OK\r\nDate: " + later + "\r\n\r\n{}")) {
             Findings findings = new Findings();
-            ClockCheck.examine(List.of(here(leader())), configurations(admin), findings);
+            ClockCheck.check(List.of(here(leader())), configurations(admin), findings);
             assertThat(ServerFiles.sentences(findings))
                     .singleElement()
                     .asString()

@@ -13,9 +13,9 @@ import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnCodec;
 import io.quorate.protocol.txn.TxnHeader;
 import io.quorate.runtime.disk.TreeRecovery;
-import io.quorate.storage.DataDirectory;
 import io.quorate.storage.RealDisk;
-import io.quorate.storage.StorageSettings;
+import io.quorate.storage.directory.DataDirectory;
+import io.quorate.storage.directory.StorageSettings;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TtlForms;
 import java.io.IOException;
@@ -64,7 +64,7 @@ final class ServerFiles {
                 var header = new TxnHeader(new SessionId(1), 1, zxid, 1_700_000_000_000L);
                 byte[] bytes = ("data of " + zxid + "x".repeat(dataBytes)).getBytes(StandardCharsets.UTF_8);
                 var create = new Txn.Create(OpCode.CREATE, "/t" + zxid, bytes, Acl.OPEN, false, -1, 0);
-                directory.log().append(TxnCodec.seal(header, create, null));
+                directory.log().append(TxnCodec.toLogged(header, create, null));
             }
             Zxid _ = directory.log().flush();
         }
@@ -135,7 +135,7 @@ final class ServerFiles {
         for (Finding finding : findings.all()) {
             Repair repair = finding.repair();
             if (repair != null) {
-                repair.carryOut("doctor-now");
+                repair.apply("doctor-now");
             }
         }
     }

@@ -39,7 +39,7 @@ final class VulnerabilitiesTest {
                         ""))
                 .toList();
         Findings findings = new Findings();
-        VulnerabilityCheck.examine(servers, PUBLISHED, findings);
+        VulnerabilityCheck.check(servers, PUBLISHED, findings);
         return String.join("\n", FindingsReport.lines(findings));
     }
 

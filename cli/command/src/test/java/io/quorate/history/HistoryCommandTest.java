@@ -11,9 +11,9 @@ import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnCodec;
 import io.quorate.protocol.txn.TxnHeader;
 import io.quorate.runtime.disk.StorageWork;
-import io.quorate.storage.DataDirectory;
 import io.quorate.storage.RealDisk;
-import io.quorate.storage.StorageSettings;
+import io.quorate.storage.directory.DataDirectory;
+import io.quorate.storage.directory.StorageSettings;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -51,7 +51,7 @@ final class HistoryCommandTest {
                                     new Txn.SetAcl("/a", Acl.READ_ONLY, 1))),
                             new Txn.CloseSession(List.of("/a/lock")),
                             new Txn.Delete(OpCode.DELETE, "/a"))
-                    .forEach(txn -> directory.log().append(TxnCodec.seal(header(), txn, null)));
+                    .forEach(txn -> directory.log().append(TxnCodec.toLogged(header(), txn, null)));
             directory.log().flush();
         }
     }
@@ -124,7 +124,7 @@ final class HistoryCommandTest {
     private void log(Txn txn) {
         try (DataDirectory directory = DataDirectory.open(new RealDisk(), data, data, StorageSettings.defaults())) {
             StorageWork.recover(directory);
-            directory.log().append(TxnCodec.seal(header(), txn, null));
+            directory.log().append(TxnCodec.toLogged(header(), txn, null));
             directory.log().flush();
         }
     }

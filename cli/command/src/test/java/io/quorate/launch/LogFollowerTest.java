@@ -42,12 +42,13 @@ final class LogFollowerTest {
 
     @Test
     void electionNewsIsKnownByItsLogger() {
-        assertThat(LogFollower.electionNews("2026-11-22 10:00:00,000 [myid:1] - INFO  [replica:io.quorate.election] -"
-                        + " I vote for 2 - it has the larger id"))
+        assertThat(LogFollower.electionMessage(
+                        "2026-11-22 10:00:00,000 [myid:1] - INFO  [replica:io.quorate.election] -"
+                                + " I vote for 2 - it has the larger id"))
                 .contains("I vote for 2 - it has the larger id");
-        assertThat(LogFollower.electionNews("12:00:00.000 INFO i.q.election - I lead"))
+        assertThat(LogFollower.electionMessage("12:00:00.000 INFO i.q.election - I lead"))
                 .contains("I lead");
-        assertThat(LogFollower.electionNews("12:00:00.000 INFO io.quorate.runtime - I lead"))
+        assertThat(LogFollower.electionMessage("12:00:00.000 INFO io.quorate.runtime - I lead"))
                 .isEmpty();
     }
 }

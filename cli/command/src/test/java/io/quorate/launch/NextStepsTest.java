@@ -43,9 +43,9 @@ final class NextStepsTest {
 
     @Test
     void aNewLeaderIsReportedOnceAndWithTheReason() {
-        var news = new LeaderNews();
-        news.hear("now votes for 2, as 2 says: the histories are equal and its id is larger than 1");
-        news.hear("2 of 3 votes for 2: a majority; waits briefly for a better vote");
+        var news = new LeaderReporter();
+        news.onElectionLog("now votes for 2, as 2 says: the histories are equal and its id is larger than 1");
+        news.onElectionLog("2 of 3 votes for 2: a majority; waits briefly for a better vote");
         assertThat(news.next(statuses(State.LOOKING, State.LOOKING, State.STOPPED)))
                 .isEmpty();
         assertThat(news.next(inEpoch(4, State.FOLLOWING, State.LEADING, State.STOPPED)))

@@ -17,9 +17,9 @@ import io.quorate.model.StoredStat;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.client.Response;
 import io.quorate.protocol.snapshot.ZnodeImage;
-import io.quorate.storage.DataDirectory;
 import io.quorate.storage.RealDisk;
-import io.quorate.storage.StorageSettings;
+import io.quorate.storage.directory.DataDirectory;
+import io.quorate.storage.directory.StorageSettings;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TreeBuilder;
 import java.nio.file.Files;
@@ -99,7 +99,7 @@ final class TreeCheckTest {
     @Test
     void quotasThatEndAServerAreNamed() throws Exception {
         TreeBuilder old = new TreeBuilder();
-        Tree.fresh().znodes().forEachRemaining(old::znode);
+        Tree.initial().znodes().forEachRemaining(old::znode);
         for (String path : List.of(
                 "/zookeeper/quota/ ",
                 "/zookeeper/quota/ /zookeeper_limits",

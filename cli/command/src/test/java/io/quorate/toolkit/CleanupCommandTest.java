@@ -10,9 +10,9 @@ import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnCodec;
 import io.quorate.protocol.txn.TxnHeader;
 import io.quorate.runtime.disk.StorageWork;
-import io.quorate.storage.DataDirectory;
 import io.quorate.storage.RealDisk;
-import io.quorate.storage.StorageSettings;
+import io.quorate.storage.directory.DataDirectory;
+import io.quorate.storage.directory.StorageSettings;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -51,7 +51,7 @@ final class CleanupCommandTest {
     private void create(DataDirectory directory, String path) {
         var header = new TxnHeader(new SessionId(1), 0, Zxid.of(1, ++counter), 0);
         var create = new Txn.Create(OpCode.CREATE, path, new byte[0], Acl.OPEN, false, (int) counter, 0);
-        directory.log().append(TxnCodec.seal(header, create, null));
+        directory.log().append(TxnCodec.toLogged(header, create, null));
     }
 
     private int cleanUp(String retain) {

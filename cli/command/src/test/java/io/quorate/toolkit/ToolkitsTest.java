@@ -210,8 +210,8 @@ final class ToolkitsTest {
         assertThat(ours(new LogCommand(), "-r", "-y", log.toString())).startsWith(expected);
         assertThat(ours(new LogCommand(), log + ".fixed")).doesNotContain("CRC").contains("EOF reached after 10 txns.");
         byte[] theirs = Files.readAllBytes(directory.resolve("copy.fixed"));
-        byte[] mended = Files.readAllBytes(directory.resolve("log.1.fixed"));
-        assertThat(Arrays.copyOf(theirs, mended.length)).isEqualTo(mended);
+        byte[] repaired = Files.readAllBytes(directory.resolve("log.1.fixed"));
+        assertThat(Arrays.copyOf(theirs, repaired.length)).isEqualTo(repaired);
     }
 
     @Test

@@ -48,13 +48,13 @@ final class Admission {
         if (!reachable) {
             throw signIn("Clients need a certificate here. Sign in as the super user, or set admin.tokenPath.");
         }
-        if (auth.required().contains(SaslScheme.WORD) && hasSaslPasswords()) {
+        if (auth.required().contains(SaslScheme.NAME) && hasSaslPasswords()) {
             if (signedIn) {
                 return Way.SASL;
             }
             throw signIn("This server requires SASL. Sign in with the password of a SASL user.");
         }
-        throw auth.required().contains(DigestScheme.WORD)
+        throw auth.required().contains(DigestScheme.NAME)
                 ? signIn("This server serves only clients that authenticate. Sign in to see its znodes.")
                 : signIn("This server requires more than a password. Sign in as the super user, or use quorate shell.");
     }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The snapshots and log files of a server, and the command for a backup.
 final class BackupPage {
-    private static final int MOST_FILES = 100;
+    private static final int MAX_FILES = 100;
 
     private final ServerConfig config;
 
@@ -33,9 +33,7 @@ final class BackupPage {
                 .with("directories", directories())
                 .with("count", files.size())
                 .with("bytes", files.stream().mapToLong(Held::sizeBytes).sum())
-                .with(
-                        "files",
-                        files.stream().limit(MOST_FILES).map(Held::fields).toList())
+                .with("files", files.stream().limit(MAX_FILES).map(Held::fields).toList())
                 .with("may_take", config.admin().snapshots().mayTake())
                 // A standalone server has no quorum port for a backup.
                 .with(

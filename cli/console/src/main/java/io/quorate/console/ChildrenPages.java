@@ -17,11 +17,11 @@ import org.jspecify.annotations.Nullable;
 
 /// Lists children with paging and filtering, and reports which lists have changed.
 record ChildrenPages(Client client) {
-    private static final int USUAL_ROWS = 200;
-    private static final int MOST_ROWS = 2000;
+    private static final int DEFAULT_ROWS = 200;
+    private static final int MAX_ROWS = 2000;
 
     /// Names per request that a filter looks at.
-    private static final int MOST_SEARCHED = 1_000_000;
+    private static final int MAX_SEARCHED = 1_000_000;
 
     /// @param from the first name; empty for all
     /// @param after instead of `from`: the name before the first; empty for all
@@ -33,7 +33,7 @@ record ChildrenPages(Client client) {
                     path,
                     parameters.getOrDefault("from", ""),
                     parameters.getOrDefault("after", ""),
-                    Numbers.parse("rows", parameters.getOrDefault("rows", String.valueOf(USUAL_ROWS))),
+                    Numbers.parse("rows", parameters.getOrDefault("rows", String.valueOf(DEFAULT_ROWS))),
                     parameters.getOrDefault("filter", ""));
         }
 
@@ -60,7 +60,7 @@ record ChildrenPages(Client client) {
 
     /// The children in ascending order, with the number of children of each.
     Fields list(Wanted wanted) throws InterruptedException, HttpErrorException {
-        int rows = Math.clamp(wanted.rows(), 1, MOST_ROWS);
+        int rows = Math.clamp(wanted.rows(), 1, MAX_ROWS);
         List<String> names = new ArrayList<>();
         String after = wanted.after().isEmpty() ? null : wanted.after();
         if (!wanted.from().isEmpty()) {
@@ -79,7 +79,7 @@ record ChildrenPages(Client client) {
                     .forEach(names::add);
             after = part.names().isEmpty() ? after : part.names().getLast();
             searched += part.names().size();
-        } while (!part.names().isEmpty() && names.size() <= rows && searched < MOST_SEARCHED);
+        } while (!part.names().isEmpty() && names.size() <= rows && searched < MAX_SEARCHED);
         boolean more = names.size() > rows;
         List<Child> children = children(wanted.path(), more ? names.subList(0, rows) : names);
         int total = part.stat().numChildren();
@@ -144,7 +144,7 @@ record ChildrenPages(Client client) {
                 throw new HttpErrorException(400, "'" + line + "' is not a list; expected five fields.");
             }
             Wanted wanted = new Wanted(list[0], list[1], "", Numbers.parse("rows", list[2]), list[3]);
-            if (rows > 0 && rows + wanted.rows() > MOST_ROWS) {
+            if (rows > 0 && rows + wanted.rows() > MAX_ROWS) {
                 break;
             }
             rows += wanted.rows();

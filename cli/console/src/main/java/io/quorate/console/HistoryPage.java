@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
 /// A visitor sees a value if the ACL at that time allowed them to read it. If the log does not contain that ACL, it is
 /// still the current one, unless the log contains a later ACL or the deletion.
 final class HistoryPage {
-    private static final int MOST_CHANGES = 50;
+    private static final int MAX_CHANGES = 50;
 
     /// Of all values together; older ones are left out.
-    private static final int MOST_BYTES = 4 << 20;
+    private static final int MAX_BYTES = 4 << 20;
 
     private final Path logs;
 
@@ -47,7 +47,7 @@ final class HistoryPage {
         List<ZnodeChange> changes;
         turn.lockInterruptibly();
         try {
-            changes = ZnodeHistory.of(logs, path, MOST_CHANGES);
+            changes = ZnodeHistory.of(logs, path, MAX_CHANGES);
         } finally {
             turn.unlock();
         }
@@ -79,7 +79,7 @@ final class HistoryPage {
             byte[] data = change.after();
             bytes += readable && data != null ? data.length : 0;
             shown.add(
-                    readable && bytes <= MOST_BYTES
+                    readable && bytes <= MAX_BYTES
                             ? fields.with(ZnodePages.content(data).values())
                             : fields);
         }

@@ -7,7 +7,7 @@ import io.quorate.auth.Authentication;
 import io.quorate.auth.DigestScheme;
 import io.quorate.model.Acl;
 import io.quorate.model.Identity;
-import io.quorate.replica.Survey;
+import io.quorate.replica.SessionsAndWatches;
 import io.quorate.transport.web.WebRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
@@ -34,9 +34,9 @@ final class PasswordCheck {
             sessions.visitor(request, settings);
             return new Fields().with("known", "yes");
         }
-        Survey survey = stats.survey();
+        SessionsAndWatches survey = stats.sessionsAndWatches();
         List<List<Acl>> acls = survey == null ? List.of() : survey.tree().recentAcls();
-        if (!(settings.authenticate(DigestScheme.WORD, credentials.getBytes(StandardCharsets.UTF_8), "")
+        if (!(settings.authenticate(DigestScheme.NAME, credentials.getBytes(StandardCharsets.UTF_8), "")
                 instanceof Authentication.Accepted(List<Identity> identities))) {
             throw new HttpErrorException(403, "This server does not accept users with passwords.");
         }
@@ -47,7 +47,7 @@ final class PasswordCheck {
         }
         String user = settings.userName(identities.getLast());
         boolean occurs = named.stream()
-                .anyMatch(identity -> identity.scheme().equals(DigestScheme.WORD)
+                .anyMatch(identity -> identity.scheme().equals(DigestScheme.NAME)
                         && settings.userName(identity).equals(user));
         return new Fields().with("known", occurs ? "other password" : "unknown");
     }

@@ -19,7 +19,7 @@ final class PeerReplies {
     private static final int TIMEOUT_MILLIS = 3_000;
 
     /// How long a page waits for servers that have just been asked.
-    private static final int PATIENCE_MILLIS = 500;
+    private static final int WAIT_MILLIS = 500;
 
     private static final long DIGESTS_NANOS = TimeUnit.SECONDS.toNanos(30);
 
@@ -73,7 +73,7 @@ final class PeerReplies {
 
         private synchronized Reply reply() {
             long now = System.nanoTime();
-            boolean late = asking && now - askedNanos > TimeUnit.MILLISECONDS.toNanos(PATIENCE_MILLIS);
+            boolean late = asking && now - askedNanos > TimeUnit.MILLISECONDS.toNanos(WAIT_MILLIS);
             return new Reply(last, silent || late ? Math.max(1, TimeUnit.NANOSECONDS.toMillis(now - heardNanos)) : 0);
         }
     }
@@ -97,7 +97,7 @@ final class PeerReplies {
                 replied.countDown();
             });
         }
-        boolean unused = replied.await(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+        boolean unused = replied.await(WAIT_MILLIS, TimeUnit.MILLISECONDS);
         Map<Port, Reply> replies = new HashMap<>();
         peers.forEach((port, peer) -> replies.put(port, peer.reply()));
         return replies;

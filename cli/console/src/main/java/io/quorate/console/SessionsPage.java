@@ -4,7 +4,7 @@ import io.quorate.admin.Connections;
 import io.quorate.admin.Fields;
 import io.quorate.admin.ServerStats;
 import io.quorate.model.SessionId;
-import io.quorate.replica.Survey;
+import io.quorate.replica.SessionsAndWatches;
 import io.quorate.transport.web.WebRequest;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 /// connected to this server.
 final class SessionsPage {
     /// A longer page would be slow and too long to read.
-    private static final int MOST_ROWS = 100;
+    private static final int MAX_ROWS = 100;
 
-    private static final int MOST_PATHS = 20;
+    private static final int MAX_PATHS = 20;
 
     /// The server that opened a session has its id in the first byte.
     private static final int SERVER_SHIFT = 56;
@@ -55,8 +55,8 @@ final class SessionsPage {
         return new Fields().with("closed", id);
     }
 
-    private Survey survey() throws HttpErrorException {
-        Survey survey = stats.survey();
+    private SessionsAndWatches survey() throws HttpErrorException {
+        SessionsAndWatches survey = stats.sessionsAndWatches();
         if (survey == null) {
             throw new HttpErrorException(503, "The server is stopping.");
         }
@@ -78,7 +78,7 @@ final class SessionsPage {
                 .with("found", found.size())
                 .with(
                         "sessions",
-                        found.stream().limit(MOST_ROWS).map(Row::fields).toList());
+                        found.stream().limit(MAX_ROWS).map(Row::fields).toList());
     }
 
     private static Comparator<Row> order(String sort) {
@@ -99,7 +99,7 @@ final class SessionsPage {
         };
     }
 
-    private List<Row> rows(Survey survey) {
+    private List<Row> rows(SessionsAndWatches survey) {
         Map<SessionId, Connections.Row> connections = new HashMap<>();
         for (Connections.Row row : stats.connections().rows()) {
             if (!row.session().equals(SessionId.NONE)) {
@@ -107,7 +107,7 @@ final class SessionsPage {
             }
         }
         Map<SessionId, List<String>> watches = new HashMap<>();
-        for (Survey.Watch watch : survey.watches()) {
+        for (SessionsAndWatches.Watch watch : survey.watches()) {
             watches.computeIfAbsent(watch.session(), ignored -> new ArrayList<>())
                     .add(watch.path());
         }
@@ -154,9 +154,9 @@ final class SessionsPage {
                     .with("id", id.toString())
                     .with("opened_by", id.value() >>> SERVER_SHIFT)
                     .with("ephemeral_count", ephemerals.size())
-                    .with("ephemerals", ephemerals.stream().limit(MOST_PATHS).toList())
+                    .with("ephemerals", ephemerals.stream().limit(MAX_PATHS).toList())
                     .with("watch_count", watches.size())
-                    .with("watches", watches.stream().limit(MOST_PATHS).toList());
+                    .with("watches", watches.stream().limit(MAX_PATHS).toList());
             if (connection == null) {
                 return fields;
             }

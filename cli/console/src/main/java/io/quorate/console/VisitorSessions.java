@@ -25,11 +25,11 @@ import java.util.function.Supplier;
 /// visitors. Idle sessions are closed.
 final class VisitorSessions implements AutoCloseable {
     private static final Duration SESSION = Duration.ofSeconds(20);
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final long IDLE_MILLIS = TimeUnit.MINUTES.toMillis(1);
     private static final long STRANDED_MILLIS = 2_000;
     private static final long LOGIN_MILLIS = 5_000;
-    private static final int MOST = 32;
+    private static final int MAX_SESSIONS = 32;
 
     private final LiveServerStats server;
     private final Supplier<String> address;
@@ -89,7 +89,7 @@ final class VisitorSessions implements AutoCloseable {
             known.client.close();
         }
         if (known == null || known.client.state().isFinal()) {
-            if (known == null && byCredentials.size() >= MOST) {
+            if (known == null && byCredentials.size() >= MAX_SESSIONS) {
                 throw new HttpErrorException(503, "Too many visitors are using this console.");
             }
             known = new VisitorSession(way == Way.SASL ? openBySasl(credentials) : openByDigest(credentials, way));
@@ -136,7 +136,7 @@ final class VisitorSessions implements AutoCloseable {
     private ClientSettings settings() {
         return ClientSettings.of(ConnectString.parse(address.get()))
                 .withSessionTimeout(SESSION)
-                .withRequestTimeout(PATIENCE)
+                .withRequestTimeout(TIMEOUT)
                 // Allow read-only servers, so that a visitor can still see the data when the ensemble has no quorum.
                 .withReadOnlyAllowed(true);
     }

@@ -7,7 +7,7 @@ import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
 import io.quorate.model.Stat;
 import io.quorate.protocol.client.Response;
-import io.quorate.replica.Survey;
+import io.quorate.replica.SessionsAndWatches;
 import io.quorate.subtree.ExportWriter;
 import java.util.Base64;
 import java.util.List;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Shows one znode, in the session of a visitor.
 record ZnodePages(Client client) {
-    private static final int MOST_WATCHERS = 1000;
+    private static final int MAX_WATCHERS = 1000;
 
     /// Omits the fields that the visitor may not read.
     Fields znode(String path) throws InterruptedException {
@@ -93,7 +93,7 @@ record ZnodePages(Client client) {
 
     /// The sessions connected to this server that have a watch on exactly this path.
     static Fields watchers(ServerStats stats, String path) {
-        Survey survey = stats.survey();
+        SessionsAndWatches survey = stats.sessionsAndWatches();
         return new Fields()
                 .with(
                         "sessions",
@@ -103,7 +103,7 @@ record ZnodePages(Client client) {
                                         .filter(watch -> watch.path().equals(path))
                                         .map(watch -> watch.session().toString())
                                         .distinct()
-                                        .limit(MOST_WATCHERS)
+                                        .limit(MAX_WATCHERS)
                                         .toList());
     }
 }

@@ -39,7 +39,7 @@ final class ZnodeRoutes implements AutoCloseable {
     private final ServerConfig config;
     private final VisitorSessions sessions;
     private final HistoryPage history;
-    private final SubtreeTurn turn = new SubtreeTurn();
+    private final SubtreeLock turn = new SubtreeLock();
 
     ZnodeRoutes(ServerStats stats, VisitorSessions sessions, ServerConfig config) {
         this.stats = stats;
@@ -212,7 +212,7 @@ final class ZnodeRoutes implements AutoCloseable {
 
     /// The id that stands for a user with a password in an ACL.
     private Fields digest(byte[] credentials) throws HttpErrorException {
-        if (config.auth().authenticate(DigestScheme.WORD, credentials, "")
+        if (config.auth().authenticate(DigestScheme.NAME, credentials, "")
                 instanceof Authentication.Accepted(List<Identity> identities)) {
             return new Fields().with("id", identities.getLast().id());
         }

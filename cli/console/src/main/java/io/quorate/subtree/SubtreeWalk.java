@@ -44,7 +44,7 @@ public final class SubtreeWalk {
     private static final Stat UNREADABLE = new Stat(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
 
     /// @param names null if there are many children, or if they cannot be listed
-    private record Glance(Stat stat, @Nullable List<String> names) {}
+    private record Prefetched(Stat stat, @Nullable List<String> names) {}
 
     private final Client client;
     private final int deepest;
@@ -89,17 +89,17 @@ public final class SubtreeWalk {
                 continue;
             }
             String path = siblings.path(siblings.next);
-            Optional<Glance> glance;
+            Optional<Prefetched> prefetch;
             try {
-                glance = Client.await(siblings.advance());
+                prefetch = Client.await(siblings.advance());
             } catch (RequestException e) {
                 omissions.add(path, e, "read it");
                 return new Found(path, UNREADABLE, siblings.depth, siblings.isAtEnd());
             }
-            if (glance.isPresent()) {
-                Stat stat = glance.get().stat();
+            if (prefetch.isPresent()) {
+                Stat stat = prefetch.get().stat();
                 if (stat.numChildren() > 0 && siblings.depth < deepest) {
-                    descend(path, glance.get().names(), siblings.depth + 1);
+                    descend(path, prefetch.get().names(), siblings.depth + 1);
                 }
                 return new Found(path, stat, siblings.depth, siblings.isAtEnd());
             }
@@ -127,7 +127,7 @@ public final class SubtreeWalk {
         private final String prefix;
         private final List<String> names;
         private final int depth;
-        private final Deque<CompletableFuture<Optional<Glance>>> ahead = new ArrayDeque<>();
+        private final Deque<CompletableFuture<Optional<Prefetched>>> ahead = new ArrayDeque<>();
         private int next;
 
         Siblings(String prefix, List<String> names, int depth) {
@@ -144,28 +144,28 @@ public final class SubtreeWalk {
             return prefix + names.get(index);
         }
 
-        CompletableFuture<Optional<Glance>> advance() {
+        CompletableFuture<Optional<Prefetched>> advance() {
             int maxAhead = Math.clamp(AHEAD_CHARS / path(next).length(), 1, AHEAD);
             while (ahead.size() < maxAhead && next + ahead.size() < names.size()) {
-                ahead.add(glance(path(next + ahead.size())));
+                ahead.add(prefetch(path(next + ahead.size())));
             }
             next++;
             return ahead.remove();
         }
 
-        private CompletableFuture<Optional<Glance>> glance(String path) {
+        private CompletableFuture<Optional<Prefetched>> prefetch(String path) {
             return client.exists(path, false)
                     .thenCompose(stat -> stat.isPresent()
                             ? names(path, stat.get()).thenApply(Optional::of)
                             : CompletableFuture.completedFuture(Optional.empty()));
         }
 
-        private CompletableFuture<Glance> names(String path, Stat stat) {
+        private CompletableFuture<Prefetched> names(String path, Stat stat) {
             return stat.numChildren() == 0 || stat.numChildren() > FEW || depth >= deepest
-                    ? CompletableFuture.completedFuture(new Glance(stat, null))
+                    ? CompletableFuture.completedFuture(new Prefetched(stat, null))
                     // A failure is found again, and reported, when the walk gets there.
                     : client.getChildren(path, false)
-                            .handle((found, failure) -> new Glance(stat, failure == null ? found.names() : null));
+                            .handle((found, failure) -> new Prefetched(stat, failure == null ? found.names() : null));
         }
     }
 }

@@ -26,7 +26,7 @@ public final class ZnodeReader {
         COPIES
     }
 
-    private record Asked(
+    private record PendingRead(
             SubtreeWalk.Found found,
             CompletableFuture<Response.Data> data,
             @Nullable CompletableFuture<Response.AclAndStat> acl) {}
@@ -56,19 +56,19 @@ public final class ZnodeReader {
     /// The next znode; null at the end.
     public @Nullable ZnodeCopy next() throws InterruptedException {
         while (read.isEmpty()) {
-            List<Asked> asked = ask();
+            List<PendingRead> asked = ask();
             if (asked.isEmpty()) {
                 return null;
             }
-            for (Asked one : asked) {
+            for (PendingRead one : asked) {
                 receive(one);
             }
         }
         return read.remove();
     }
 
-    private List<Asked> ask() throws InterruptedException {
-        List<Asked> asked = new ArrayList<>();
+    private List<PendingRead> ask() throws InterruptedException {
+        List<PendingRead> asked = new ArrayList<>();
         long bytes = 0;
         while (asked.size() < maxInFlight && bytes < AHEAD_BYTES) {
             SubtreeWalk.Found found = walk.next();
@@ -76,7 +76,7 @@ public final class ZnodeReader {
                 break;
             }
             bytes += found.stat().dataLength() + found.path().length();
-            asked.add(new Asked(
+            asked.add(new PendingRead(
                     found,
                     client.getData(found.path(), false),
                     scope == Scope.DATA ? null : client.getAcl(found.path())));
@@ -84,7 +84,7 @@ public final class ZnodeReader {
         return asked;
     }
 
-    private void receive(Asked asked) throws InterruptedException {
+    private void receive(PendingRead asked) throws InterruptedException {
         String path = asked.found().path();
         if (!asked.found().isReadable()) {
             // The walk has reported it.

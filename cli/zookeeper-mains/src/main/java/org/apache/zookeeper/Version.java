@@ -9,7 +9,7 @@ public final class Version {
 
     /// ZooKeeper's client calls this method and the next, if a plug-in puts that client on the class path.
     public static String getVersion() {
-        return io.quorate.runtime.Version.SPOKEN;
+        return io.quorate.runtime.Version.ZOOKEEPER_VERSION;
     }
 
     public static String getFullVersion() {

@@ -137,7 +137,7 @@ public final class ClientCodec {
         out.writeInt(
                 switch (request) {
                     case Request.Unknown(int code) -> code;
-                    case Request known -> known.op().code();
+                    case Request other -> other.op().code();
                 });
         RequestCodec.writeBody(request, out);
     }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Encodes and decodes request bodies: on a client connection, inside a multi, and in a forwarded request.
 final class RequestCodec {
-    private static final Set<OpCode> IN_MULTI = Collections.unmodifiableSet(EnumSet.of(
+    private static final Set<OpCode> ALLOWED_IN_MULTI = Collections.unmodifiableSet(EnumSet.of(
             OpCode.CREATE,
             OpCode.CREATE2,
             OpCode.CREATE_CONTAINER,
@@ -28,7 +28,7 @@ final class RequestCodec {
             OpCode.REMOVE_RECURSIVE,
             OpCode.CHECK_STAT,
             OpCode.TRY_REMOVE));
-    private static final Set<OpCode> IN_MULTI_READ = Collections.unmodifiableSet(EnumSet.of(
+    private static final Set<OpCode> ALLOWED_IN_MULTI_READ = Collections.unmodifiableSet(EnumSet.of(
             OpCode.GET_DATA,
             OpCode.GET_CHILDREN,
             OpCode.EXISTS,
@@ -49,7 +49,7 @@ final class RequestCodec {
                 new Request.Watchable(op, in.readString(), in.readBoolean());
             case SET_DATA -> new Request.SetData(in.readString(), in.readBuffer(), in.readInt());
             case GET_ACL, SYNC, GET_EPHEMERALS, GET_ALL_CHILDREN_NUMBER -> new Request.PathOnly(op, in.readString());
-            case SET_ACL -> new Request.SetAcl(in.readString(), AclCodec.readAsked(in), in.readInt());
+            case SET_ACL -> new Request.SetAcl(in.readString(), AclCodec.readRequested(in), in.readInt());
             case CHECK -> new Request.Check(in.readString(), in.readInt());
             case CHECK_NOT_EXISTS -> new Request.CheckNotExists(in.readString(), in.readInt());
             case CHECK_STAT -> new Request.CheckStat(in.readString(), in.readInt(), ResponseCodec.readStat(in));
@@ -75,7 +75,7 @@ final class RequestCodec {
     static void writeBody(Request request, JuteWriter out) {
         switch (request) {
             case Request.Create create -> writeCreate(create, out);
-            case Request.Delete(String path, int version) -> writePathAnd(path, version, out);
+            case Request.Delete(String path, int version) -> writePathAndInt(path, version, out);
             case Request.Watchable(OpCode ignored, String path, boolean watch) -> {
                 out.writeString(path);
                 out.writeBoolean(watch);
@@ -91,15 +91,15 @@ final class RequestCodec {
                 AclCodec.write(setAcl.acl(), out);
                 out.writeInt(setAcl.version());
             }
-            case Request.Check(String path, int version) -> writePathAnd(path, version, out);
-            case Request.CheckNotExists(String path, int version) -> writePathAnd(path, version, out);
+            case Request.Check(String path, int version) -> writePathAndInt(path, version, out);
+            case Request.CheckNotExists(String path, int version) -> writePathAndInt(path, version, out);
             case Request.CheckStat(String path, int version, Stat stat) -> {
-                writePathAnd(path, version, out);
+                writePathAndInt(path, version, out);
                 ResponseCodec.writeStat(stat, out);
             }
-            case Request.TryRemove(String path, int version) -> writePathAnd(path, version, out);
-            case Request.RemoveRecursive(String path, int limit) -> writePathAnd(path, limit, out);
-            case Request.ListRecursive(String path, int limit) -> writePathAnd(path, limit, out);
+            case Request.TryRemove(String path, int version) -> writePathAndInt(path, version, out);
+            case Request.RemoveRecursive(String path, int limit) -> writePathAndInt(path, limit, out);
+            case Request.ListRecursive(String path, int limit) -> writePathAndInt(path, limit, out);
             case Request.FilteredList list -> writeFilteredList(list, out);
             case Request.Multi multi -> writeMulti(multi, out);
             case Request.Bare ignored -> {}
@@ -110,7 +110,8 @@ final class RequestCodec {
             }
             case Request.Sasl(byte[] token) -> out.writeBuffer(token);
             case Request.SetWatches setWatches -> writeSetWatches(setWatches, out);
-            case Request.WatchSelection(OpCode ignored, String path, int selector) -> writePathAnd(path, selector, out);
+            case Request.WatchSelection(OpCode ignored, String path, int selector) ->
+                writePathAndInt(path, selector, out);
             case Request.Reconfig reconfig -> {
                 out.writeString(reconfig.joining());
                 out.writeString(reconfig.leaving());
@@ -123,7 +124,7 @@ final class RequestCodec {
         }
     }
 
-    private static void writePathAnd(@Nullable String path, int number, JuteWriter out) {
+    private static void writePathAndInt(@Nullable String path, int number, JuteWriter out) {
         out.writeString(path);
         out.writeInt(number);
     }
@@ -132,9 +133,9 @@ final class RequestCodec {
         String path = in.readString();
         boolean watch = in.readBoolean();
         int filter = Byte.toUnsignedInt(in.readByte());
-        boolean more = op == OpCode.LIST_WITH_STATS_AND_DATA;
-        boolean withStats = more && in.readBoolean();
-        boolean withData = more && in.readBoolean();
+        boolean hasFlags = op == OpCode.LIST_WITH_STATS_AND_DATA;
+        boolean withStats = hasFlags && in.readBoolean();
+        boolean withData = hasFlags && in.readBoolean();
         return new Request.FilteredList(op, path, watch, filter, withStats, withData);
     }
 
@@ -153,7 +154,7 @@ final class RequestCodec {
                 op,
                 in.readString(),
                 in.readBuffer(),
-                AclCodec.readAsked(in),
+                AclCodec.readRequested(in),
                 in.readInt(),
                 op == OpCode.CREATE_TTL ? in.readLong() : 0);
     }
@@ -180,7 +181,7 @@ final class RequestCodec {
     }
 
     private static Request readOperation(OpCode multi, int type, JuteReader in) {
-        Set<OpCode> allowed = multi == OpCode.MULTI ? IN_MULTI : IN_MULTI_READ;
+        Set<OpCode> allowed = multi == OpCode.MULTI ? ALLOWED_IN_MULTI : ALLOWED_IN_MULTI_READ;
         OpCode op = OpCode.of(type);
         if (op == null || !allowed.contains(op)) {
             throw new MalformedException("operation of type " + type + " in " + multi + " before byte " + in.position()
@@ -212,9 +213,9 @@ final class RequestCodec {
         List<String> data = ResponseCodec.readNames(in);
         List<String> exist = ResponseCodec.readNames(in);
         List<String> child = ResponseCodec.readNames(in);
-        boolean second = op == OpCode.SET_WATCHES2;
-        List<String> persistent = second ? ResponseCodec.readNames(in) : List.of();
-        List<String> recursive = second ? ResponseCodec.readNames(in) : List.of();
+        boolean hasPersistent = op == OpCode.SET_WATCHES2;
+        List<String> persistent = hasPersistent ? ResponseCodec.readNames(in) : List.of();
+        List<String> recursive = hasPersistent ? ResponseCodec.readNames(in) : List.of();
         return new Request.SetWatches(op, relativeZxid, data, exist, child, persistent, recursive);
     }
 

@@ -195,16 +195,16 @@ final class ResponseCodec {
             results.add(readResult(multi, header, in));
             header = MultiHeader.read(in);
         }
-        boolean inOtherWords = results.stream().anyMatch(ResponseCodec::isFailedInOtherWords);
-        if (inOtherWords && results.stream().anyMatch(result -> result.op() == OpCode.ERROR)) {
+        boolean keeperFormat = results.stream().anyMatch(ResponseCodec::isKeeperFailure);
+        if (keeperFormat && results.stream().anyMatch(result -> result.op() == OpCode.ERROR)) {
             throw new MalformedException("reply to " + multi + " before byte " + in.position()
                     + " mixes ZooKeeper's and ClickHouse Keeper's error formats; expected only one");
         }
         List<Response.Result> all = Collections.unmodifiableList(results);
-        return inOtherWords ? new Response.MultiRead(all) : new Response.Multi(all);
+        return keeperFormat ? new Response.MultiRead(all) : new Response.Multi(all);
     }
 
-    private static boolean isFailedInOtherWords(Response.Result result) {
+    private static boolean isKeeperFailure(Response.Result result) {
         return result.op() != OpCode.ERROR && result.error() != ErrorCode.OK;
     }
 
@@ -226,8 +226,8 @@ final class ResponseCodec {
     private static void writeMultiRead(List<Response.Result> results, JuteWriter out) {
         for (Response.Result result : results) {
             // ClickHouse Keeper reports a filtered list as getChildren2.
-            OpCode word = result.op() == OpCode.FILTERED_LIST ? OpCode.GET_CHILDREN2 : result.op();
-            new MultiHeader(word.code(), false, result.error().code()).write(out);
+            OpCode headerOp = result.op() == OpCode.FILTERED_LIST ? OpCode.GET_CHILDREN2 : result.op();
+            new MultiHeader(headerOp.code(), false, result.error().code()).write(out);
             if (result.error() == ErrorCode.OK) {
                 write(result.body(), out);
             }

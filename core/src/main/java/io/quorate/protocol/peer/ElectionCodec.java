@@ -25,13 +25,13 @@ public final class ElectionCodec {
     /// The maximum accepted length of a notification.
     public static final int MAX_NOTIFICATION_BYTES = 512 * 1024;
 
-    private static final int WITH_VERSION = 1;
-    private static final int WITH_CONFIG = 2;
+    private static final int FORMAT_WITH_VERSION = 1;
+    private static final int FORMAT_WITH_CONFIG = 2;
     private static final int BYTES_WITHOUT_PEER_EPOCH = 28;
     private static final int BYTES_WITHOUT_CONFIG = 40;
 
-    private static final long ONE_ADDRESS = -65536;
-    private static final long SEVERAL_ADDRESSES = -65535;
+    private static final long VERSION_SINGLE_ADDRESS = -65536;
+    private static final long VERSION_MULTI_ADDRESS = -65535;
     private static final int HELLO_HEADER_BYTES = 20;
     private static final int MAX_ADDRESS_BYTES = 2048;
     private static final int MAX_PORT = 65535;
@@ -54,12 +54,12 @@ public final class ElectionCodec {
         out.writeLong(vote.zxid().value());
         out.writeLong(vote.round());
         out.writeLong(vote.peerEpoch());
-        if (notification.formatVersion() < WITH_CONFIG) {
-            out.writeInt(WITH_VERSION);
+        if (notification.formatVersion() < FORMAT_WITH_CONFIG) {
+            out.writeInt(FORMAT_WITH_VERSION);
         } else {
-            out.writeInt(WITH_CONFIG);
+            out.writeInt(FORMAT_WITH_CONFIG);
             out.writeString(notification.config());
-            ReadLimit.write(notification.readsBytes(), out);
+            ReadLimit.write(notification.maxTxnBytes(), out);
         }
         return out.toByteArray();
     }
@@ -81,7 +81,7 @@ public final class ElectionCodec {
         long round = in.readLong();
         Vote vote = new Vote(leader, zxid, round, old ? zxid.epoch() : in.readLong());
         int version = body.length > BYTES_WITHOUT_CONFIG ? in.readInt() : 0;
-        if (version < WITH_CONFIG) {
+        if (version < FORMAT_WITH_CONFIG) {
             return new ElectionNotification(state, vote, version, "");
         }
         String config = in.readNonNullString("configuration of a notification");
@@ -104,7 +104,7 @@ public final class ElectionCodec {
             out.writeLong(hello.server().value());
             return out.toByteArray();
         }
-        out.writeLong(hello.addresses().size() == 1 ? ONE_ADDRESS : SEVERAL_ADDRESSES);
+        out.writeLong(hello.addresses().size() == 1 ? VERSION_SINGLE_ADDRESS : VERSION_MULTI_ADDRESS);
         out.writeLong(hello.server().value());
         out.writeString(String.join("|", hello.addresses()));
         return out.toByteArray();
@@ -122,9 +122,9 @@ public final class ElectionCodec {
         if (version >= 0) {
             return Long.BYTES;
         }
-        if (version != ONE_ADDRESS && version != SEVERAL_ADDRESSES) {
-            throw new MalformedException("hello of version " + version + "; expected " + ONE_ADDRESS + ", "
-                    + SEVERAL_ADDRESSES + " or a server's id");
+        if (version != VERSION_SINGLE_ADDRESS && version != VERSION_MULTI_ADDRESS) {
+            throw new MalformedException("hello of version " + version + "; expected " + VERSION_SINGLE_ADDRESS + ", "
+                    + VERSION_MULTI_ADDRESS + " or a server's id");
         }
         JuteExtent extent = new JuteExtent(bytes, offset, length, MAX_ADDRESS_BYTES);
         extent.skip(HELLO_HEADER_BYTES - Integer.BYTES);
@@ -163,12 +163,12 @@ public final class ElectionCodec {
     private static String hostOf(String address) {
         int colon = address.lastIndexOf(':');
         String host = colon < 0 ? "" : address.substring(0, colon);
-        boolean literal = host.startsWith("[") && host.endsWith("]");
-        String bare = literal ? host.substring(1, host.length() - 1) : host;
-        if (bare.isEmpty() || (!literal && bare.indexOf(':') >= 0) || !isPort(address.substring(colon + 1))) {
+        boolean bracketed = host.startsWith("[") && host.endsWith("]");
+        String hostName = bracketed ? host.substring(1, host.length() - 1) : host;
+        if (hostName.isEmpty() || (!bracketed && hostName.indexOf(':') >= 0) || !isPort(address.substring(colon + 1))) {
             throw new MalformedException("address '" + address + "' in a hello; expected host:port or [IPv6]:port");
         }
-        return bare;
+        return hostName;
     }
 
     private static boolean isPort(String text) {

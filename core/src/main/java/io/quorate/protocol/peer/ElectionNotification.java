@@ -4,8 +4,8 @@ package io.quorate.protocol.peer;
 ///
 /// @param formatVersion 0 before 3.4.6, 1 with a version field, 2 with a configuration
 /// @param config empty if the format has none
-/// @param readsBytes the largest txn that the sender can read; 0 if not sent (ZooKeeper never sends it)
-public record ElectionNotification(ServerState state, Vote vote, int formatVersion, String config, int readsBytes) {
+/// @param maxTxnBytes the largest txn that the sender can read; 0 if not sent (ZooKeeper never sends it)
+public record ElectionNotification(ServerState state, Vote vote, int formatVersion, String config, int maxTxnBytes) {
     public ElectionNotification(ServerState state, Vote vote, int formatVersion, String config) {
         this(state, vote, formatVersion, config, 0);
     }

@@ -34,14 +34,14 @@ final class LeaderPacketCodec {
     /// Signals that the leader supports the extension operations. ZooKeeper learners ignore data after the
     /// version. Learners that support long counters would read this marker as an epoch, so it must not be sent
     /// to them.
-    private static final long EXTENSIONS = 0x51756f7261746531L;
+    private static final long EXTENSIONS_MARKER = 0x51756f7261746531L;
 
     private LeaderPacketCodec() {}
 
     static PeerMessage.FromLeader read(Packet packet) {
         Zxid zxid = packet.zxid();
         return switch (packet.type()) {
-            case Packet.LEADERINFO -> readLeaderInfo(zxid.epoch(), packet.someData());
+            case Packet.LEADERINFO -> readLeaderInfo(zxid.epoch(), packet.requireData());
             case Packet.DIFF -> new PeerMessage.Diff(zxid);
             case Packet.TRUNC -> new PeerMessage.Trunc(zxid);
             case Packet.SNAP -> new PeerMessage.Snap(zxid, SnapshotPart.read(packet.data()));
@@ -53,9 +53,9 @@ final class LeaderPacketCodec {
             case Packet.COMMITANDACTIVATE -> new PeerMessage.CommitAndActivate(zxid, readDesignatedLeader(packet));
             case Packet.INFORMANDACTIVATE -> readInformAndActivate(packet);
             case Packet.PING -> new PeerMessage.LeaderPing(zxid);
-            case Packet.REVALIDATE -> readRevalidated(packet.someData());
+            case Packet.REVALIDATE -> readRevalidated(packet.requireData());
             case Packet.SYNC -> new PeerMessage.Synced();
-            default -> new PeerMessage.Unrecognised(packet.type());
+            default -> new PeerMessage.Unrecognized(packet.type());
         };
     }
 
@@ -89,15 +89,15 @@ final class LeaderPacketCodec {
                 Packet.endData(begin, List.of(), out);
             }
             case PeerMessage.Synced ignored -> Packet.write(Packet.SYNC, Zxid.ZERO, out);
-            case PeerMessage.Unrecognised(int type) -> Packet.write(type, Packet.NO_ZXID, out);
+            case PeerMessage.Unrecognized(int type) -> Packet.write(type, Packet.NO_ZXID, out);
         }
     }
 
     private static PeerMessage.FromLeader readLeaderInfo(long newEpoch, JuteReader data) {
         int protocolVersion = data.readInt();
-        boolean more = data.remaining() >= Long.BYTES;
-        boolean extensions = more && data.readLong() == EXTENSIONS;
-        boolean longCounters = more && !extensions && protocolVersion >= PeerCodec.LONG_COUNTERS_VERSION;
+        boolean hasTrailer = data.remaining() >= Long.BYTES;
+        boolean extensions = hasTrailer && data.readLong() == EXTENSIONS_MARKER;
+        boolean longCounters = hasTrailer && !extensions && protocolVersion >= PeerCodec.LONG_COUNTERS_VERSION;
         return new PeerMessage.LeaderInfo(newEpoch, protocolVersion, extensions, longCounters);
     }
 
@@ -105,18 +105,18 @@ final class LeaderPacketCodec {
         int begin = Packet.beginData(Packet.LEADERINFO, Zxid.startOf(info.newEpoch()), out);
         out.writeInt(info.protocolVersion());
         if (info.extensions()) {
-            out.writeLong(EXTENSIONS);
+            out.writeLong(EXTENSIONS_MARKER);
         }
         Packet.endData(begin, List.of(), out);
     }
 
     private static void writeSnap(PeerMessage.Snap snap, JuteWriter out) {
-        if (snap.held().isEmpty()) {
+        if (snap.received().isEmpty()) {
             Packet.write(Packet.SNAP, snap.zxid(), out);
             return;
         }
         int begin = Packet.beginData(Packet.SNAP, snap.zxid(), out);
-        snap.held().write(out);
+        snap.received().write(out);
         Packet.endData(begin, List.of(), out);
     }
 
@@ -137,7 +137,7 @@ final class LeaderPacketCodec {
     }
 
     private static LoggedTxn readTxn(Packet packet) {
-        LoggedTxn txn = TxnCodec.decode(packet.someData().readRest());
+        LoggedTxn txn = TxnCodec.decode(packet.requireData().readRest());
         if (!txn.zxid().equals(packet.zxid())) {
             throw new MalformedException("packet of type " + packet.type() + " for zxid " + packet.zxid()
                     + " contains a txn with zxid " + txn.zxid() + "; expected the same");
@@ -161,7 +161,7 @@ final class LeaderPacketCodec {
     }
 
     private static ServerId readDesignatedLeader(Packet packet) {
-        return new ServerId(packet.someData().readLong());
+        return new ServerId(packet.requireData().readLong());
     }
 
     private static PeerMessage.FromLeader readInformAndActivate(Packet packet) {

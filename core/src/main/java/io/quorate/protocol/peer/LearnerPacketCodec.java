@@ -42,19 +42,19 @@ final class LearnerPacketCodec {
             case Packet.ACKEPOCH -> readAckEpoch(packet);
             case Packet.ACK -> new PeerMessage.Ack(packet.zxid());
             case Packet.PING -> new PeerMessage.LearnerPing(packet.zxid(), readTouched(packet));
-            case Packet.REVALIDATE -> readRevalidate(packet.someData());
+            case Packet.REVALIDATE -> readRevalidate(packet.requireData());
             case Packet.REQUEST -> readForward(packet);
-            default -> new PeerMessage.Unrecognised(packet.type());
+            default -> new PeerMessage.Unrecognized(packet.type());
         };
     }
 
     static void write(PeerMessage.FromLearner message, JuteWriter out) {
         switch (message) {
             case PeerMessage.LearnerInfo info -> writeLearnerInfo(info, out);
-            case PeerMessage.AckEpoch(Zxid lastZxid, OptionalLong currentEpoch, SnapshotPart held) -> {
+            case PeerMessage.AckEpoch(Zxid lastZxid, OptionalLong currentEpoch, SnapshotPart received) -> {
                 int begin = Packet.beginData(Packet.ACKEPOCH, lastZxid, out);
                 out.writeInt((int) currentEpoch.orElse(ALREADY_ACKNOWLEDGED));
-                held.write(out);
+                received.write(out);
                 Packet.endData(begin, List.of(), out);
             }
             case PeerMessage.Ack(Zxid zxid) -> Packet.write(Packet.ACK, zxid, out);
@@ -66,13 +66,13 @@ final class LearnerPacketCodec {
                 Packet.endData(begin, List.of(), out);
             }
             case PeerMessage.Forward forward -> writeForward(forward, out);
-            case PeerMessage.Unrecognised(int type) -> Packet.write(type, Packet.NO_ZXID, out);
+            case PeerMessage.Unrecognized(int type) -> Packet.write(type, Packet.NO_ZXID, out);
         }
     }
 
     /// Older ZooKeeper releases send fewer fields.
     private static PeerMessage.FromLearner readLearnerInfo(Packet packet, boolean observer) {
-        JuteReader data = packet.someData();
+        JuteReader data = packet.requireData();
         ServerId server = new ServerId(data.readLong());
         int protocolVersion = data.remaining() < Integer.BYTES ? OLDEST_PROTOCOL_VERSION : data.readInt();
         long configVersion = data.remaining() < Long.BYTES ? 0 : data.readLong();
@@ -86,12 +86,12 @@ final class LearnerPacketCodec {
         out.writeLong(info.server().value());
         out.writeInt(info.protocolVersion());
         out.writeLong(info.configVersion());
-        ReadLimit.write(info.readsBytes(), out);
+        ReadLimit.write(info.maxTxnBytes(), out);
         Packet.endData(begin, List.of(), out);
     }
 
     private static PeerMessage.FromLearner readAckEpoch(Packet packet) {
-        JuteReader data = packet.someData();
+        JuteReader data = packet.requireData();
         int epoch = data.readInt();
         return new PeerMessage.AckEpoch(
                 packet.zxid(),
@@ -118,7 +118,7 @@ final class LearnerPacketCodec {
     /// Writes an empty buffer if no session was touched: a ZooKeeper leader drops a learner that sends null
     /// data.
     private static void writePing(PeerMessage.LearnerPing ping, JuteWriter out) {
-        int begin = Packet.beginData(Packet.PING, ping.echoed(), out);
+        int begin = Packet.beginData(Packet.PING, ping.echoedZxid(), out);
         ping.touched().forEach((session, timeoutMillis) -> {
             out.writeLong(session.value());
             out.writeInt(timeoutMillis);
@@ -132,7 +132,7 @@ final class LearnerPacketCodec {
 
     /// A malformed client request causes an error reply to the client. It must not disconnect the learner.
     private static PeerMessage.FromLearner readForward(Packet packet) {
-        JuteReader data = packet.someData();
+        JuteReader data = packet.requireData();
         SessionId session = new SessionId(data.readLong());
         int cxid = data.readInt();
         int type = data.readInt();

@@ -55,7 +55,7 @@ record Packet(int type, Zxid zxid, @Nullable JuteReader data, List<Identity> ide
     }
 
     /// @throws MalformedException if the data is null
-    JuteReader someData() {
+    JuteReader requireData() {
         if (data == null) {
             throw new MalformedException(
                     "packet of type " + type + " with zxid " + zxid + " has no data; this type requires data");

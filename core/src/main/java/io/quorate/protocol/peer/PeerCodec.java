@@ -21,7 +21,7 @@ public final class PeerCodec {
     public static final int LONG_COUNTERS_VERSION = 0x11000;
 
     /// The number of bytes that {@link #writeCommitted} writes in addition to the txn.
-    public static final int COMMITTED_HEAD_BYTES = 2 * Packet.EMPTY_BYTES;
+    public static final int COMMITTED_OVERHEAD_BYTES = 2 * Packet.EMPTY_BYTES;
 
     private PeerCodec() {}
 
@@ -39,7 +39,7 @@ public final class PeerCodec {
         extent.skip(Packet.TYPE_AND_ZXID_BYTES);
         extent.skipBuffer("data of a packet");
         int identities = extent.skipCount(AclCodec.MIN_IDENTITY_BYTES, "identities of a packet");
-        for (int i = 0; i < identities && extent.known(); i++) {
+        for (int i = 0; i < identities && extent.isSizeKnown(); i++) {
             extent.skipBuffer("scheme of an identity");
             extent.skipBuffer("id of an identity");
         }

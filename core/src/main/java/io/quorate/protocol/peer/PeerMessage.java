@@ -16,21 +16,21 @@ public sealed interface PeerMessage {
     sealed interface FromLearner extends PeerMessage {}
 
     /// A message that a synchronized learner sends on behalf of its clients.
-    sealed interface OfSessions extends FromLearner {}
+    sealed interface SessionMessage extends FromLearner {}
 
     /// A message from the leader to a learner.
     sealed interface FromLeader extends PeerMessage {}
 
     /// FOLLOWERINFO or OBSERVERINFO: the first packet of a learner.
     ///
-    /// @param readsBytes the largest txn that the learner can read; 0 if not sent
+    /// @param maxTxnBytes the largest txn that the learner can read; 0 if not sent
     record LearnerInfo(
             boolean observer,
             long acceptedEpoch,
             ServerId server,
             int protocolVersion,
             long configVersion,
-            int readsBytes)
+            int maxTxnBytes)
             implements FromLearner {
         public LearnerInfo(
                 boolean observer, long acceptedEpoch, ServerId server, int protocolVersion, long configVersion) {
@@ -56,8 +56,8 @@ public sealed interface PeerMessage {
     /// ACKEPOCH. `currentEpoch` is empty (-1 on the wire) if the learner had already accepted this epoch and
     /// must not be counted again.
     ///
-    /// @param held the part of an interrupted snapshot that the learner already has
-    record AckEpoch(Zxid lastZxid, OptionalLong currentEpoch, SnapshotPart held) implements FromLearner {
+    /// @param received the part of an interrupted snapshot that the learner already has
+    record AckEpoch(Zxid lastZxid, OptionalLong currentEpoch, SnapshotPart received) implements FromLearner {
         public AckEpoch(Zxid lastZxid, OptionalLong currentEpoch) {
             this(lastZxid, currentEpoch, SnapshotPart.NONE);
         }
@@ -69,8 +69,8 @@ public sealed interface PeerMessage {
 
     /// SNAP. The raw snapshot stream follows on the connection.
     ///
-    /// @param held the part that the learner already has, which the stream omits
-    record Snap(Zxid zxid, SnapshotPart held) implements FromLeader {
+    /// @param received the part that the learner already has, which the stream omits
+    record Snap(Zxid zxid, SnapshotPart received) implements FromLeader {
         public Snap(Zxid zxid) {
             this(zxid, SnapshotPart.NONE);
         }
@@ -100,10 +100,10 @@ public sealed interface PeerMessage {
 
     /// The reply to a ping: the sessions that were active since the last ping, with their timeouts in
     /// milliseconds.
-    record LearnerPing(Zxid echoed, Map<SessionId, Integer> touched) implements OfSessions {}
+    record LearnerPing(Zxid echoedZxid, Map<SessionId, Integer> touched) implements SessionMessage {}
 
     /// REVALIDATE: asks the leader whether a session is still valid and may resume on this learner.
-    record Revalidate(SessionId session, int timeoutMillis) implements OfSessions {}
+    record Revalidate(SessionId session, int timeoutMillis) implements SessionMessage {}
 
     record Revalidated(SessionId session, boolean valid) implements FromLeader {}
 
@@ -111,8 +111,8 @@ public sealed interface PeerMessage {
     record Synced() implements FromLeader {}
 
     /// REQUEST: a client's write, forwarded with the identities of its connection.
-    record Forward(SessionId session, int cxid, Request request, List<Identity> identities) implements OfSessions {}
+    record Forward(SessionId session, int cxid, Request request, List<Identity> identities) implements SessionMessage {}
 
     /// An unknown packet type. Both sides ignore it.
-    record Unrecognised(int type) implements FromLearner, FromLeader {}
+    record Unrecognized(int type) implements FromLearner, FromLeader {}
 }

@@ -11,20 +11,20 @@ import io.quorate.protocol.JuteWriter;
 ///
 /// ZooKeeper ignores these trailing bytes, and never sends them.
 final class ReadLimit {
-    private static final long MARK = 0x51756f7261746532L;
+    private static final long MARKER = 0x51756f7261746532L;
 
     private ReadLimit() {}
 
     static void write(int bytes, JuteWriter out) {
         if (bytes > 0) {
-            out.writeLong(MARK);
+            out.writeLong(MARKER);
             out.writeInt(bytes);
         }
     }
 
     /// Returns 0 if the message has no limit.
     static int read(JuteReader in) {
-        boolean said = in.remaining() >= Long.BYTES + Integer.BYTES && in.readLong() == MARK;
-        return said ? Math.max(0, in.readInt()) : 0;
+        boolean present = in.remaining() >= Long.BYTES + Integer.BYTES && in.readLong() == MARKER;
+        return present ? Math.max(0, in.readInt()) : 0;
     }
 }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public record SnapshotPart(Zxid zxid, long bytes, int checksum) {
     public static final SnapshotPart NONE = new SnapshotPart(Zxid.UNKNOWN, 0, 0);
 
-    private static final long MARK = 0x51756f7261746533L;
+    private static final long MARKER = 0x51756f7261746533L;
 
     public boolean isEmpty() {
         return bytes == 0;
@@ -27,7 +27,7 @@ public record SnapshotPart(Zxid zxid, long bytes, int checksum) {
 
     void write(JuteWriter out) {
         if (!isEmpty()) {
-            out.writeLong(MARK);
+            out.writeLong(MARKER);
             out.writeLong(zxid.value());
             out.writeLong(bytes);
             out.writeInt(checksum);
@@ -35,7 +35,7 @@ public record SnapshotPart(Zxid zxid, long bytes, int checksum) {
     }
 
     static SnapshotPart read(@Nullable JuteReader in) {
-        if (in == null || in.remaining() < Long.BYTES || in.readLong() != MARK) {
+        if (in == null || in.remaining() < Long.BYTES || in.readLong() != MARKER) {
             return NONE;
         }
         var part = new SnapshotPart(new Zxid(in.readLong()), in.readLong(), in.readInt());

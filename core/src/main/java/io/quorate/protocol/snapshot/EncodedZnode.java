@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param path contains the UTF-8 path from `pathFrom` to `pathTo` (exclusive)
 /// @param pathChars the length of the path in characters
-/// @param bytes contains, starting at `dataAt`, the length-prefixed data, the ACL index and the stat
+/// @param bytes contains, starting at `dataLengthOffset`, the length-prefixed data, the ACL index and the stat
 /// @param acl as in {@link ZnodeImage}
 public record EncodedZnode(
         byte[] path,
@@ -22,7 +22,7 @@ public record EncodedZnode(
         int pathTo,
         int pathChars,
         byte[] bytes,
-        int dataAt,
+        int dataLengthOffset,
         @Nullable List<Acl> acl) {
     /// Wraps the complete znode record that starts at `at` in `bytes`.
     static EncodedZnode at(int at, byte[] bytes, @Nullable List<Acl> acl) {
@@ -59,25 +59,25 @@ public record EncodedZnode(
 
     /// Returns -1 if the data is null.
     public int dataLength() {
-        return JuteReader.intAt(bytes, dataAt);
+        return JuteReader.intAt(bytes, dataLengthOffset);
     }
 
-    public int dataFrom() {
-        return dataAt + Integer.BYTES;
+    public int dataOffset() {
+        return dataLengthOffset + Integer.BYTES;
     }
 
     public byte @Nullable [] data() {
         int length = dataLength();
-        return length < 0 ? null : Arrays.copyOfRange(bytes, dataFrom(), dataFrom() + length);
+        return length < 0 ? null : Arrays.copyOfRange(bytes, dataOffset(), dataOffset() + length);
     }
 
     /// The offset of the stat: `long czxid, mzxid, ctime, mtime; int version, cversion, aversion; long
     /// ephemeralOwner, pzxid`.
-    public int statFrom() {
-        return dataFrom() + Math.max(0, dataLength()) + Long.BYTES;
+    public int statOffset() {
+        return dataOffset() + Math.max(0, dataLength()) + Long.BYTES;
     }
 
     public StoredStat stat() {
-        return StoredStatCodec.read(new JuteReader(bytes, statFrom(), StoredStatCodec.BYTES));
+        return StoredStatCodec.read(new JuteReader(bytes, statOffset(), StoredStatCodec.BYTES));
     }
 }

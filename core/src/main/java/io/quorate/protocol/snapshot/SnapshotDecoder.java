@@ -20,14 +20,14 @@ import org.jspecify.annotations.Nullable;
 /// unusable after an exception.
 ///
 /// The sink receives znodes before the checksum (seal) after them is verified. Its content is not reliable
-/// until {@link #finished()} returns true.
+/// until {@link #isComplete()} returns true.
 public final class SnapshotDecoder {
-    private static final int MORE = -1;
+    private static final int INCOMPLETE = -1;
     private static final int MIN_ACL_BYTES = 12;
     /// The number of bytes needed to distinguish the digest section from the last-zxid section.
     private static final int SECTION_HEAD_BYTES = 12;
 
-    private static final byte[] NOTHING = {};
+    private static final byte[] EMPTY = {};
 
     private enum Stage {
         HEADER,
@@ -46,7 +46,7 @@ public final class SnapshotDecoder {
     }
 
     private final SnapshotSink sink;
-    private final boolean file;
+    private final boolean isFile;
     private final int maxBufferBytes;
     private final Adler32 checksum = new Adler32();
     private final Map<Long, List<Acl>> acls = new HashMap<>();
@@ -60,36 +60,36 @@ public final class SnapshotDecoder {
     private int aclsLeft;
     private @Nullable Zxid lastZxid;
     /// The start of an incomplete record.
-    private byte[] pending = NOTHING;
+    private byte[] pending = EMPTY;
 
     private int pendingSize;
     /// The position in the current chunk up to which the checksum is computed.
-    private int summed;
+    private int checksumPosition;
 
-    private SnapshotDecoder(SnapshotSink sink, boolean file, int maxBufferBytes) {
+    private SnapshotDecoder(SnapshotSink sink, boolean isFile, int maxBufferBytes) {
         this.sink = sink;
-        this.file = file;
+        this.isFile = isFile;
         this.maxBufferBytes = maxBufferBytes;
-        this.stage = file ? Stage.HEADER : Stage.SESSION_COUNT;
+        this.stage = isFile ? Stage.HEADER : Stage.SESSION_COUNT;
     }
 
-    /// Creates a decoder for a snapshot file. Feed the whole file, then check {@link #finished()}.
-    public static SnapshotDecoder file(SnapshotSink sink) {
-        return file(sink, JuteReader.MAX_BUFFER_BYTES);
+    /// Creates a decoder for a snapshot file. Feed the whole file, then check {@link #isComplete()}.
+    public static SnapshotDecoder forFile(SnapshotSink sink) {
+        return forFile(sink, JuteReader.MAX_BUFFER_BYTES);
     }
 
     /// Creates a decoder for a snapshot file, with a configured maximum buffer size.
-    public static SnapshotDecoder file(SnapshotSink sink, int maxBufferBytes) {
+    public static SnapshotDecoder forFile(SnapshotSink sink, int maxBufferBytes) {
         return new SnapshotDecoder(sink, true, maxBufferBytes);
     }
 
     /// Creates a decoder for the stream that follows a SNAP packet.
-    public static SnapshotDecoder stream(SnapshotSink sink) {
-        return stream(sink, JuteReader.MAX_BUFFER_BYTES);
+    public static SnapshotDecoder forStream(SnapshotSink sink) {
+        return forStream(sink, JuteReader.MAX_BUFFER_BYTES);
     }
 
     /// Creates a decoder for the stream that follows a SNAP packet, with a configured maximum buffer size.
-    public static SnapshotDecoder stream(SnapshotSink sink, int maxBufferBytes) {
+    public static SnapshotDecoder forStream(SnapshotSink sink, int maxBufferBytes) {
         return new SnapshotDecoder(sink, false, maxBufferBytes);
     }
 
@@ -103,11 +103,11 @@ public final class SnapshotDecoder {
             if (stage == Stage.DONE) {
                 return used;
             }
-            keep(bytes, offset + used, length - used);
+            buffer(bytes, offset + used, length - used);
             return length;
         }
         int before = pendingSize;
-        keep(bytes, offset, length);
+        buffer(bytes, offset, length);
         int used = parse(pending, 0, pendingSize);
         if (stage == Stage.DONE) {
             pendingSize = 0;
@@ -120,7 +120,7 @@ public final class SnapshotDecoder {
 
     /// Whether the input so far is a complete snapshot. A stream ends at that point. A file may continue,
     /// because its last sections are optional: older releases do not write them.
-    public boolean finished() {
+    public boolean isComplete() {
         return switch (stage) {
             case DONE -> true;
             case DIGEST_OR_LAST_ZXID, LAST_ZXID -> pendingSize == 0;
@@ -134,7 +134,7 @@ public final class SnapshotDecoder {
         return lastZxid;
     }
 
-    private void keep(byte[] bytes, int offset, int length) {
+    private void buffer(byte[] bytes, int offset, int length) {
         int needed = Math.addExact(pendingSize, length);
         if (needed > pending.length) {
             pending = Arrays.copyOf(pending, Math.max(needed, (int) Math.min(2L * pending.length, 1 << 30)));
@@ -147,45 +147,45 @@ public final class SnapshotDecoder {
     private int parse(byte[] bytes, int offset, int length) {
         int position = offset;
         int end = offset + length;
-        summed = offset;
+        checksumPosition = offset;
         while (stage != Stage.DONE) {
-            int used = step(bytes, position, end - position);
-            if (used == MORE) {
+            int used = parseRecord(bytes, position, end - position);
+            if (used == INCOMPLETE) {
                 break;
             }
             position += used;
         }
-        sum(bytes, position);
+        updateChecksum(bytes, position);
         return position - offset;
     }
 
     /// Decodes one record.
     ///
-    /// @return its size, or {@link #MORE} if more bytes are needed
-    private int step(byte[] bytes, int offset, int length) {
+    /// @return its size, or {@link #INCOMPLETE} if more bytes are needed
+    private int parseRecord(byte[] bytes, int offset, int length) {
         return switch (stage) {
-            case HEADER -> length < SnapshotFormat.HEADER_BYTES ? MORE : header(bytes, offset);
-            case SESSION_COUNT -> length < Integer.BYTES ? MORE : sessionCount(bytes, offset);
-            case SESSIONS -> sessionsLeft == 0 ? next(Stage.ACL_COUNT) : session(bytes, offset, length);
-            case ACL_COUNT -> length < Integer.BYTES ? MORE : aclCount(bytes, offset);
-            case ACLS -> aclsLeft == 0 ? next(Stage.ZNODES) : acl(bytes, offset, length);
-            case ZNODES -> znode(bytes, offset, length);
-            case SIGNATURE -> signature(bytes, offset, length);
-            case ZNODES_SEAL -> seal(bytes, offset, length, Stage.DIGEST_OR_LAST_ZXID);
-            case DIGEST_OR_LAST_ZXID -> section(bytes, offset, length);
-            case DIGEST_SEAL -> seal(bytes, offset, length, Stage.LAST_ZXID);
-            case LAST_ZXID -> length < Long.BYTES ? MORE : lastZxid(bytes, offset);
-            case LAST_ZXID_SEAL -> seal(bytes, offset, length, Stage.DONE);
-            case DONE -> MORE;
+            case HEADER -> length < SnapshotFormat.HEADER_BYTES ? INCOMPLETE : readHeader(bytes, offset);
+            case SESSION_COUNT -> length < Integer.BYTES ? INCOMPLETE : readSessionCount(bytes, offset);
+            case SESSIONS -> sessionsLeft == 0 ? advanceTo(Stage.ACL_COUNT) : readSession(bytes, offset, length);
+            case ACL_COUNT -> length < Integer.BYTES ? INCOMPLETE : readAclCount(bytes, offset);
+            case ACLS -> aclsLeft == 0 ? advanceTo(Stage.ZNODES) : readAcl(bytes, offset, length);
+            case ZNODES -> readZnode(bytes, offset, length);
+            case SIGNATURE -> readSignature(bytes, offset, length);
+            case ZNODES_SEAL -> verifySeal(bytes, offset, length, Stage.DIGEST_OR_LAST_ZXID);
+            case DIGEST_OR_LAST_ZXID -> readOptionalSection(bytes, offset, length);
+            case DIGEST_SEAL -> verifySeal(bytes, offset, length, Stage.LAST_ZXID);
+            case LAST_ZXID -> length < Long.BYTES ? INCOMPLETE : lastZxid(bytes, offset);
+            case LAST_ZXID_SEAL -> verifySeal(bytes, offset, length, Stage.DONE);
+            case DONE -> INCOMPLETE;
         };
     }
 
-    private int next(Stage next) {
+    private int advanceTo(Stage next) {
         stage = next;
         return 0;
     }
 
-    private int header(byte[] bytes, int offset) {
+    private int readHeader(byte[] bytes, int offset) {
         int magic = new JuteReader(bytes, offset, SnapshotFormat.HEADER_BYTES).readInt();
         if (magic != SnapshotFormat.MAGIC) {
             throw new MalformedException("snapshot begins with " + Integer.toHexString(magic) + "; expected "
@@ -195,15 +195,15 @@ public final class SnapshotDecoder {
         return SnapshotFormat.HEADER_BYTES;
     }
 
-    private int sessionCount(byte[] bytes, int offset) {
-        sessionsLeft = count(bytes, offset, "sessions");
+    private int readSessionCount(byte[] bytes, int offset) {
+        sessionsLeft = readCount(bytes, offset, "sessions");
         stage = Stage.SESSIONS;
         return Integer.BYTES;
     }
 
-    private int session(byte[] bytes, int offset, int length) {
+    private int readSession(byte[] bytes, int offset, int length) {
         if (length < SnapshotFormat.SESSION_BYTES) {
-            return MORE;
+            return INCOMPLETE;
         }
         JuteReader in = new JuteReader(bytes, offset, SnapshotFormat.SESSION_BYTES);
         sink.session(new SessionId(in.readLong()), in.readInt());
@@ -211,24 +211,24 @@ public final class SnapshotDecoder {
         return SnapshotFormat.SESSION_BYTES;
     }
 
-    private int aclCount(byte[] bytes, int offset) {
-        aclsLeft = count(bytes, offset, "ACLs");
+    private int readAclCount(byte[] bytes, int offset) {
+        aclsLeft = readCount(bytes, offset, "ACLs");
         stage = Stage.ACLS;
         return Integer.BYTES;
     }
 
-    private int acl(byte[] bytes, int offset, int length) {
+    private int readAcl(byte[] bytes, int offset, int length) {
         JuteExtent extent = new JuteExtent(bytes, offset, length, maxBufferBytes);
         extent.skip(Long.BYTES);
         int entries = extent.skipCount(MIN_ACL_BYTES, "ACL in a snapshot");
-        for (int i = 0; i < entries && extent.known(); i++) {
+        for (int i = 0; i < entries && extent.isSizeKnown(); i++) {
             extent.skip(Integer.BYTES);
             extent.skipBuffer("scheme of an ACL in a snapshot");
             extent.skipBuffer("id of an ACL in a snapshot");
         }
         int size = extent.size();
         if (size < 0 || size > length) {
-            return MORE;
+            return INCOMPLETE;
         }
         JuteReader in = new JuteReader(bytes, offset, size);
         long index = in.readLong();
@@ -239,7 +239,7 @@ public final class SnapshotDecoder {
     }
 
     /// The only valid one-byte path is `/`, which marks the end of the znodes.
-    private int znode(byte[] bytes, int offset, int length) {
+    private int readZnode(byte[] bytes, int offset, int length) {
         JuteExtent extent = new JuteExtent(bytes, offset, length, maxBufferBytes);
         int pathBytes = extent.skipBuffer("path of a znode in a snapshot");
         if (pathBytes != 1) {
@@ -248,7 +248,7 @@ public final class SnapshotDecoder {
         }
         int size = extent.size();
         if (size < 0 || size > length) {
-            return MORE;
+            return INCOMPLETE;
         }
         if (pathBytes > 1) {
             sink.znode(encodedZnode(bytes, offset, size));
@@ -258,7 +258,7 @@ public final class SnapshotDecoder {
         if (path.isEmpty()) {
             sink.znode(encodedZnode(bytes, offset, size));
         } else if (path.equals(SnapshotFormat.END_OF_ZNODES)) {
-            stage = file ? Stage.ZNODES_SEAL : Stage.SIGNATURE;
+            stage = isFile ? Stage.ZNODES_SEAL : Stage.SIGNATURE;
         } else {
             throw new MalformedException("znode in a snapshot has the path '" + path + "'; expected an absolute one");
         }
@@ -267,11 +267,11 @@ public final class SnapshotDecoder {
 
     private EncodedZnode encodedZnode(byte[] bytes, int offset, int size) {
         int aclAt = offset + size - StoredStatCodec.BYTES - Long.BYTES;
-        return EncodedZnode.at(offset, bytes, aclAt(new JuteReader(bytes, aclAt, Long.BYTES).readLong()));
+        return EncodedZnode.at(offset, bytes, aclForIndex(new JuteReader(bytes, aclAt, Long.BYTES).readLong()));
     }
 
     /// A fuzzy snapshot may refer to ACLs that are missing from its table. Replaying the log repairs them.
-    private @Nullable List<Acl> aclAt(long index) {
+    private @Nullable List<Acl> aclForIndex(long index) {
         if (index != lastAclIndex) {
             lastAcl = index == SnapshotFormat.NO_ACL_INDEX ? null : acls.getOrDefault(index, Acl.OPEN);
             lastAclIndex = index;
@@ -279,10 +279,10 @@ public final class SnapshotDecoder {
         return lastAcl;
     }
 
-    private int signature(byte[] bytes, int offset, int length) {
+    private int readSignature(byte[] bytes, int offset, int length) {
         int size = Integer.BYTES + SnapshotFormat.SIGNATURE.length();
         if (length < size) {
-            return MORE;
+            return INCOMPLETE;
         }
         String signature = new JuteReader(bytes, offset, size).readString();
         if (!SnapshotFormat.SIGNATURE.equals(signature)) {
@@ -293,9 +293,9 @@ public final class SnapshotDecoder {
         return size;
     }
 
-    private int section(byte[] bytes, int offset, int length) {
+    private int readOptionalSection(byte[] bytes, int offset, int length) {
         if (length < SECTION_HEAD_BYTES) {
-            return MORE;
+            return INCOMPLETE;
         }
         JuteReader in = new JuteReader(bytes, offset, length);
         Zxid zxid = new Zxid(in.readLong());
@@ -304,10 +304,10 @@ public final class SnapshotDecoder {
             return lastZxid(bytes, offset);
         }
         if (version < TxnDigest.VERSION) {
-            return oldDigest(bytes, offset, length);
+            return skipOldDigest(bytes, offset, length);
         }
         if (in.remaining() < Long.BYTES) {
-            return MORE;
+            return INCOMPLETE;
         }
         // ZooKeeper writes zxid 0 if no txn had a digest yet.
         if (!zxid.equals(Zxid.ZERO)) {
@@ -318,13 +318,13 @@ public final class SnapshotDecoder {
     }
 
     /// Skips a version 1 digest, which was stored as text and can no longer be computed.
-    private int oldDigest(byte[] bytes, int offset, int length) {
+    private int skipOldDigest(byte[] bytes, int offset, int length) {
         JuteExtent extent = new JuteExtent(bytes, offset, length, maxBufferBytes);
         extent.skip(SECTION_HEAD_BYTES);
         extent.skipBuffer("digest of a snapshot");
         int size = extent.size();
         if (size < 0 || size > length) {
-            return MORE;
+            return INCOMPLETE;
         }
         stage = Stage.DIGEST_SEAL;
         return size;
@@ -336,31 +336,31 @@ public final class SnapshotDecoder {
         return Long.BYTES;
     }
 
-    private int seal(byte[] bytes, int offset, int length, Stage next) {
+    private int verifySeal(byte[] bytes, int offset, int length, Stage next) {
         if (length < SnapshotFormat.SEAL_BYTES) {
-            return MORE;
+            return INCOMPLETE;
         }
-        sum(bytes, offset);
+        updateChecksum(bytes, offset);
         JuteReader in = new JuteReader(bytes, offset, SnapshotFormat.SEAL_BYTES);
-        long sealed = in.readLong();
+        long storedChecksum = in.readLong();
         String mark = in.readString();
-        if (sealed != checksum.getValue() || !SnapshotFormat.SEAL_MARK.equals(mark)) {
-            throw new MalformedException(
-                    "snapshot has Adler-32 checksum " + Long.toHexString(sealed) + " and '" + mark + "'; expected "
-                            + Long.toHexString(checksum.getValue()) + " and '" + SnapshotFormat.SEAL_MARK + "'");
+        if (storedChecksum != checksum.getValue() || !SnapshotFormat.SEAL_MARK.equals(mark)) {
+            throw new MalformedException("snapshot has Adler-32 checksum " + Long.toHexString(storedChecksum) + " and '"
+                    + mark + "'; expected " + Long.toHexString(checksum.getValue()) + " and '"
+                    + SnapshotFormat.SEAL_MARK + "'");
         }
         stage = next;
         return SnapshotFormat.SEAL_BYTES;
     }
 
-    private void sum(byte[] bytes, int upTo) {
-        if (file) {
-            checksum.update(bytes, summed, upTo - summed);
+    private void updateChecksum(byte[] bytes, int upTo) {
+        if (isFile) {
+            checksum.update(bytes, checksumPosition, upTo - checksumPosition);
         }
-        summed = upTo;
+        checksumPosition = upTo;
     }
 
-    private static int count(byte[] bytes, int offset, String what) {
+    private static int readCount(byte[] bytes, int offset, String what) {
         int count = new JuteReader(bytes, offset, Integer.BYTES).readInt();
         if (count < 0) {
             throw new MalformedException("snapshot declares " + count + " " + what + "; expected 0 or more");

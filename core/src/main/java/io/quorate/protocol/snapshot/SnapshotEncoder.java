@@ -40,7 +40,7 @@ public final class SnapshotEncoder implements Iterator<byte[]> {
     }
 
     private final SnapshotSource source;
-    private final boolean file;
+    private final boolean isFile;
     private final Sections sections;
     private final JuteWriter out = new JuteWriter(CHUNK_BYTES + SLACK_BYTES);
     private final Adler32 checksum = new Adler32();
@@ -51,32 +51,32 @@ public final class SnapshotEncoder implements Iterator<byte[]> {
     private Stage stage = Stage.HEADER;
     private int sessionsWritten;
     /// The position in the current chunk up to which the checksum is computed.
-    private int summed;
+    private int checksumPosition;
     /// Caches the ACL of the previous znode and its index: neighbors usually share an ACL, and hashing one is
     /// slow.
     private @Nullable List<Acl> lastAcl;
 
     private long lastAclIndex = SnapshotFormat.NO_ACL_INDEX;
 
-    private SnapshotEncoder(SnapshotSource source, boolean file, Sections sections) {
+    private SnapshotEncoder(SnapshotSource source, boolean isFile, Sections sections) {
         this.source = source;
-        this.file = file;
+        this.isFile = isFile;
         this.sections = sections;
         this.sessions = source.sessions().iterator();
     }
 
     /// Creates an encoder for a complete file: header, checksums, digest and last zxid.
-    public static SnapshotEncoder file(SnapshotSource source) {
-        return file(source, Sections.ALL);
+    public static SnapshotEncoder forFile(SnapshotSource source) {
+        return forFile(source, Sections.ALL);
     }
 
     /// Creates an encoder for a file with only the given optional sections.
-    public static SnapshotEncoder file(SnapshotSource source, Sections sections) {
+    public static SnapshotEncoder forFile(SnapshotSource source, Sections sections) {
         return new SnapshotEncoder(source, true, sections);
     }
 
     /// Creates an encoder for the stream that follows a SNAP packet.
-    public static SnapshotEncoder stream(SnapshotSource source) {
+    public static SnapshotEncoder forStream(SnapshotSource source) {
         return new SnapshotEncoder(source, false, Sections.ALL);
     }
 
@@ -97,15 +97,15 @@ public final class SnapshotEncoder implements Iterator<byte[]> {
             throw new NoSuchElementException("the snapshot has been written");
         }
         out.reset();
-        summed = 0;
+        checksumPosition = 0;
         while (stage != Stage.DONE && out.size() < CHUNK_BYTES) {
-            step();
+            writeNextRecord();
         }
-        sum();
+        updateChecksum();
         return out;
     }
 
-    private void step() {
+    private void writeNextRecord() {
         switch (stage) {
             case HEADER -> writeHeader();
             case SESSIONS -> writeSession();
@@ -113,12 +113,12 @@ public final class SnapshotEncoder implements Iterator<byte[]> {
             case ACLS -> writeAcl();
             case ZNODES -> writeZnode();
             case TRAILER -> writeTrailer();
-            case DONE -> throw Invariant.broken("nothing is written after the end of a snapshot");
+            case DONE -> throw Invariant.violation("nothing is written after the end of a snapshot");
         }
     }
 
     private void writeHeader() {
-        if (file) {
+        if (isFile) {
             out.writeInt(SnapshotFormat.MAGIC);
             out.writeInt(SnapshotFormat.VERSION);
             out.writeLong(SnapshotFormat.DATABASE);
@@ -186,7 +186,7 @@ public final class SnapshotEncoder implements Iterator<byte[]> {
         if (!acl.equals(lastAcl)) {
             Long index = aclIndexes.get(acl);
             if (index == null) {
-                throw Invariant.broken("the ACL %s was not seen in the first pass over the znodes", acl);
+                throw Invariant.violation("the ACL %s was not seen in the first pass over the znodes", acl);
             }
             lastAcl = acl;
             lastAclIndex = index;
@@ -196,7 +196,7 @@ public final class SnapshotEncoder implements Iterator<byte[]> {
 
     private void writeTrailer() {
         out.writeString(SnapshotFormat.END_OF_ZNODES);
-        if (file) {
+        if (isFile) {
             writeSeal();
             writeSections();
         } else {
@@ -221,13 +221,13 @@ public final class SnapshotEncoder implements Iterator<byte[]> {
 
     /// Writes the checksum of all bytes so far, including earlier seals.
     private void writeSeal() {
-        sum();
+        updateChecksum();
         out.writeLong(checksum.getValue());
         out.writeString(SnapshotFormat.SEAL_MARK);
     }
 
-    private void sum() {
-        checksum.update(out.buffer(), summed, out.size() - summed);
-        summed = out.size();
+    private void updateChecksum() {
+        checksum.update(out.buffer(), checksumPosition, out.size() - checksumPosition);
+        checksumPosition = out.size();
     }
 }

@@ -13,7 +13,7 @@ public sealed interface Txn {
     OpCode type();
 
     /// A txn with exactly one path.
-    sealed interface OfZnode extends Txn {
+    sealed interface ZnodeTxn extends Txn {
         String path();
     }
 
@@ -27,16 +27,16 @@ public sealed interface Txn {
             boolean ephemeral,
             int parentCversion,
             long ttlMillis)
-            implements OfZnode {}
+            implements ZnodeTxn {}
 
     /// delete and deleteContainer.
-    record Delete(OpCode type, String path) implements OfZnode {}
+    record Delete(OpCode type, String path) implements ZnodeTxn {}
 
     /// setData and reconfig; `version` is the new one.
-    record SetData(OpCode type, String path, byte @Nullable [] data, int version) implements OfZnode {}
+    record SetData(OpCode type, String path, byte @Nullable [] data, int version) implements ZnodeTxn {}
 
     /// `version` is the new aversion.
-    record SetAcl(String path, List<Acl> acl, int version) implements OfZnode {
+    record SetAcl(String path, List<Acl> acl, int version) implements ZnodeTxn {
         @Override
         public OpCode type() {
             return OpCode.SET_ACL;
@@ -44,7 +44,7 @@ public sealed interface Txn {
     }
 
     /// Only inside a multi; verified when it was prepared, so applying it does nothing.
-    record Check(String path, int version) implements OfZnode {
+    record Check(String path, int version) implements ZnodeTxn {
         @Override
         public OpCode type() {
             return OpCode.CHECK;
@@ -87,7 +87,7 @@ public sealed interface Txn {
     long CONTAINER_OWNER = Long.MIN_VALUE;
 
     /// The largest TTL that fits into `ephemeralOwner`: about 34 years.
-    long LONGEST_TTL_MILLIS = (1L << 40) - 1;
+    long MAX_TTL_MILLIS = (1L << 40) - 1;
 
     /// Returns the `ephemeralOwner` value of a TTL znode: the top byte is 0xFF, and the low 40 bits are the
     /// TTL.

@@ -26,14 +26,14 @@ import org.jspecify.annotations.Nullable;
 /// A multi's body is `vector<{int type, buffer body}>`.
 public final class TxnCodec {
     /// The offset of the zxid in an encoded txn.
-    public static final int ZXID_AT = Long.BYTES + Integer.BYTES;
+    public static final int ZXID_OFFSET = Long.BYTES + Integer.BYTES;
 
     private static final int HEADER_BYTES = 32;
     private static final int DIGEST_BYTES = 12;
-    private static final int USUAL_BODY_BYTES = 64;
+    private static final int DEFAULT_BODY_BYTES = 64;
     private static final int MIN_MEMBER_BYTES = 8;
     private static final int UNKNOWN_PARENT_CVERSION = -1;
-    private static final Set<OpCode> IN_MULTI = Collections.unmodifiableSet(EnumSet.of(
+    private static final Set<OpCode> ALLOWED_IN_MULTI = Collections.unmodifiableSet(EnumSet.of(
             OpCode.CREATE,
             OpCode.CREATE2,
             OpCode.CREATE_CONTAINER,
@@ -64,7 +64,7 @@ public final class TxnCodec {
     }
 
     public static byte[] encode(TxnHeader header, Txn txn, @Nullable TxnDigest digest) {
-        JuteWriter out = new JuteWriter(HEADER_BYTES + usualSize(txn) + DIGEST_BYTES);
+        JuteWriter out = new JuteWriter(HEADER_BYTES + estimateSize(txn) + DIGEST_BYTES);
         out.writeLong(header.session().value());
         out.writeInt(header.cxid());
         out.writeLong(header.zxid().value());
@@ -79,7 +79,7 @@ public final class TxnCodec {
     }
 
     /// Encodes a txn and returns it together with its bytes.
-    public static LoggedTxn seal(TxnHeader header, Txn txn, @Nullable TxnDigest digest) {
+    public static LoggedTxn toLogged(TxnHeader header, Txn txn, @Nullable TxnDigest digest) {
         TxnDigest written = txn instanceof Txn.Failed ? null : digest;
         return new LoggedTxn(header, txn, written, encode(header, txn, written));
     }
@@ -168,9 +168,9 @@ public final class TxnCodec {
             int type = in.readInt();
             OpCode op = OpCode.of(type);
             JuteReader body = in.readSlice();
-            if (op == null || !IN_MULTI.contains(op) || body == null) {
+            if (op == null || !ALLOWED_IN_MULTI.contains(op) || body == null) {
                 throw new MalformedException("member " + i + " of a multi before byte " + in.position() + " has type "
-                        + type + (body == null ? " and no body" : "") + "; expected one of " + IN_MULTI);
+                        + type + (body == null ? " and no body" : "") + "; expected one of " + ALLOWED_IN_MULTI);
             }
             txns[i] = readBody(type, body);
         }
@@ -226,36 +226,36 @@ public final class TxnCodec {
 
     /// Estimates the size of the body. The estimate is exact for most znode txns with ASCII paths, which saves
     /// a copy of the encoded bytes.
-    private static int usualSize(Txn txn) {
+    private static int estimateSize(Txn txn) {
         return switch (txn) {
             case Txn.Create create ->
                 2 * Integer.BYTES
                         + create.path().length()
                         + length(create.data())
-                        + usualSize(create.acl())
+                        + estimateSize(create.acl())
                         + (hasEphemeralFlag(create.type()) ? 1 : 0)
                         + Integer.BYTES
                         + (create.type() == OpCode.CREATE_TTL ? Long.BYTES : 0);
             case Txn.Delete delete -> Integer.BYTES + delete.path().length();
             case Txn.SetData setData -> 3 * Integer.BYTES + setData.path().length() + length(setData.data());
             case Txn.Check check -> 2 * Integer.BYTES + check.path().length();
-            case Txn.Multi multi -> usualSize(multi);
-            case Txn.SetAcl ignored -> USUAL_BODY_BYTES;
-            case Txn.CreateSession ignored -> USUAL_BODY_BYTES;
-            case Txn.CloseSession ignored -> USUAL_BODY_BYTES;
-            case Txn.Failed ignored -> USUAL_BODY_BYTES;
+            case Txn.Multi multi -> estimateSize(multi);
+            case Txn.SetAcl ignored -> DEFAULT_BODY_BYTES;
+            case Txn.CreateSession ignored -> DEFAULT_BODY_BYTES;
+            case Txn.CloseSession ignored -> DEFAULT_BODY_BYTES;
+            case Txn.Failed ignored -> DEFAULT_BODY_BYTES;
         };
     }
 
-    private static int usualSize(Txn.Multi multi) {
+    private static int estimateSize(Txn.Multi multi) {
         int size = Integer.BYTES;
         for (Txn txn : multi.txns()) {
-            size += 2 * Integer.BYTES + usualSize(txn);
+            size += 2 * Integer.BYTES + estimateSize(txn);
         }
         return size;
     }
 
-    private static int usualSize(List<Acl> acl) {
+    private static int estimateSize(List<Acl> acl) {
         int size = Integer.BYTES;
         for (Acl entry : acl) {
             size += 3 * Integer.BYTES

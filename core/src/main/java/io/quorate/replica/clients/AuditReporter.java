@@ -33,80 +33,81 @@ final class AuditReporter {
         this.outbox = outbox;
     }
 
-    private Audit wanted() {
+    private Audit level() {
         return settings.service().audit();
     }
 
     /// @param result the txn's result, or null if the request created no txn
-    void answered(Client client, Request request, ErrorCode error, @Nullable TxnResult result) {
-        if (tells(request.op())) {
+    void onReply(Client client, Request request, ErrorCode error, @Nullable TxnResult result) {
+        if (isAudited(request.op())) {
             List<String> users =
                     client.identities().stream().map(settings.auth()::userName).toList();
-            outbox.emit(new Effect.Answered(client.session(), users, client.address(), request, error, result));
+            outbox.emit(new Effect.RequestCompleted(client.session(), users, client.address(), request, error, result));
         }
     }
 
-    private boolean tells(OpCode op) {
+    private boolean isAudited(OpCode op) {
         return switch (op.kind()) {
-            case WRITE -> wanted() != Audit.NOTHING && op != OpCode.CLOSE_SESSION;
-            case READ -> wanted() == Audit.READS_AS_WELL;
+            case WRITE -> level() != Audit.NOTHING && op != OpCode.CLOSE_SESSION;
+            case READ -> level() == Audit.READS_AS_WELL;
             case BARRIER, SESSION, INTERNAL -> false;
         };
     }
 
     /// The outcome of writes in flight is still reported, so that a client cannot hide a write by disconnecting.
-    void left(Client client) {
-        if (wanted() != Audit.NOTHING && hasWritesUnderWay(client)) {
+    void onDisconnect(Client client) {
+        if (level() != Audit.NOTHING && hasWritesInFlight(client)) {
             gone.computeIfAbsent(client.session(), ignored -> new ArrayList<>()).add(client);
         }
     }
 
-    private static boolean hasWritesUnderWay(Client client) {
-        return client.queue().stream().anyMatch(Client.Waiting::awaitsTxn);
+    private static boolean hasWritesInFlight(Client client) {
+        return client.queue().stream().anyMatch(Client.PendingRequest::awaitsTxn);
     }
 
     /// Called when the server stops serving: it will not learn the outcome of the writes in flight.
-    void forget() {
+    void clear() {
         gone.clear();
     }
 
     /// Called before the txn's client gets its reply.
-    void committed(LoggedTxn txn, Applied applied) {
-        if (wanted() == Audit.NOTHING) {
+    void onCommit(LoggedTxn txn, Applied applied) {
+        if (level() == Audit.NOTHING) {
             return;
         }
         SessionId session = txn.header().session();
-        List<Client> left = gone.getOrDefault(session, new ArrayList<>());
-        for (Client client : left) {
-            Client.Waiting asked = take(client, txn.header().cxid());
-            if (asked != null) {
-                answered(client, asked.request(), applied.result().error(), applied.result());
+        List<Client> clients = gone.getOrDefault(session, new ArrayList<>());
+        for (Client client : clients) {
+            Client.PendingRequest write =
+                    removePendingWrite(client, txn.header().cxid());
+            if (write != null) {
+                onReply(client, write.request(), applied.result().error(), applied.result());
             }
         }
-        left.removeIf(client -> !hasWritesUnderWay(client));
+        clients.removeIf(client -> !hasWritesInFlight(client));
         if (txn.txn() instanceof Txn.CloseSession) {
             gone.remove(session);
-            ended(session, applied);
+            reportDeletedEphemerals(session, applied);
         }
     }
 
-    private static Client.@Nullable Waiting take(Client client, int cxid) {
-        for (Client.Waiting waiting : client.queue()) {
-            if (waiting.awaitsTxn() && waiting.xid() == cxid) {
-                client.queue().remove(waiting);
-                return waiting;
+    private static Client.@Nullable PendingRequest removePendingWrite(Client client, int cxid) {
+        for (Client.PendingRequest pending : client.queue()) {
+            if (pending.awaitsTxn() && pending.xid() == cxid) {
+                client.queue().remove(pending);
+                return pending;
             }
         }
         return null;
     }
 
-    private void ended(SessionId session, Applied end) {
-        List<String> gone = end.changes().stream()
+    private void reportDeletedEphemerals(SessionId session, Applied applied) {
+        List<String> gone = applied.changes().stream()
                 .filter(change -> change.type() == EventType.DELETED)
                 .map(Change::path)
                 .toList();
         if (!gone.isEmpty()) {
-            outbox.emit(new Effect.EphemeralsGone(session, gone));
+            outbox.emit(new Effect.EphemeralsDeleted(session, gone));
         }
     }
 }

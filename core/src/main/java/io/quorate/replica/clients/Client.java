@@ -19,18 +19,18 @@ import org.jspecify.annotations.Nullable;
 final class Client {
     /// A pending request. If `awaitsLeader`, it completes when the leader has processed it; otherwise it
     /// completes when it reaches the head of the queue.
-    record Waiting(int xid, Request request, boolean awaited) {
+    record PendingRequest(int xid, Request request, boolean awaitsLeader) {
         boolean awaitsTxn() {
-            return awaited && request.op().kind() == OpCode.Kind.WRITE;
+            return awaitsLeader && request.op().kind() == OpCode.Kind.WRITE;
         }
 
         /// Whether this is an incomplete sync, or a linearizable read whose implicit sync is incomplete.
         boolean awaitsSync() {
-            return awaited && !awaitsTxn();
+            return awaitsLeader && !awaitsTxn();
         }
 
-        private Waiting done() {
-            return new Waiting(xid, request, false);
+        private PendingRequest completed() {
+            return new PendingRequest(xid, request, false);
         }
     }
 
@@ -38,37 +38,38 @@ final class Client {
     private final String address;
     private final boolean hasReadOnlyFlag;
     private final boolean readOnly;
-    private final boolean own;
+    private final boolean internal;
     private final int timeoutMillis;
     private final SessionId session;
-    private final PendingQueue<Waiting> queue = new PendingQueue<>();
+    private final PendingQueue<PendingRequest> queue = new PendingQueue<>();
     private List<Identity> identities;
     private @Nullable Caller caller;
     private boolean open;
     private boolean knowsFeatures;
-    private boolean leaving;
-    private boolean judged;
-    private boolean hasNegotiated;
+    private boolean closing;
+    private boolean evaluatingSasl;
+    private boolean hasUsedSasl;
 
     /// @param certificateIdentities the identities from the client's certificate
     /// @param readOnly whether the client is served in read-only mode
     Client(
             Event.ClientHandshake handshake,
-            List<Identity> proved,
+            List<Identity> certificateIdentities,
             SessionId session,
             int timeoutMillis,
             boolean readOnly) {
         this.readOnly = readOnly;
         connection = handshake.connection();
         address = handshake.address();
-        own = handshake.own();
+        internal = handshake.internal();
         hasReadOnlyFlag = handshake.request().hasReadOnlyFlag();
         this.session = session;
         this.timeoutMillis = timeoutMillis;
         Identity byAddress = IpScheme.identityOf(address);
-        identities = proved.isEmpty()
+        identities = certificateIdentities.isEmpty()
                 ? List.of(byAddress)
-                : Stream.concat(Stream.of(byAddress), proved.stream()).toList();
+                : Stream.concat(Stream.of(byAddress), certificateIdentities.stream())
+                        .toList();
     }
 
     ConnectionId connection() {
@@ -96,8 +97,8 @@ final class Client {
     }
 
     /// Whether the server opened the connection itself, for a user of the web console.
-    boolean isOwn() {
-        return own;
+    boolean isInternal() {
+        return internal;
     }
 
     /// Whether the connect response has been sent.
@@ -105,38 +106,38 @@ final class Client {
         return open;
     }
 
-    void opened() {
+    void markOpen() {
         open = true;
     }
 
     /// The client has asked to close its local session. Later requests are ignored.
-    void saysGoodbye() {
-        leaving = true;
+    void markClosing() {
+        closing = true;
     }
 
-    boolean hasSaidGoodbye() {
-        return leaving;
+    boolean isClosing() {
+        return closing;
     }
 
     /// The client has read the feature flags, which list the extension operations.
-    void readFeatures() {
+    void markFeaturesRead() {
         knowsFeatures = true;
         caller = null;
     }
 
     /// Records the start or the end of the evaluation of a SASL token.
-    void judged(boolean now) {
-        judged = now;
-        hasNegotiated = true;
+    void setEvaluatingSasl(boolean evaluating) {
+        evaluatingSasl = evaluating;
+        hasUsedSasl = true;
     }
 
-    boolean isJudged() {
-        return judged;
+    boolean isEvaluatingSasl() {
+        return evaluatingSasl;
     }
 
     /// Whether the client has ever sent a SASL token.
-    boolean hasNegotiated() {
-        return hasNegotiated;
+    boolean hasUsedSasl() {
+        return hasUsedSasl;
     }
 
     List<Identity> identities() {
@@ -150,19 +151,19 @@ final class Client {
         caller = null;
     }
 
-    PendingQueue<Waiting> queue() {
+    PendingQueue<PendingRequest> queue() {
         return queue;
     }
 
     /// Completes the client's oldest sync. Earlier writes may still be in flight if an observer master has held
     /// them back.
-    void synced() {
-        ArrayDeque<Waiting> before = new ArrayDeque<>(1);
+    void completeOldestSync() {
+        ArrayDeque<PendingRequest> before = new ArrayDeque<>(1);
         while (!queue.isEmpty() && !queue.element().awaitsSync()) {
             before.add(queue.remove());
         }
         if (!queue.isEmpty()) {
-            queue.addFirst(queue.remove().done());
+            queue.addFirst(queue.remove().completed());
         }
         while (!before.isEmpty()) {
             queue.addFirst(before.removeLast());
@@ -170,11 +171,11 @@ final class Client {
     }
 
     Caller caller() {
-        Caller known = caller;
-        if (known == null) {
-            known = new Caller(session, connection.value(), address, identities, knowsFeatures);
-            caller = known;
+        Caller cached = caller;
+        if (cached == null) {
+            cached = new Caller(session, connection.value(), address, identities, knowsFeatures);
+            caller = cached;
         }
-        return known;
+        return cached;
     }
 }

@@ -9,10 +9,10 @@ import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
 import io.quorate.protocol.client.ServerMessage;
+import io.quorate.replica.DisconnectReason;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
-import io.quorate.replica.HangUpReason;
-import io.quorate.replica.Negotiation;
+import io.quorate.replica.SaslOutcome;
 import io.quorate.replica.Settings;
 import io.quorate.replica.state.Outbox;
 import java.util.List;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// Authenticates clients by auth packets or SASL. Both take effect immediately, even before earlier requests have
 /// been executed.
 final class ClientAuthentication {
-    private static final byte[] NOTHING = {};
+    private static final byte[] EMPTY_TOKEN = {};
 
     /// The limit for one connection. The identities are forwarded with each write, and the leader closes the link
     /// if they reach twice this size.
@@ -38,14 +38,14 @@ final class ClientAuthentication {
     }
 
     /// Checks that the client has the required authentication. If not, sends an error and closes the connection.
-    boolean admits(Client client, int xid) {
+    boolean checkAuthenticated(Client client, int xid) {
         // A browser can give the console a password, but no certificate or Kerberos ticket.
         if (settings.auth().admits(client.identities())
-                || (client.isOwn() && client.identities().contains(Identity.SUPER))) {
+                || (client.isInternal() && client.identities().contains(Identity.SUPER))) {
             return true;
         }
-        clients.say(client, ServerMessage.Reply.failed(xid, Zxid.ZERO, ErrorCode.SESSION_CLOSED_REQUIRE_AUTH));
-        clients.hangUp(client, HangUpReason.AUTH_MISSING, "session %s".formatted(client.session()));
+        clients.send(client, ServerMessage.Reply.failed(xid, Zxid.ZERO, ErrorCode.SESSION_CLOSED_REQUIRE_AUTH));
+        clients.closeConnection(client, DisconnectReason.AUTH_MISSING, "session %s".formatted(client.session()));
         return false;
     }
 
@@ -56,18 +56,20 @@ final class ClientAuthentication {
                 if (sizeBytes(client.identities()) > MAX_IDENTITY_BYTES) {
                     reject(client, xid, "its identities take more than %d bytes".formatted(MAX_IDENTITY_BYTES));
                 } else {
-                    clients.say(client, new ServerMessage.Reply(xid, Zxid.ZERO, ErrorCode.OK, new Response.Empty()));
+                    clients.send(client, new ServerMessage.Reply(xid, Zxid.ZERO, ErrorCode.OK, new Response.Empty()));
                 }
             }
-            case Authentication.Astray(String why) ->
-                clients.hangUp(client, HangUpReason.WRONG_ENSEMBLE, "session %s: %s".formatted(client.session(), why));
-            case Authentication.Refused(String why) -> reject(client, xid, why);
+            case Authentication.Astray(String reason) ->
+                clients.closeConnection(
+                        client, DisconnectReason.WRONG_ENSEMBLE, "session %s: %s".formatted(client.session(), reason));
+            case Authentication.Refused(String reason) -> reject(client, xid, reason);
         }
     }
 
-    private void reject(Client client, int xid, String why) {
-        clients.say(client, ServerMessage.Reply.failed(xid, Zxid.ZERO, ErrorCode.AUTH_FAILED));
-        clients.hangUp(client, HangUpReason.AUTH_FAILED, "session %s: %s".formatted(client.session(), why));
+    private void reject(Client client, int xid, String reason) {
+        clients.send(client, ServerMessage.Reply.failed(xid, Zxid.ZERO, ErrorCode.AUTH_FAILED));
+        clients.closeConnection(
+                client, DisconnectReason.AUTH_FAILED, "session %s: %s".formatted(client.session(), reason));
     }
 
     /// The serialized size, as forwarded to the leader.
@@ -84,45 +86,46 @@ final class ClientAuthentication {
 
     /// Requests the evaluation of a token; the result arrives in `onSaslEvaluated`. Clients wait for the
     /// reply before they send anything else.
-    void negotiate(Client client, int xid, Request.Sasl request) {
+    void onSaslToken(Client client, int xid, Request.Sasl request) {
         if (!settings.auth().takesSasl()) {
-            failed(client, xid, "SASL is not configured on this server");
-        } else if (client.isJudged()) {
-            failed(client, xid, "a SASL token arrived before the previous one was answered");
+            failSasl(client, xid, "SASL is not configured on this server");
+        } else if (client.isEvaluatingSasl()) {
+            failSasl(client, xid, "a SASL token arrived before the previous one was answered");
         } else {
-            client.judged(true);
+            client.setEvaluatingSasl(true);
             byte[] token = request.token();
-            outbox.emit(new Effect.Negotiate(client.connection(), xid, token == null ? NOTHING : token));
+            outbox.emit(new Effect.EvaluateSaslToken(client.connection(), xid, token == null ? EMPTY_TOKEN : token));
         }
     }
 
-    void negotiated(Event.Negotiated event) {
-        Client client = clients.at(event.connection());
+    void onSaslEvaluated(Event.SaslEvaluated event) {
+        Client client = clients.byConnection(event.connection());
         if (client == null) {
             return;
         }
-        client.judged(false);
+        client.setEvaluatingSasl(false);
         switch (event.outcome()) {
-            case Negotiation.Continued(var token) -> say(client, event.xid(), ErrorCode.OK, token);
-            case Negotiation.Proved(var token, String user) -> {
+            case SaslOutcome.Continued(var token) -> sendToken(client, event.xid(), ErrorCode.OK, token);
+            case SaslOutcome.Authenticated(var token, String user) -> {
                 client.addIdentities(settings.auth().identitiesOfUser(user));
-                say(client, event.xid(), ErrorCode.OK, token);
+                sendToken(client, event.xid(), ErrorCode.OK, token);
             }
-            case Negotiation.Failed(String why) -> failed(client, event.xid(), why);
+            case SaslOutcome.Failed(String reason) -> failSasl(client, event.xid(), reason);
         }
     }
 
-    private void failed(Client client, int xid, String why) {
+    private void failSasl(Client client, int xid, String reason) {
         if (settings.auth().forgivesSasl()) {
-            say(client, xid, ErrorCode.OK, null);
+            sendToken(client, xid, ErrorCode.OK, null);
             return;
         }
-        boolean required = settings.auth().required().contains(SaslScheme.WORD);
-        say(client, xid, required ? ErrorCode.SESSION_CLOSED_REQUIRE_AUTH : ErrorCode.AUTH_FAILED, null);
-        clients.hangUp(client, HangUpReason.AUTH_FAILED, "session %s: %s".formatted(client.session(), why));
+        boolean required = settings.auth().required().contains(SaslScheme.NAME);
+        sendToken(client, xid, required ? ErrorCode.SESSION_CLOSED_REQUIRE_AUTH : ErrorCode.AUTH_FAILED, null);
+        clients.closeConnection(
+                client, DisconnectReason.AUTH_FAILED, "session %s: %s".formatted(client.session(), reason));
     }
 
-    private void say(Client client, int xid, ErrorCode error, byte @Nullable [] token) {
-        clients.say(client, new ServerMessage.Reply(xid, Zxid.ZERO, error, new Response.Token(token)));
+    private void sendToken(Client client, int xid, ErrorCode error, byte @Nullable [] token) {
+        clients.send(client, new ServerMessage.Reply(xid, Zxid.ZERO, error, new Response.Token(token)));
     }
 }

@@ -4,13 +4,13 @@ import io.quorate.model.Acl;
 import io.quorate.model.EventType;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
-import io.quorate.operation.Announcement;
+import io.quorate.operation.WatchTrigger;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.replica.ConnectionId;
+import io.quorate.replica.DisconnectReason;
 import io.quorate.replica.Effect;
-import io.quorate.replica.HangUpReason;
+import io.quorate.replica.SessionsAndWatches;
 import io.quorate.replica.Settings;
-import io.quorate.replica.Survey;
 import io.quorate.replica.state.Outbox;
 import io.quorate.tree.Change;
 import io.quorate.watch.Watches;
@@ -46,97 +46,97 @@ final class ConnectedClients {
     }
 
     /// Lists all watches, for admin commands.
-    List<Survey.Watch> watched() {
-        List<Survey.Watch> watched = new ArrayList<>(watches.count());
+    List<SessionsAndWatches.Watch> listWatches() {
+        List<SessionsAndWatches.Watch> watched = new ArrayList<>(watches.count());
         watches.forEach((watcher, path) -> {
             Client client = byConnection.get(new ConnectionId(watcher));
             if (client != null) {
-                watched.add(new Survey.Watch(client.session(), path));
+                watched.add(new SessionsAndWatches.Watch(client.session(), path));
             }
         });
         return watched;
     }
 
     @Nullable
-    Client at(ConnectionId connection) {
+    Client byConnection(ConnectionId connection) {
         return byConnection.get(connection);
     }
 
     @Nullable
-    Client of(SessionId session) {
+    Client bySession(SessionId session) {
         return bySession.get(session);
     }
 
-    boolean isHere(Client client) {
+    boolean isConnected(Client client) {
         return byConnection.get(client.connection()) == client;
     }
 
-    void admit(Client client) {
+    void add(Client client) {
         byConnection.put(client.connection(), client);
         bySession.put(client.session(), client);
     }
 
-    void say(Client client, ServerMessage message) {
-        outbox.emit(new Effect.Say(client.connection(), message));
+    void send(Client client, ServerMessage message) {
+        outbox.emit(new Effect.SendToClient(client.connection(), message));
     }
 
-    void hangUp(Client client, HangUpReason reason, String detail) {
-        outbox.emit(new Effect.HangUp(client.connection(), reason, detail));
-        forget(client);
+    void closeConnection(Client client, DisconnectReason reason, String detail) {
+        outbox.emit(new Effect.CloseConnection(client.connection(), reason, detail));
+        remove(client);
     }
 
-    void forget(Client client) {
-        endNegotiation(client);
-        audit.left(client);
+    void remove(Client client) {
+        endSaslExchange(client);
+        audit.onDisconnect(client);
         byConnection.remove(client.connection());
         bySession.remove(client.session(), client);
-        watches.drop(client.connection().value());
+        watches.removeWatcher(client.connection().value());
     }
 
-    private void endNegotiation(Client client) {
-        if (client.hasNegotiated()) {
-            outbox.emit(new Effect.EndNegotiation(client.connection()));
+    private void endSaslExchange(Client client) {
+        if (client.hasUsedSasl()) {
+            outbox.emit(new Effect.EndSaslExchange(client.connection()));
         }
     }
 
     /// Closes all connections, so that the clients move to another server.
-    void dismissAll() {
+    void closeAll() {
         byConnection.values().stream()
                 .sorted(Comparator.comparingLong(client -> client.connection().value()))
                 .forEach(client -> {
-                    outbox.emit(new Effect.HangUp(
-                            client.connection(), HangUpReason.NOT_SERVING, "the server has stopped serving"));
-                    endNegotiation(client);
+                    outbox.emit(new Effect.CloseConnection(
+                            client.connection(), DisconnectReason.NOT_SERVING, "the server has stopped serving"));
+                    endSaslExchange(client);
                 });
         byConnection.clear();
         bySession.clear();
-        watches = watches.another();
+        watches = watches.emptyCopy();
     }
 
     /// Sends watch events for a change to the watchers that have read permission.
-    void fire(Change change, Zxid zxid) {
+    void triggerWatches(Change change, Zxid zxid) {
         if (watches.pathCount() == 0) {
             return;
         }
-        List<ServerMessage.Notification> said = new ArrayList<>(2);
-        Announcement.announce(change, watches, (watcher, type, path, acl) -> {
+        List<ServerMessage.Notification> created = new ArrayList<>(2);
+        WatchTrigger.fire(change, watches, (watcher, type, path, acl) -> {
             Client client = byConnection.get(new ConnectionId(watcher));
             if (client != null && settings.auth().allows(acl, Acl.READ, client.identities())) {
-                say(client, shared(said, type, path, zxid));
+                send(client, sharedNotification(created, type, path, zxid));
             }
         });
     }
 
     /// Returns the same instance for all watchers of an event, so that it is encoded only once.
-    private static ServerMessage.Notification shared(
-            List<ServerMessage.Notification> said, EventType type, String path, Zxid zxid) {
-        for (ServerMessage.Notification notification : said) {
+    private static ServerMessage.Notification sharedNotification(
+            List<ServerMessage.Notification> created, EventType type, String path, Zxid zxid) {
+        for (ServerMessage.Notification notification : created) {
             if (notification.type() == type && notification.path().equals(path)) {
                 return notification;
             }
         }
         ServerMessage.Notification notification = new ServerMessage.Notification(type, path, zxid);
-        said.add(notification);
+        created.add(notification);
         return notification;
     }
 }

@@ -6,10 +6,10 @@ import io.quorate.model.Invariant;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
-import io.quorate.operation.Answer;
-import io.quorate.operation.EagerCheck;
+import io.quorate.operation.EagerAclCheck;
 import io.quorate.operation.Extensions;
 import io.quorate.operation.FeatureNodes;
+import io.quorate.operation.OperationResult;
 import io.quorate.operation.Operations;
 import io.quorate.operation.ReadContext;
 import io.quorate.operation.ReadSettings;
@@ -19,12 +19,12 @@ import io.quorate.protocol.client.ServerMessage;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.replica.ConnectionId;
+import io.quorate.replica.DisconnectReason;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
-import io.quorate.replica.HangUpReason;
 import io.quorate.replica.NewSessions;
+import io.quorate.replica.SessionsAndWatches;
 import io.quorate.replica.Settings;
-import io.quorate.replica.Survey;
 import io.quorate.replica.state.History;
 import io.quorate.replica.state.Membership;
 import io.quorate.replica.state.Outbox;
@@ -48,7 +48,7 @@ import org.jspecify.annotations.Nullable;
 /// write is sent to the leader immediately and is answered when its txn has been applied on this server.
 public final class RequestPipeline {
     private static final int PING_XID = -2;
-    private static final Request SYNC_OF_A_READ = new Request.PathOnly(OpCode.SYNC, "/");
+    private static final Request IMPLICIT_SYNC = new Request.PathOnly(OpCode.SYNC, "/");
 
     private final Settings settings;
     private final History history;
@@ -58,12 +58,12 @@ public final class RequestPipeline {
     private final ConnectedClients clients;
     private final SessionHandshakes handshakes;
     private final ClientAuthentication authentication;
-    private final LocalSessions local;
+    private final LocalSessions localSessions;
     private final AuditReporter audit;
     private final ArrayDeque<Client> syncing = new ArrayDeque<>();
     private final ReadSettings reads;
     private final FeatureNodes allFeatures;
-    private final FeatureNodes ownFeatures;
+    private final FeatureNodes localFeatures;
     private final LargeReadThrottle throttle;
     private @Nullable Upstream upstream;
 
@@ -77,28 +77,28 @@ public final class RequestPipeline {
         clients = new ConnectedClients(settings, outbox, audit);
         handshakes = new SessionHandshakes(context, clients);
         authentication = new ClientAuthentication(settings, outbox, clients);
-        local = context.localSessions();
+        localSessions = context.localSessions();
         reads = settings.service().reads();
         throttle = new LargeReadThrottle(reads.room());
         boolean extendedTypes = settings.writes().extendedTypes();
         allFeatures = FeatureNodes.of(true, extendedTypes, reads.requestBytes());
-        ownFeatures = FeatureNodes.of(false, extendedTypes, reads.requestBytes());
+        localFeatures = FeatureNodes.of(false, extendedTypes, reads.requestBytes());
     }
 
     /// Starts serving clients. Writes and syncs go to `upstream`.
     public void open(Upstream upstream) {
         this.upstream = upstream;
-        local.renewAll(clock.nowMillis());
+        localSessions.touchAll(clock.nowMillis());
     }
 
     /// Stops serving and closes all client connections.
     public void close() {
         upstream = null;
-        clients.dismissAll();
-        audit.forget();
+        clients.closeAll();
+        audit.clear();
         handshakes.close();
         syncing.clear();
-        throttle.forgetAll();
+        throttle.clear();
     }
 
     public boolean isServing() {
@@ -113,50 +113,50 @@ public final class RequestPipeline {
         return clients.watches();
     }
 
-    public List<Survey.Watch> watched() {
-        return clients.watched();
+    public List<SessionsAndWatches.Watch> listWatches() {
+        return clients.listWatches();
     }
 
     // ---- the handshake
 
-    public void handshake(Event.ClientHandshake handshake) {
+    public void onHandshake(Event.ClientHandshake handshake) {
         if (upstream == null) {
-            outbox.emit(new Effect.HangUp(
-                    handshake.connection(), HangUpReason.NOT_SERVING, "the server is not serving yet"));
+            outbox.emit(new Effect.CloseConnection(
+                    handshake.connection(), DisconnectReason.NOT_SERVING, "the server is not serving yet"));
         } else {
-            handshakes.handshake(handshake, upstream);
+            handshakes.onHandshake(handshake, upstream);
         }
     }
 
     /// Handles the leader's decision on whether a session may be resumed on this server.
-    public void revalidated(SessionId session, boolean valid) {
-        handshakes.revalidated(session, valid);
+    public void onRevalidated(SessionId session, boolean valid) {
+        handshakes.onRevalidated(session, valid);
     }
 
     /// The session has moved to an observer of this server, so its old connection is closed. A connection that
     /// still waits for revalidation is newer and stays open.
-    public void moved(SessionId session) {
-        Client client = clients.of(session);
+    public void onSessionMoved(SessionId session) {
+        Client client = clients.bySession(session);
         if (client != null && client.isOpen()) {
-            hangUp(client, HangUpReason.SESSION_MOVED, "session %s".formatted(session));
+            closeConnection(client, DisconnectReason.SESSION_MOVED, "session %s".formatted(session));
         }
     }
 
     /// Expires local sessions and retries deferred reads, but only while the server is serving.
-    public void timePassed() {
+    public void onTick() {
         if (upstream != null) {
-            handshakes.timePassed();
-            throttle.end((client, asked) -> {
-                if (clients.isHere(client)) {
-                    hear(client, asked.xid(), asked.request());
+            handshakes.onTick();
+            throttle.releaseDeferred((client, asked) -> {
+                if (clients.isConnected(client)) {
+                    process(client, asked.xid(), asked.request());
                 }
-                return clients.isHere(client);
+                return clients.isConnected(client);
             });
         }
     }
 
     public long wakeAtNanos() {
-        long expiryMillis = local.nextExpiryMillis();
+        long expiryMillis = localSessions.nextExpiryMillis();
         long expiryNanos = upstream == null || expiryMillis == SessionTracker.NEVER
                 ? Long.MAX_VALUE
                 : TimeUnit.MILLISECONDS.toNanos(expiryMillis);
@@ -165,97 +165,98 @@ public final class RequestPipeline {
 
     // ---- requests
 
-    public void gone(ConnectionId connection) {
-        Client client = clients.at(connection);
+    public void onDisconnect(ConnectionId connection) {
+        Client client = clients.byConnection(connection);
         if (client != null) {
-            clients.forget(client);
-            throttle.forget(client);
+            clients.remove(client);
+            throttle.remove(client);
         }
     }
 
     /// Closes the session of a connected client, as if it had expired.
     public void terminate(SessionId session) {
-        Client client = clients.of(session);
-        if (client == null || upstream == null || !client.isOpen() || client.hasSaidGoodbye()) {
+        Client client = clients.bySession(session);
+        if (client == null || upstream == null || !client.isOpen() || client.isClosing()) {
             return;
         }
-        if (local.contains(session)) {
-            local.end(session);
-            hangUp(client, HangUpReason.SESSION_OVER, "an operator closed session %s".formatted(session));
+        if (localSessions.contains(session)) {
+            localSessions.remove(session);
+            closeConnection(client, DisconnectReason.SESSION_ENDED, "an operator closed session %s".formatted(session));
         } else {
             upstream.write(session, 0, new Request.Bare(OpCode.CLOSE_SESSION), client.identities());
         }
     }
 
-    public void request(ConnectionId connection, int xid, Request asked) {
-        Client client = clients.at(connection);
-        if (client == null || upstream == null || client.hasSaidGoodbye()) {
+    public void onRequest(ConnectionId connection, int xid, Request asked) {
+        Client client = clients.byConnection(connection);
+        if (client == null || upstream == null || client.isClosing()) {
             return;
         }
-        if (!local.touch(client.session(), client.timeoutMillis(), clock.nowMillis())) {
+        if (!localSessions.touch(client.session(), client.timeoutMillis(), clock.nowMillis())) {
             upstream.touch(client.session(), client.timeoutMillis());
         }
-        if (!throttle.concerns(client, xid, asked)) {
-            hear(client, xid, asked);
+        if (!throttle.deferIfNeeded(client, xid, asked)) {
+            process(client, xid, asked);
         }
     }
 
-    private void hear(Client client, int xid, Request asked) {
-        if (upstream == null || client.hasSaidGoodbye()) {
+    private void process(Client client, int xid, Request asked) {
+        if (upstream == null || client.isClosing()) {
             return;
         }
-        Request request = understood(asked, upstream);
+        Request request = hideUnsupported(asked, upstream);
         switch (request) {
             case Request.Auth auth -> authentication.authenticate(client, xid, auth);
-            case Request.Malformed(OpCode op, String why)
+            case Request.Malformed(OpCode op, String reason)
             when op == OpCode.AUTH || op == OpCode.SASL ->
-                hangUp(client, HangUpReason.AUTH_FAILED, "malformed %s request: %s".formatted(op, why));
-            case Request.Sasl sasl -> authentication.negotiate(client, xid, sasl);
-            case Request ignored when !authentication.admits(client, xid) -> {
+                closeConnection(client, DisconnectReason.AUTH_FAILED, "malformed %s request: %s".formatted(op, reason));
+            case Request.Sasl sasl -> authentication.onSaslToken(client, xid, sasl);
+            case Request ignored when !authentication.checkAuthenticated(client, xid) -> {
                 // The client was sent an error and disconnected.
             }
             case Request ignored
-            when isHopeless(client, request, upstream) -> {
-                audit.answered(client, request, ErrorCode.NO_AUTH, null);
-                say(client, ServerMessage.Reply.failed(xid, Zxid.ZERO, ErrorCode.NO_AUTH));
+            when failsEagerAclCheck(client, request, upstream) -> {
+                audit.onReply(client, request, ErrorCode.NO_AUTH, null);
+                send(client, ServerMessage.Reply.failed(xid, Zxid.ZERO, ErrorCode.NO_AUTH));
             }
             default -> {
-                boolean awaited = submit(client, xid, request, upstream);
-                if (awaited || !client.queue().isEmpty()) {
-                    client.queue().add(new Client.Waiting(xid, request, awaited));
+                boolean awaitsLeader = submit(client, xid, request, upstream);
+                if (awaitsLeader || !client.queue().isEmpty()) {
+                    client.queue().add(new Client.PendingRequest(xid, request, awaitsLeader));
                 } else {
-                    answer(client, xid, request);
+                    replyLocally(client, xid, request);
                 }
             }
         }
     }
 
-    public void negotiated(Event.Negotiated event) {
-        authentication.negotiated(event);
+    public void onSaslEvaluated(Event.SaslEvaluated event) {
+        authentication.onSaslEvaluated(event);
     }
 
     /// Treats an extension operation as unknown unless extensions are enabled. Extension writes also need the
     /// leader's support, because a leader without it would never reply.
-    private Request understood(Request asked, Upstream leader) {
-        boolean known = settings.writes().extensions() && (leader.takesExtensions() || !Extensions.needLeader(asked));
-        return known ? asked : Extensions.hidden(asked);
+    private Request hideUnsupported(Request asked, Upstream leader) {
+        boolean supported =
+                settings.writes().extensions() && (leader.takesExtensions() || !Extensions.needsLeaderSupport(asked));
+        return supported ? asked : Extensions.asUnsupported(asked);
     }
 
     private FeatureNodes features() {
         if (upstream == null || !settings.writes().extensions()) {
             return FeatureNodes.NONE;
         }
-        return upstream.takesExtensions() ? allFeatures : ownFeatures;
+        return upstream.takesExtensions() ? allFeatures : localFeatures;
     }
 
     /// Whether the eager ACL check rejects the write without involving the leader. It applies only if the client
     /// has no pending request: an earlier write could grant the permission, and replies must stay in order.
-    private boolean isHopeless(Client client, Request request, Upstream leader) {
+    private boolean failsEagerAclCheck(Client client, Request request, Upstream leader) {
         AuthSettings auth = settings.auth();
         return auth.eager()
-                && leader.isElsewhere()
+                && leader.isRemote()
                 && client.queue().isEmpty()
-                && EagerCheck.refuses(
+                && EagerAclCheck.rejects(
                         request, client.caller(), new ReadContext(history.tree(), clients.watches(), auth));
     }
 
@@ -273,11 +274,11 @@ public final class RequestPipeline {
         }
         return switch (request.op().kind()) {
             case WRITE -> {
-                if (request.op() == OpCode.CLOSE_SESSION && local.contains(client.session())) {
-                    client.saysGoodbye();
+                if (request.op() == OpCode.CLOSE_SESSION && localSessions.contains(client.session())) {
+                    client.markClosing();
                     yield false;
                 }
-                upgradeFor(request, client, leader);
+                upgradeSessionIfNeeded(request, client, leader);
                 leader.write(client.session(), xid, request, client.identities());
                 yield true;
             }
@@ -291,7 +292,7 @@ public final class RequestPipeline {
                         settings.service().linearizableReads() && request.op().showsState();
                 if (synced) {
                     syncing.add(client);
-                    leader.sync(client.session(), xid, SYNC_OF_A_READ, client.identities());
+                    leader.sync(client.session(), xid, IMPLICIT_SYNC, client.identities());
                 }
                 yield synced;
             }
@@ -300,32 +301,35 @@ public final class RequestPipeline {
     }
 
     /// Upgrades a local session to a global one just before it creates an ephemeral znode.
-    private void upgradeFor(Request request, Client client, Upstream leader) {
+    private void upgradeSessionIfNeeded(Request request, Client client, Upstream leader) {
         SessionId session = client.session();
         if (settings.service().newSessions() == NewSessions.UPGRADABLE
-                && local.contains(session)
+                && localSessions.contains(session)
                 && Operations.needsGlobalSession(request)) {
-            leader.write(session, 0, new Request.CreateSession(local.upgrade(session)), List.of());
+            leader.write(session, 0, new Request.CreateSession(localSessions.upgrade(session)), List.of());
         }
     }
 
     /// Replies from local state. All earlier requests of the client have been answered.
-    private void answer(Client client, int xid, Request request) {
+    private void replyLocally(Client client, int xid, Request request) {
         if (request instanceof Request.Unknown) {
-            say(client, ServerMessage.Reply.failed(xid, Zxid.UNKNOWN, ErrorCode.UNIMPLEMENTED));
-            hangUp(client, HangUpReason.UNKNOWN_OPERATION, "xid %d of session %s".formatted(xid, client.session()));
+            send(client, ServerMessage.Reply.failed(xid, Zxid.UNKNOWN, ErrorCode.UNIMPLEMENTED));
+            closeConnection(
+                    client,
+                    DisconnectReason.UNKNOWN_OPERATION,
+                    "xid %d of session %s".formatted(xid, client.session()));
         } else if (request.op() == OpCode.PING) {
             // The reply always has the ping xid, regardless of the request's xid.
-            say(client, new ServerMessage.Reply(PING_XID, zxid(), ErrorCode.OK, new Response.Empty()));
-        } else if (client.hasSaidGoodbye() && request.op() == OpCode.CLOSE_SESSION) {
-            local.end(client.session());
-            say(client, new ServerMessage.Reply(xid, zxid(), ErrorCode.OK, new Response.Empty()));
-            hangUp(client, HangUpReason.CLOSED_BY_CLIENT, "session %s".formatted(client.session()));
-        } else if (client.isReadOnly() && wantsLeader(request)) {
-            audit.answered(client, request, ErrorCode.NOT_READ_ONLY, null);
-            say(client, ServerMessage.Reply.failed(xid, zxid(), ErrorCode.NOT_READ_ONLY));
+            send(client, new ServerMessage.Reply(PING_XID, zxid(), ErrorCode.OK, new Response.Empty()));
+        } else if (client.isClosing() && request.op() == OpCode.CLOSE_SESSION) {
+            localSessions.remove(client.session());
+            send(client, new ServerMessage.Reply(xid, zxid(), ErrorCode.OK, new Response.Empty()));
+            closeConnection(client, DisconnectReason.CLOSED_BY_CLIENT, "session %s".formatted(client.session()));
+        } else if (client.isReadOnly() && needsLeader(request)) {
+            audit.onReply(client, request, ErrorCode.NOT_READ_ONLY, null);
+            send(client, ServerMessage.Reply.failed(xid, zxid(), ErrorCode.NOT_READ_ONLY));
         } else {
-            ReadContext reading = new ReadContext(
+            ReadContext readContext = new ReadContext(
                     history.tree(),
                     clients.watches(),
                     history.recentChanges(),
@@ -333,34 +337,34 @@ public final class RequestPipeline {
                     features(),
                     settings.maxTxnBytes(),
                     reads);
-            Answer answer = Operations.read(request, client.caller(), reading);
-            if (reading.tellsFeatures(request)) {
-                client.readFeatures();
+            OperationResult answer = Operations.read(request, client.caller(), readContext);
+            if (readContext.readsFeatureNode(request)) {
+                client.markFeaturesRead();
             }
-            for (ServerMessage.Notification notification : answer.catchUp()) {
-                say(client, notification);
+            for (ServerMessage.Notification notification : answer.missedEvents()) {
+                send(client, notification);
             }
-            throttle.answered(answer.response());
-            audit.answered(client, request, answer.error(), null);
-            say(client, new ServerMessage.Reply(xid, zxid(), answer.error(), answer.response()));
+            throttle.onResponse(answer.response());
+            audit.onReply(client, request, answer.error(), null);
+            send(client, new ServerMessage.Reply(xid, zxid(), answer.error(), answer.response()));
         }
     }
 
-    private static boolean wantsLeader(Request request) {
+    private static boolean needsLeader(Request request) {
         return request.op().kind() == OpCode.Kind.WRITE || request.op().kind() == OpCode.Kind.BARRIER;
     }
 
-    private void answerWhatWaited(Client client) {
-        while (!client.queue().isEmpty() && !client.queue().element().awaited()) {
-            Client.Waiting next = client.queue().remove();
-            answer(client, next.xid(), next.request());
+    private void replyToQueuedRequests(Client client) {
+        while (!client.queue().isEmpty() && !client.queue().element().awaitsLeader()) {
+            Client.PendingRequest next = client.queue().remove();
+            replyLocally(client, next.xid(), next.request());
         }
     }
 
     // ---- results from the leader
 
     /// Completes the `count` oldest syncs.
-    public void synced(int count) {
+    public void onSyncsCompleted(int count) {
         for (int i = 0; i < count; i++) {
             completeOldestSync();
         }
@@ -368,78 +372,80 @@ public final class RequestPipeline {
 
     private void completeOldestSync() {
         Client client = syncing.poll();
-        if (client != null && clients.isHere(client)) {
-            client.synced();
-            answerWhatWaited(client);
+        if (client != null && clients.isConnected(client)) {
+            client.completeOldestSync();
+            replyToQueuedRequests(client);
         }
     }
 
     /// A txn has been applied: sends the watch events first, then the reply.
-    public void committed(LoggedTxn txn, Applied applied) {
+    public void onCommit(LoggedTxn txn, Applied applied) {
         for (Change change : applied.changes()) {
-            clients.fire(change, txn.zxid());
+            clients.triggerWatches(change, txn.zxid());
         }
-        audit.committed(txn, applied);
-        Client client = clients.of(txn.header().session());
+        audit.onCommit(txn, applied);
+        Client client = clients.bySession(txn.header().session());
         if (client == null) {
             return;
         }
         switch (txn.txn()) {
             case Txn.CreateSession ignored -> {
-                if (handshakes.isBeginning(client)) {
-                    handshakes.welcome(client);
+                if (handshakes.awaitsNewSession(client)) {
+                    handshakes.accept(client);
                 }
             }
             case Txn.CloseSession ignored -> {
-                Client.Waiting head = client.queue().peek();
+                Client.PendingRequest head = client.queue().peek();
                 boolean asked = head != null && head.request().op() == OpCode.CLOSE_SESSION;
-                reply(client, txn.header().cxid(), applied.result());
-                hangUp(
+                replyToWrite(client, txn.header().cxid(), applied.result());
+                closeConnection(
                         client,
-                        asked ? HangUpReason.CLOSED_BY_CLIENT : HangUpReason.SESSION_OVER,
+                        asked ? DisconnectReason.CLOSED_BY_CLIENT : DisconnectReason.SESSION_ENDED,
                         "session %s".formatted(client.session()));
             }
             case Txn.Failed ignored
-            when handshakes.isBeginning(client) -> handshakes.refuse(client, "the session could not be created");
-            case Txn.OfZnode ignored -> reply(client, txn.header().cxid(), applied.result());
-            case Txn.Multi ignored -> reply(client, txn.header().cxid(), applied.result());
-            case Txn.Failed ignored -> reply(client, txn.header().cxid(), applied.result());
+            when handshakes.awaitsNewSession(client) ->
+                handshakes.refuseSession(client, "the session could not be created");
+            case Txn.ZnodeTxn ignored -> replyToWrite(client, txn.header().cxid(), applied.result());
+            case Txn.Multi ignored -> replyToWrite(client, txn.header().cxid(), applied.result());
+            case Txn.Failed ignored -> replyToWrite(client, txn.header().cxid(), applied.result());
         }
     }
 
-    private void reply(Client client, int cxid, TxnResult result) {
-        Client.Waiting head = client.queue().peek();
+    private void replyToWrite(Client client, int cxid, TxnResult result) {
+        Client.PendingRequest head = client.queue().peek();
         if (head == null || !head.awaitsTxn() || head.xid() != cxid) {
             // The request was sent through another server, before the session moved here.
             return;
         }
         if (result.error() == ErrorCode.SESSION_MOVED) {
-            hangUp(client, HangUpReason.SESSION_MOVED, "session %s".formatted(client.session()));
+            closeConnection(client, DisconnectReason.SESSION_MOVED, "session %s".formatted(client.session()));
             return;
         }
         client.queue().remove();
-        Answer answer = result.type() == OpCode.RECONFIG && result.error() == ErrorCode.OK
-                ? reconfigured(result)
-                : Operations.answer(head.request(), result);
-        ErrorCode error = explained(client, answer.error());
-        audit.answered(client, head.request(), error, result);
-        say(client, new ServerMessage.Reply(cxid, zxid(), error, answer.response()));
+        OperationResult answer = result.type() == OpCode.RECONFIG && result.error() == ErrorCode.OK
+                ? reconfigResponse(result)
+                : Operations.reply(head.request(), result);
+        ErrorCode error = translateError(client, answer.error());
+        audit.onReply(client, head.request(), error, result);
+        send(client, new ServerMessage.Reply(cxid, zxid(), error, answer.response()));
         if (result.type() != OpCode.CLOSE_SESSION) {
             // Requests that follow a closeSession get no reply.
-            answerWhatWaited(client);
+            replyToQueuedRequests(client);
         }
     }
 
     /// The reply to a reconfig: this server's active configuration, as a read would return it.
-    private Answer reconfigured(TxnResult result) {
+    private OperationResult reconfigResponse(TxnResult result) {
         byte[] text = membership.configText().getBytes(StandardCharsets.UTF_8);
-        return Answer.of(new Response.Data(text, Invariant.present(result.stat(), "no stat in %s", result)));
+        return OperationResult.of(
+                new Response.Data(text, Invariant.requireNonNull(result.stat(), "no stat in %s", result)));
     }
 
     /// ZooKeeper's leader reports an expired session when a local session tries to create an ephemeral znode.
     /// This replaces that error with the accurate one.
-    private ErrorCode explained(Client client, ErrorCode error) {
-        return error == ErrorCode.SESSION_EXPIRED && local.contains(client.session())
+    private ErrorCode translateError(Client client, ErrorCode error) {
+        return error == ErrorCode.SESSION_EXPIRED && localSessions.contains(client.session())
                 ? ErrorCode.EPHEMERAL_ON_LOCAL_SESSION
                 : error;
     }
@@ -448,11 +454,11 @@ public final class RequestPipeline {
         return history.tree().zxid();
     }
 
-    private void say(Client client, ServerMessage message) {
-        clients.say(client, message);
+    private void send(Client client, ServerMessage message) {
+        clients.send(client, message);
     }
 
-    private void hangUp(Client client, HangUpReason reason, String detail) {
-        clients.hangUp(client, reason, detail);
+    private void closeConnection(Client client, DisconnectReason reason, String detail) {
+        clients.closeConnection(client, reason, detail);
     }
 }

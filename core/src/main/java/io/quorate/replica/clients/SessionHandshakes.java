@@ -7,9 +7,9 @@ import io.quorate.protocol.client.ConnectRequest;
 import io.quorate.protocol.client.ConnectResponse;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.ServerMessage;
+import io.quorate.replica.DisconnectReason;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
-import io.quorate.replica.HangUpReason;
 import io.quorate.replica.NewSessions;
 import io.quorate.replica.Settings;
 import io.quorate.replica.state.History;
@@ -17,7 +17,7 @@ import io.quorate.replica.state.Outbox;
 import io.quorate.replica.state.ReplicaClock;
 import io.quorate.replica.state.ServerContext;
 import io.quorate.session.LocalSessions;
-import io.quorate.session.SessionIds;
+import io.quorate.session.SessionIdGenerator;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -27,14 +27,14 @@ import java.util.Map;
 final class SessionHandshakes {
     private final Settings settings;
     private final History history;
-    private final SessionIds sessionIds;
+    private final SessionIdGenerator sessionIds;
     private final ReplicaClock clock;
     private final Outbox outbox;
     private final ConnectedClients clients;
-    private final LocalSessions local;
+    private final LocalSessions localSessions;
 
     /// The number of unanswered revalidation requests for each session.
-    private final Map<SessionId, Integer> asked = new HashMap<>();
+    private final Map<SessionId, Integer> pendingRevalidations = new HashMap<>();
 
     SessionHandshakes(ServerContext context, ConnectedClients clients) {
         settings = context.settings();
@@ -43,19 +43,19 @@ final class SessionHandshakes {
         clock = context.clock();
         outbox = context.outbox();
         this.clients = clients;
-        this.local = context.localSessions();
+        this.localSessions = context.localSessions();
     }
 
     /// Forgets the pending revalidations, which the leader will no longer answer.
     void close() {
-        asked.clear();
+        pendingRevalidations.clear();
     }
 
     /// Handles a connect request while the server is serving.
-    void handshake(Event.ClientHandshake handshake, Upstream upstream) {
+    void onHandshake(Event.ClientHandshake handshake, Upstream upstream) {
         ConnectRequest request = handshake.request();
-        if (!upstream.takesWrites() && !request.readOnly()) {
-            turnAway(handshake, HangUpReason.READ_ONLY, "the client does not allow read-only mode");
+        if (!upstream.acceptsWrites() && !request.readOnly()) {
+            reject(handshake, DisconnectReason.READ_ONLY, "the client does not allow read-only mode");
             return;
         }
         Zxid seen = request.lastZxidSeen();
@@ -63,23 +63,23 @@ final class SessionHandshakes {
         if (seen.isAfter(zxid) && seen.epoch() >= history.currentEpoch()) {
             // The client has seen a newer zxid and must not read older state. Zxids of earlier epochs are exempt:
             // this server has all their committed txns, so the client saw an uncommitted txn in read-only mode.
-            turnAway(
+            reject(
                     handshake,
-                    HangUpReason.CLIENT_AHEAD,
+                    DisconnectReason.CLIENT_AHEAD,
                     "Refusing session(%s), as it has seen zxid %s and this server is at %s"
                             .formatted(request.session(), seen, zxid));
             return;
         }
         int timeoutMillis = clamp(request.timeoutMillis());
         if (request.session().equals(SessionId.NONE)) {
-            begin(handshake, timeoutMillis, upstream);
+            createSession(handshake, timeoutMillis, upstream);
         } else {
-            resume(handshake, timeoutMillis, upstream);
+            resumeSession(handshake, timeoutMillis, upstream);
         }
     }
 
-    private void turnAway(Event.ClientHandshake handshake, HangUpReason reason, String detail) {
-        outbox.emit(new Effect.HangUp(handshake.connection(), reason, detail));
+    private void reject(Event.ClientHandshake handshake, DisconnectReason reason, String detail) {
+        outbox.emit(new Effect.CloseConnection(handshake.connection(), reason, detail));
     }
 
     private int clamp(int timeoutMillis) {
@@ -87,110 +87,111 @@ final class SessionHandshakes {
                 Math.max(timeoutMillis, settings.minSessionTimeoutMillis()), settings.maxSessionTimeoutMillis());
     }
 
-    private Client client(Event.ClientHandshake handshake, SessionId session, int timeoutMillis, Upstream leader) {
-        List<Identity> proved = settings.auth().identitiesOf(handshake.subject());
-        return new Client(handshake, proved, session, timeoutMillis, !leader.takesWrites());
+    private Client newClient(Event.ClientHandshake handshake, SessionId session, int timeoutMillis, Upstream leader) {
+        List<Identity> certificateIdentities = settings.auth().identitiesOf(handshake.subject());
+        return new Client(handshake, certificateIdentities, session, timeoutMillis, !leader.acceptsWrites());
     }
 
-    private void begin(Event.ClientHandshake handshake, int timeoutMillis, Upstream leader) {
+    private void createSession(Event.ClientHandshake handshake, int timeoutMillis, Upstream leader) {
         SessionId session = sessionIds.next();
         while (history.preparedTree().sessions().get(session) != null) {
             session = sessionIds.next();
         }
-        Client client = client(handshake, session, timeoutMillis, leader);
-        clients.admit(client);
-        if (leader.takesWrites() && settings.service().newSessions() == NewSessions.GLOBAL) {
+        Client client = newClient(handshake, session, timeoutMillis, leader);
+        clients.add(client);
+        if (leader.acceptsWrites() && settings.service().newSessions() == NewSessions.GLOBAL) {
             leader.write(session, 0, new Request.CreateSession(timeoutMillis), List.of());
         } else {
-            local.begin(session, timeoutMillis, clock.nowMillis());
-            welcome(client);
+            localSessions.add(session, timeoutMillis, clock.nowMillis());
+            accept(client);
         }
     }
 
-    private void resume(Event.ClientHandshake handshake, int timeoutMillis, Upstream leader) {
+    private void resumeSession(Event.ClientHandshake handshake, int timeoutMillis, Upstream leader) {
         SessionId session = handshake.request().session();
-        if (!leader.takesWrites() && mayLiveElsewhere(session)) {
-            turnAway(
+        if (!leader.acceptsWrites() && needsLeaderToValidate(session)) {
+            reject(
                     handshake,
-                    HangUpReason.READ_ONLY,
+                    DisconnectReason.READ_ONLY,
                     "session %s cannot be validated without a leader".formatted(session));
             return;
         }
-        Client client = client(handshake, session, timeoutMillis, leader);
+        Client client = newClient(handshake, session, timeoutMillis, leader);
         // Check the password first: a client without it must not close the session's current connection.
         if (!Arrays.equals(session.password(), handshake.request().password())) {
-            refuse(client, "wrong password");
+            refuseSession(client, "wrong password");
             return;
         }
-        Client former = clients.of(session);
-        if (former != null) {
-            clients.hangUp(former, HangUpReason.SESSION_RESUMED, "");
+        Client previous = clients.bySession(session);
+        if (previous != null) {
+            clients.closeConnection(previous, DisconnectReason.SESSION_RESUMED, "");
         }
-        clients.admit(client);
-        if (local.touch(session, timeoutMillis, clock.nowMillis())) {
-            welcome(client);
+        clients.add(client);
+        if (localSessions.touch(session, timeoutMillis, clock.nowMillis())) {
+            accept(client);
         } else {
-            asked.merge(session, 1, Integer::sum);
+            pendingRevalidations.merge(session, 1, Integer::sum);
             leader.revalidate(session, timeoutMillis);
         }
     }
 
     /// Whether the client waits for a new session. This is false for a client that resumes a session, even if it
     /// arrives before the createSession txn.
-    boolean isBeginning(Client client) {
-        return !client.isOpen() && !asked.containsKey(client.session());
+    boolean awaitsNewSession(Client client) {
+        return !client.isOpen() && !pendingRevalidations.containsKey(client.session());
     }
 
     /// Without a leader, the server cannot know whether a global session is alive. If local sessions are enabled,
     /// an unknown session is assumed to be a local session of another server, as in ZooKeeper, and its client has
     /// to create a new session.
-    private boolean mayLiveElsewhere(SessionId session) {
+    private boolean needsLeaderToValidate(SessionId session) {
         boolean global = history.tree().sessions().get(session) != null;
-        boolean known = local.contains(session);
+        boolean known = localSessions.contains(session);
         return global || (!known && settings.service().newSessions() == NewSessions.GLOBAL);
     }
 
     /// Handles the leader's decision on whether a session may be resumed here. If a newer connection has asked
     /// again, only the last reply counts, because the session may have moved to another server in between.
-    void revalidated(SessionId session, boolean valid) {
-        int unanswered = asked.getOrDefault(session, 1) - 1;
+    void onRevalidated(SessionId session, boolean valid) {
+        int unanswered = pendingRevalidations.getOrDefault(session, 1) - 1;
         if (unanswered > 0) {
-            asked.put(session, unanswered);
+            pendingRevalidations.put(session, unanswered);
             return;
         }
-        asked.remove(session);
-        Client client = clients.of(session);
+        pendingRevalidations.remove(session);
+        Client client = clients.bySession(session);
         if (client == null || client.isOpen()) {
             return;
         }
         if (valid) {
-            welcome(client);
+            accept(client);
         } else {
-            refuse(client, "no such session");
+            refuseSession(client, "no such session");
         }
     }
 
-    void welcome(Client client) {
-        client.opened();
+    void accept(Client client) {
+        client.markOpen();
         SessionId session = client.session();
         ConnectResponse response = new ConnectResponse(
                 client.timeoutMillis(), session, session.password(), client.hasReadOnlyFlag(), client.isReadOnly());
-        clients.say(client, new ServerMessage.Handshake(response));
+        clients.send(client, new ServerMessage.Handshake(response));
     }
 
-    void refuse(Client client, String why) {
-        ConnectResponse refusal = ConnectResponse.refused(client.hasReadOnlyFlag(), client.isReadOnly());
-        clients.say(client, new ServerMessage.Handshake(refusal));
-        clients.hangUp(client, HangUpReason.SESSION_REFUSED, "session %s: %s".formatted(client.session(), why));
+    void refuseSession(Client client, String reason) {
+        ConnectResponse refusal = ConnectResponse.rejected(client.hasReadOnlyFlag(), client.isReadOnly());
+        clients.send(client, new ServerMessage.Handshake(refusal));
+        clients.closeConnection(
+                client, DisconnectReason.SESSION_REFUSED, "session %s: %s".formatted(client.session(), reason));
     }
 
     /// Expires local sessions.
-    void timePassed() {
-        for (SessionId session : local.expire(clock.nowMillis())) {
+    void onTick() {
+        for (SessionId session : localSessions.expire(clock.nowMillis())) {
             outbox.emit(new Effect.LocalSessionExpired(session));
-            Client client = clients.of(session);
+            Client client = clients.bySession(session);
             if (client != null) {
-                clients.hangUp(client, HangUpReason.SESSION_OVER, "session %s".formatted(session));
+                clients.closeConnection(client, DisconnectReason.SESSION_ENDED, "session %s".formatted(session));
             }
         }
     }

@@ -8,10 +8,10 @@ import java.util.List;
 /// Receives the requests that local state cannot answer. It represents the leader, which may be this server.
 public interface Upstream {
     /// Whether the leader is another server.
-    boolean isElsewhere();
+    boolean isRemote();
 
     /// Whether there is a leader. If not, only {@link #revalidate} and {@link #touch} may be called.
-    boolean takesWrites();
+    boolean acceptsWrites();
 
     /// Submits a write. {@link RequestPipeline#onCommit} is called when its txn is applied on this server.
     void write(SessionId session, int cxid, Request request, List<Identity> identities);

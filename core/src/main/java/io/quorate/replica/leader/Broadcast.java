@@ -58,15 +58,15 @@ public final class Broadcast implements Upstream {
     private final LearnerSupervision supervision;
     private final OutstandingProposals proposals;
     private final GlobalSessions sessions;
-    private final GlobalSessions.Origin here;
+    private final GlobalSessions.Origin localOrigin;
     private final PendingSyncs pendingSyncs;
     private final ContainerCleaner cleaner;
     private final WriteWarnings warnings;
 
-    private Zxid next = Zxid.ZERO;
+    private Zxid nextZxid = Zxid.ZERO;
     private long pingAtNanos;
     private boolean evenPing;
-    private long patientUntilNanos = Long.MIN_VALUE;
+    private long graceUntilNanos = Long.MIN_VALUE;
     private @Nullable Sentence failure;
 
     public Broadcast(
@@ -80,10 +80,11 @@ public final class Broadcast implements Upstream {
         this.pipeline = pipeline;
         this.proposals = proposals;
         learners = proposals.learners();
-        supervision = new LearnerSupervision(settings, history, clock, outbox, learners, proposals::deciders, drop);
+        supervision =
+                new LearnerSupervision(settings, history, clock, outbox, learners, proposals::quorumConfigs, drop);
         sessions = new GlobalSessions(settings, context.localSessions(), clock);
-        here = new GlobalSessions.Origin(settings.self(), OWNER_SELF);
-        pendingSyncs = new PendingSyncs(proposals::deciders, settings.self());
+        localOrigin = new GlobalSessions.Origin(settings.self(), OWNER_SELF);
+        pendingSyncs = new PendingSyncs(proposals::quorumConfigs, settings.self());
         cleaner = new ContainerCleaner(settings.cleaner(), history, clock);
         warnings = new WriteWarnings() {
             @Override
@@ -92,31 +93,31 @@ public final class Broadcast implements Upstream {
             }
 
             @Override
-            public void quotaRefuses(String path) {
-                outbox.emit(new Effect.QuotaRefused(path));
+            public void quotaRejected(String path) {
+                outbox.emit(new Effect.QuotaRejected(path));
             }
 
             @Override
-            public void harmsZooKeeper(String sentence) {
+            public void rejectedForZooKeeper(String sentence) {
                 outbox.emit(new Effect.Warning("Refused a write: it asks for %s, and server %s may run ZooKeeper"
-                        .formatted(sentence, peerTxnLimits.silent(membership.configurations()))));
+                        .formatted(sentence, peerTxnLimits.possibleZooKeeper(membership.configurations()))));
             }
         };
     }
 
     /// Starts broadcasting in an established epoch. Every session gets a full timeout from now. Ephemeral znodes
     /// whose session no longer exists are removed by a closeSession txn, so that all servers delete them.
-    public void begin(long epoch) {
-        proposals.begin(history.tree().zxid());
-        next = Zxid.startOf(epoch).next();
+    public void start(long epoch) {
+        proposals.start(history.tree().zxid());
+        nextZxid = Zxid.startOf(epoch).next();
         pingAtNanos = clock.nowNanos();
-        membership.showConfig();
+        membership.writeConfigNode();
         Tree tree = history.tree();
-        sessions.begin(tree);
-        List<SessionId> dead = new ArrayList<>();
+        sessions.start(tree);
+        List<SessionId> orphanedOwners = new ArrayList<>();
         tree.ephemeralOwners().forEach(owner -> {
             if (tree.sessions().get(owner) == null) {
-                dead.add(owner);
+                orphanedOwners.add(owner);
             }
         });
         if (settings.service().leaderServes()) {
@@ -126,27 +127,27 @@ public final class Broadcast implements Upstream {
             // This is the very first txn, so no client request can precede it.
             append(SessionId.NONE, 0, new Txn.SetAcl("/", Acl.READ_ONLY, 1));
         }
-        dead.forEach(this::closeSession);
+        orphanedOwners.forEach(this::closeSession);
     }
 
     // ---- from request to proposal
 
     @Override
-    public boolean isElsewhere() {
+    public boolean isRemote() {
         return false;
     }
 
     @Override
-    public boolean takesWrites() {
+    public boolean acceptsWrites() {
         return true;
     }
 
     @Override
     public void write(SessionId session, int cxid, Request request, List<Identity> identities) {
-        propose(new Asked(session, cxid, request, identities), here);
+        propose(new PendingWrite(session, cxid, request, identities), localOrigin);
     }
 
-    public void forwarded(Learner learner, PeerMessage.Forward forward) {
+    public void onForwardedRequest(Learner learner, PeerMessage.Forward forward) {
         if (forward.request().op() == OpCode.SYNC) {
             pendingSyncs.add(learner, history.lastLogged());
             return;
@@ -154,49 +155,51 @@ public final class Broadcast implements Upstream {
         ServerId server = learner.server();
         if (server != null) {
             propose(
-                    new Asked(forward.session(), forward.cxid(), forward.request(), forward.identities()),
+                    new PendingWrite(forward.session(), forward.cxid(), forward.request(), forward.identities()),
                     new GlobalSessions.Origin(server, learner.link().value()));
         }
     }
 
     /// A write that has not been turned into a txn yet.
-    private record Asked(SessionId session, int cxid, Request request, List<Identity> identities) {}
+    private record PendingWrite(SessionId session, int cxid, Request request, List<Identity> identities) {}
 
-    private void propose(Asked asked, GlobalSessions.Origin from) {
-        if (proposals.isOver()) {
+    private void propose(PendingWrite asked, GlobalSessions.Origin from) {
+        if (proposals.isClosed()) {
             // Return before a new session is tracked. The client will reconnect under the next leader.
             return;
         }
-        ErrorCode objection = sessions.objection(asked.session(), asked.request(), from);
-        Txn txn = objection != ErrorCode.OK ? new Txn.Failed(objection) : prepare(asked);
+        ErrorCode sessionError = sessions.checkWrite(asked.session(), asked.request(), from);
+        Txn txn = sessionError != ErrorCode.OK ? new Txn.Failed(sessionError) : prepare(asked);
         if (txn instanceof Txn.CloseSession) {
             sessions.setClosing(asked.session());
         }
         append(asked.session(), asked.cxid(), txn);
     }
 
-    private Txn prepare(Asked asked) {
-        peerTxnLimits.followedBy(followers());
-        WriteContext preparation = new WriteContext(
+    private Txn prepare(PendingWrite asked) {
+        peerTxnLimits.setFollowers(followers());
+        WriteContext writeContext = new WriteContext(
                 history.preparedTree(),
                 clock.wallMillis(),
                 settings.auth(),
-                peerTxnLimits.leastBytes(membership.configurations()),
-                peerTxnLimits.silent(membership.configurations()) != null,
+                peerTxnLimits.minBytes(membership.configurations()),
+                peerTxnLimits.possibleZooKeeper(membership.configurations()) != null,
                 settings.writes(),
                 warnings);
         Request request = asked.request();
         Caller caller = new Caller(asked.session(), 0, "", asked.identities());
         if (request instanceof Request.Reconfig reconfig) {
-            return new Reconfiguration(settings, membership, peerTxnLimits, outbox, next, supervision.followersInStep())
-                    .prepare(reconfig, caller, preparation);
+            return new Reconfiguration(
+                            settings, membership, peerTxnLimits, outbox, nextZxid, supervision.responsiveFollowers())
+                    .prepare(reconfig, caller, writeContext);
         }
-        Txn txn = Operations.prepare(request, caller, preparation);
+        Txn txn = Operations.prepare(request, caller, writeContext);
         if (txn instanceof Txn.Failed(ErrorCode error)
                 && error == ErrorCode.MARSHALLING_ERROR
                 && !(request instanceof Request.Malformed)) {
             // A request that was decoded gets this error only if its txn is too large.
-            outbox.emit(new Effect.TxnTooLarge(asked.session(), preparation.maxTxnBytes(), peerTxnLimits.least()));
+            outbox.emit(new Effect.TxnTooLarge(
+                    asked.session(), writeContext.maxTxnBytes(), peerTxnLimits.limitingServer()));
         }
         return txn;
     }
@@ -214,34 +217,38 @@ public final class Broadcast implements Upstream {
     }
 
     private void append(SessionId session, int cxid, Txn txn) {
-        if (proposals.isOver()) {
+        if (proposals.isClosed()) {
             // The client will reconnect under the next leader.
             return;
         }
-        if (next.counter() > settings.peers().epoch().last()) {
+        if (nextZxid.counter() > settings.peers().epoch().last()) {
             // No txn, not even one of the leader itself, may overflow the counter into the next epoch.
-            failure = Sentence.of("the zxid counter of epoch %d is exhausted", next.epoch());
+            failure = Sentence.of("the zxid counter of epoch %d is exhausted", nextZxid.epoch());
             return;
         }
-        TxnHeader header = new TxnHeader(session, cxid, next, clock.wallMillis());
+        TxnHeader header = new TxnHeader(session, cxid, nextZxid, clock.wallMillis());
         Applied applied = history.preparedTree().apply(header, txn);
         boolean digested = settings.writes().digests() && !(txn instanceof Txn.Failed);
-        LoggedTxn logged = TxnCodec.seal(header, txn, digested ? applied.tree().digest() : null);
-        next = next.next();
+        LoggedTxn logged =
+                TxnCodec.toLogged(header, txn, digested ? applied.tree().digest() : null);
+        nextZxid = nextZxid.next();
         proposals.propose(logged, applied);
     }
 
     // ---- commits and sync confirmations
 
     /// Whether `commit` and `confirmSyncs` have nothing to do until the next peer, disk or timer event.
-    public boolean isAtRest() {
-        return failure == null && !pendingSyncs.isAwaited();
+    public boolean isIdle() {
+        return failure == null && !pendingSyncs.hasPending();
     }
 
     /// Commits the proposals that have a quorum, applies the durable ones, and sends their replies.
     public void commit() {
-        proposals.advance(zxid -> tellSynced(pendingSyncs.othersDoneBefore(zxid)));
-        history.apply(proposals.committed(), next -> pipeline.synced(pendingSyncs.ownDoneBefore(next)), this::applied);
+        proposals.commitAcknowledged(zxid -> sendSyncReplies(pendingSyncs.completeForwardedBefore(zxid)));
+        history.apply(
+                proposals.committed(),
+                nextZxid -> pipeline.onSyncsCompleted(pendingSyncs.completeLocalBefore(nextZxid)),
+                this::onApplied);
     }
 
     /// Starts a ping round for unconfirmed syncs, then answers the completed syncs. The round starts first
@@ -249,26 +256,26 @@ public final class Broadcast implements Upstream {
     ///
     /// @return the reason to step down, or null
     @Nullable
-    public Sentence confirm() {
-        pendingSyncs.observe(learners);
-        if (pendingSyncs.wantsRound()) {
-            pendingSyncs.begun(supervision.ping());
-            pendingSyncs.observe(learners);
+    public Sentence confirmSyncs() {
+        pendingSyncs.checkPingReplies(learners);
+        if (pendingSyncs.needsPingRound()) {
+            pendingSyncs.onRoundStarted(supervision.ping());
+            pendingSyncs.checkPingReplies(learners);
         }
-        pipeline.synced(pendingSyncs.ownDone(history.tree().zxid()));
-        tellSynced(pendingSyncs.othersDone(proposals.committed()));
+        pipeline.onSyncsCompleted(pendingSyncs.completeLocal(history.tree().zxid()));
+        sendSyncReplies(pendingSyncs.completeForwarded(proposals.committed()));
         return failure;
     }
 
-    private void tellSynced(List<LinkId> askers) {
-        askers.forEach(link -> outbox.emit(new Effect.Send(link, new PeerMessage.Synced())));
+    private void sendSyncReplies(List<LinkId> origins) {
+        origins.forEach(link -> outbox.emit(new Effect.SendToPeer(link, new PeerMessage.Synced())));
     }
 
-    private void applied(LoggedTxn txn, Applied applied) {
+    private void onApplied(LoggedTxn txn, Applied applied) {
         if (txn.txn() instanceof Txn.CloseSession) {
-            sessions.closed(txn.header().session());
+            sessions.onClosed(txn.header().session());
         }
-        pipeline.committed(txn, applied);
+        pipeline.onCommit(txn, applied);
     }
 
     // ---- sessions
@@ -280,7 +287,7 @@ public final class Broadcast implements Upstream {
 
     @Override
     public void revalidate(SessionId session, int timeoutMillis) {
-        pipeline.revalidated(session, sessions.claim(session, timeoutMillis, OWNER_SELF));
+        pipeline.onRevalidated(session, sessions.claim(session, timeoutMillis, OWNER_SELF));
     }
 
     public void revalidate(Learner learner, PeerMessage.Revalidate asked) {
@@ -304,7 +311,7 @@ public final class Broadcast implements Upstream {
     private void closeSession(SessionId session) {
         sessions.setClosing(session);
         Request close = new Request.Bare(OpCode.CLOSE_SESSION);
-        append(session, 0, prepare(new Asked(session, 0, close, List.of())));
+        append(session, 0, prepare(new PendingWrite(session, 0, close, List.of())));
     }
 
     @Override
@@ -323,56 +330,56 @@ public final class Broadcast implements Upstream {
 
     /// @return the reason to step down, or null
     @Nullable
-    public Sentence timePassed() {
+    public Sentence onTick() {
         long now = clock.nowNanos();
         if (now >= pingAtNanos + clock.ticksNanos(1)) {
             // This process was paused, so packets may be waiting unread. Postpone the timeouts by one tick.
-            patientUntilNanos = now + clock.ticksNanos(1);
+            graceUntilNanos = now + clock.ticksNanos(1);
         }
-        boolean patient = now < patientUntilNanos;
-        if (!patient && TimeUnit.MILLISECONDS.toNanos(sessions.nextExpiryMillis()) <= now) {
+        boolean inGracePeriod = now < graceUntilNanos;
+        if (!inGracePeriod && TimeUnit.MILLISECONDS.toNanos(sessions.nextExpiryMillis()) <= now) {
             expireSessions();
         }
-        cleaner.due().forEach(this::deleteContainer);
+        cleaner.pollDuePaths().forEach(this::deleteContainer);
         if (now >= pingAtNanos) {
             pingAtNanos = now + clock.ticksNanos(1) / 2;
             evenPing = !evenPing;
-            if (!patient) {
-                supervision.dropSilentLearners();
+            if (!inGracePeriod) {
+                supervision.dropTimedOutLearners();
             }
             Map<LinkId, Long> unused = supervision.ping();
-            supervision.reassure();
-            Sentence lost =
-                    evenPing && !supervision.isQuorumHeard() ? Sentence.of("a quorum no longer answers") : failure;
-            return lost == null ? quietHandOver() : lost;
+            supervision.pingSynchronizingLearners();
+            Sentence reason =
+                    evenPing && !supervision.hasQuorum() ? Sentence.of("a quorum no longer answers") : failure;
+            return reason == null ? stepDownIfIdle() : reason;
         }
         return failure;
     }
 
     private void deleteContainer(String path) {
-        outbox.emit(new Effect.Cleaning(path));
+        outbox.emit(new Effect.DeletingContainer(path));
         Request delete = new Request.DeleteContainer(path);
-        append(SessionId.NONE, 0, prepare(new Asked(SessionId.NONE, 0, delete, List.of())));
+        append(SessionId.NONE, 0, prepare(new PendingWrite(SessionId.NONE, 0, delete, List.of())));
     }
 
     /// Steps down long before the zxid counter is exhausted, when no proposal is outstanding. The followers are
     /// then up to date, so the next epoch starts quickly.
-    private @Nullable Sentence quietHandOver() {
+    private @Nullable Sentence stepDownIfIdle() {
         long limit = settings.peers().epoch().handOver();
-        return next.counter() > limit && proposals.outstanding() == 0
+        return nextZxid.counter() > limit && proposals.outstanding() == 0
                 ? Sentence.of(
                         "epoch %d has reached %d txns, and no proposal is outstanding",
-                        next.epoch(), next.counter() - 1)
+                        nextZxid.epoch(), nextZxid.counter() - 1)
                 : null;
     }
 
     /// Pings the learners that are still synchronizing, so that they do not time out.
-    public void reassure() {
-        supervision.reassure();
+    public void pingSynchronizingLearners() {
+        supervision.pingSynchronizingLearners();
     }
 
-    public void answered(Learner learner, Map<SessionId, Integer> touched) {
-        learner.answeredPing();
+    public void onPingReply(Learner learner, Map<SessionId, Integer> touched) {
+        learner.onPingReply();
         touched.forEach(this::touch);
     }
 
@@ -380,11 +387,11 @@ public final class Broadcast implements Upstream {
         long expiry = sessions.nextExpiryMillis();
         long expiryNanos = expiry == SessionTracker.NEVER
                 ? Long.MAX_VALUE
-                : Math.max(patientUntilNanos, TimeUnit.MILLISECONDS.toNanos(expiry));
+                : Math.max(graceUntilNanos, TimeUnit.MILLISECONDS.toNanos(expiry));
         return Math.min(Math.min(pingAtNanos, expiryNanos), cleaner.wakeAtNanos());
     }
 
     private void send(Learner learner, PeerMessage.FromLeader message) {
-        outbox.emit(new Effect.Send(learner.link(), message));
+        outbox.emit(new Effect.SendToPeer(learner.link(), message));
     }
 }

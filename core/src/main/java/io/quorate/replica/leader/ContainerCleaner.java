@@ -23,9 +23,9 @@ final class ContainerCleaner {
     private final ReplicaClock clock;
     private final long intervalNanos;
     private final long pauseNanos;
-    private final Queue<String> found = new ArrayDeque<>();
-    private long lookAtNanos = NEVER;
-    private long nextAtNanos = NEVER;
+    private final Queue<String> candidates = new ArrayDeque<>();
+    private long scanAtNanos = NEVER;
+    private long deleteAtNanos = NEVER;
 
     ContainerCleaner(CleanerSettings settings, History history, ReplicaClock clock) {
         this.settings = settings;
@@ -36,54 +36,54 @@ final class ContainerCleaner {
     }
 
     long wakeAtNanos() {
-        if (lookAtNanos == NEVER) {
+        if (scanAtNanos == NEVER) {
             return Long.MAX_VALUE;
         }
-        return found.isEmpty() ? Math.max(lookAtNanos, nextAtNanos) : nextAtNanos;
+        return candidates.isEmpty() ? Math.max(scanAtNanos, deleteAtNanos) : deleteAtNanos;
     }
 
     /// The paths to delete now. The first scan runs one interval after the epoch starts.
-    List<String> due() {
+    List<String> pollDuePaths() {
         long now = clock.nowNanos();
-        if (lookAtNanos == NEVER) {
-            lookAtNanos = now + intervalNanos;
-            nextAtNanos = now;
+        if (scanAtNanos == NEVER) {
+            scanAtNanos = now + intervalNanos;
+            deleteAtNanos = now;
         }
-        if (found.isEmpty() && now >= lookAtNanos) {
-            look();
-            lookAtNanos = Math.max(lookAtNanos, now - intervalNanos) + intervalNanos;
+        if (candidates.isEmpty() && now >= scanAtNanos) {
+            scan();
+            scanAtNanos = Math.max(scanAtNanos, now - intervalNanos) + intervalNanos;
         }
         List<String> due = new ArrayList<>();
-        while (!found.isEmpty() && now >= nextAtNanos) {
-            String path = found.remove();
+        while (!candidates.isEmpty() && now >= deleteAtNanos) {
+            String path = candidates.remove();
             Znode znode = history.preparedTree().find(path);
             // The znode may have changed since the scan.
-            if (znode != null && mayGo(znode)) {
+            if (znode != null && isDeletable(znode)) {
                 due.add(path);
-                nextAtNanos = now + pauseNanos;
+                deleteAtNanos = now + pauseNanos;
             }
         }
         return due;
     }
 
-    private void look() {
+    private void scan() {
         Tree tree = history.preparedTree();
-        look(tree, tree.containers());
-        look(tree, tree.ttls());
+        scan(tree, tree.containers());
+        scan(tree, tree.ttls());
     }
 
-    private void look(Tree tree, OrderedMap<String, Boolean> paths) {
+    private void scan(Tree tree, OrderedMap<String, Boolean> paths) {
         for (Map.Entry<String, Boolean> entry : paths) {
             Znode znode = tree.find(entry.getKey());
-            if (znode != null && mayGo(znode)) {
-                found.add(entry.getKey());
+            if (znode != null && isDeletable(znode)) {
+                candidates.add(entry.getKey());
             }
         }
     }
 
     /// A container that never had children is kept, unless `maxNeverUsedMillis` is set. A znode's age is the time
     /// since its mtime, by the leader's wall clock.
-    private boolean mayGo(Znode znode) {
+    private boolean isDeletable(Znode znode) {
         if (znode.childCount() > 0) {
             return false;
         }
@@ -91,7 +91,8 @@ final class ContainerCleaner {
         if (znode.isTtl()) {
             return znode.ttlMillis() > 0 && ageMillis > znode.ttlMillis();
         }
-        long mostMillis = settings.maxNeverUsedMillis();
-        return znode.isContainer() && (znode.storedStat().cversion() > 0 || (mostMillis > 0 && ageMillis > mostMillis));
+        long maxUnusedMillis = settings.maxNeverUsedMillis();
+        return znode.isContainer()
+                && (znode.storedStat().cversion() > 0 || (maxUnusedMillis > 0 && ageMillis > maxUnusedMillis));
     }
 }

@@ -8,8 +8,8 @@ import io.quorate.protocol.client.Request;
 import io.quorate.replica.NewSessions;
 import io.quorate.replica.Settings;
 import io.quorate.replica.state.ReplicaClock;
-import io.quorate.session.EndedSessions;
 import io.quorate.session.LocalSessions;
+import io.quorate.session.RecentlyClosedSessions;
 import io.quorate.session.SessionTracker;
 import io.quorate.tree.Tree;
 import java.util.List;
@@ -24,7 +24,7 @@ public final class GlobalSessions {
     private final LocalSessions localSessions;
     private final ReplicaClock clock;
     private final SessionTracker tracker;
-    private final EndedSessions ended = new EndedSessions();
+    private final RecentlyClosedSessions ended = new RecentlyClosedSessions();
 
     /// Where a request came from.
     ///
@@ -40,14 +40,14 @@ public final class GlobalSessions {
     }
 
     /// Gives every session a full timeout from now, regardless of its expiry time under the previous leader.
-    public void begin(Tree tree) {
+    public void start(Tree tree) {
         tree.sessions().forEach(entry -> tracker.add(entry.getKey(), entry.getValue(), clock.nowMillis()));
     }
 
     /// Checks whether the session may write through `from`, and starts tracking a new session.
     ///
     /// @return `OK`, or the error for the write
-    public ErrorCode objection(SessionId session, Request request, Origin from) {
+    public ErrorCode checkWrite(SessionId session, Request request, Origin from) {
         if (request instanceof Request.CreateSession(int timeoutMillis)) {
             tracker.add(session, timeoutMillis, clock.nowMillis());
             tracker.setOwner(session, from.owner());
@@ -74,13 +74,13 @@ public final class GlobalSessions {
         if (server.equals(settings.self())) {
             return localSessions.contains(session);
         }
-        boolean isFromItsMaker = session.isMadeBy(server) || mayHaveComeThrough(session);
-        return isFromItsMaker && !ended.contains(session);
+        boolean isFromItsCreator = session.isMadeBy(server) || mayBeFromObserver(session);
+        return isFromItsCreator && !ended.contains(session);
     }
 
     /// An observer master forwards requests of sessions that other servers created. The creator need not be an
     /// observer any more: it may have become a voter or left the ensemble since.
-    private boolean mayHaveComeThrough(SessionId session) {
+    private boolean mayBeFromObserver(SessionId session) {
         return settings.membership().observers().masters() && !session.isMadeBy(settings.self());
     }
 
@@ -116,7 +116,7 @@ public final class GlobalSessions {
         tracker.setClosing(session);
     }
 
-    public void closed(SessionId session) {
+    public void onClosed(SessionId session) {
         tracker.remove(session);
         if (settings.service().newSessions() != NewSessions.GLOBAL) {
             ended.add(session);

@@ -19,21 +19,21 @@ public final class Learner {
 
     /// The learner's progress through discovery and synchronization.
     public enum Stage {
-        ARRIVED,
+        CONNECTED,
         /// FOLLOWERINFO received.
-        INTRODUCED,
+        INFO_RECEIVED,
         /// LEADERINFO sent.
-        INVITED,
+        EPOCH_PROPOSED,
         /// ACKEPOCH received.
-        PROMISED,
+        EPOCH_ACCEPTED,
         /// The log files are being searched for the learner's last zxid.
-        SURVEYED,
+        SEARCHING_LOG,
         /// The missed txns are being sent from the log files. New proposals are not sent yet.
         CATCHING_UP,
         /// The history and NEWLEADER have been sent. New proposals are sent from now on.
-        SYNCHRONISING,
+        SYNCHRONIZING,
         /// NEWLEADER acknowledged.
-        SYNCHRONISED,
+        SYNCHRONIZED,
         /// UPTODATE sent.
         ACTIVE
     }
@@ -41,16 +41,16 @@ public final class Learner {
     private final LinkId link;
     private @Nullable ServerId server;
     private boolean observer;
-    private boolean knowsLongCounters;
-    private boolean saysWhatItReads;
-    private Stage stage = Stage.ARRIVED;
+    private boolean supportsLongCounters;
+    private boolean reportsTxnLimit;
+    private Stage stage = Stage.CONNECTED;
     private Zxid lastZxid = Zxid.ZERO;
-    private SnapshotPart held = SnapshotPart.NONE;
-    private Zxid base = Zxid.ZERO;
+    private SnapshotPart partialSnapshot = SnapshotPart.NONE;
+    private Zxid syncedZxid = Zxid.ZERO;
     private boolean sentSnapshot;
-    private String how = "";
-    private long heardAtNanos;
-    private long movedAtNanos = Long.MIN_VALUE;
+    private String syncDescription = "";
+    private long lastPacketNanos;
+    private long lastProgressNanos = Long.MIN_VALUE;
 
     /// Pings are answered in order, so the counts match each reply to its ping.
     private long pingsSent;
@@ -58,15 +58,15 @@ public final class Learner {
     private long pingsAnswered;
 
     /// The oldest unacknowledged proposal and the newest one sent after it. These two are enough to measure the lag.
-    private @Nullable Zxid oldest;
+    private @Nullable Zxid oldestUnacked;
 
     private long oldestSentAtNanos;
-    private @Nullable Zxid newest;
+    private @Nullable Zxid newestUnacked;
     private long newestSentAtNanos;
 
     public Learner(LinkId link, long nowNanos) {
         this.link = link;
-        heardAtNanos = nowNanos;
+        lastPacketNanos = nowNanos;
     }
 
     public LinkId link() {
@@ -81,8 +81,8 @@ public final class Learner {
 
     /// Why the learner must be rejected by the server `master`, or null if it is accepted.
     @Nullable
-    public String objection(PeerMessage.LearnerInfo info, ServerId master, Configurations configurations) {
-        if (isAtLeast(Stage.INTRODUCED)) {
+    public String rejectionReason(PeerMessage.LearnerInfo info, ServerId master, Configurations configurations) {
+        if (isAtLeast(Stage.INFO_RECEIVED)) {
             return "it sent FOLLOWERINFO or OBSERVERINFO twice";
         }
         if (info.server().equals(master)) {
@@ -97,18 +97,18 @@ public final class Learner {
         return null;
     }
 
-    public void introduced(PeerMessage.LearnerInfo info) {
+    public void onLearnerInfo(PeerMessage.LearnerInfo info) {
         server = info.server();
         observer = info.observer();
-        knowsLongCounters = info.protocolVersion() >= PeerCodec.LONG_COUNTERS_VERSION;
-        saysWhatItReads = info.readsBytes() > 0;
-        stage = Stage.INTRODUCED;
+        supportsLongCounters = info.protocolVersion() >= PeerCodec.LONG_COUNTERS_VERSION;
+        reportsTxnLimit = info.maxTxnBytes() > 0;
+        stage = Stage.INFO_RECEIVED;
     }
 
     /// The LEADERINFO packet for this learner. A learner that supports 40-bit counters gets no extensions flag,
     /// because it would read the flag as the first epoch with such counters.
-    public PeerMessage.LeaderInfo invitation(long epoch, boolean extensions) {
-        return new PeerMessage.LeaderInfo(epoch, PROTOCOL_VERSION, extensions && !knowsLongCounters);
+    public PeerMessage.LeaderInfo leaderInfo(long epoch, boolean extensions) {
+        return new PeerMessage.LeaderInfo(epoch, PROTOCOL_VERSION, extensions && !supportsLongCounters);
     }
 
     /// Observers receive only committed txns and do not acknowledge them.
@@ -118,7 +118,7 @@ public final class Learner {
 
     /// A backup needs every txn, whereas a server needs only the current state.
     boolean isBackup() {
-        return observer && !saysWhatItReads && server != null && server.value() >= FIRST_BACKUP_ID;
+        return observer && !reportsTxnLimit && server != null && server.value() >= FIRST_BACKUP_ID;
     }
 
     public Stage stage() {
@@ -129,14 +129,14 @@ public final class Learner {
         return stage.compareTo(other) >= 0;
     }
 
-    public void reached(Stage next) {
+    public void setStage(Stage next) {
         stage = next;
     }
 
     /// Whether the learner runs ZooKeeper. ZooKeeper buffers a DIFF in memory until it is complete, and may keep
     /// snapshots that contain truncated txns.
-    boolean isZooKeepers() {
-        return !saysWhatItReads;
+    boolean runsZooKeeper() {
+        return !reportsTxnLimit;
     }
 
     /// The last zxid that the learner reported in ACKEPOCH.
@@ -145,84 +145,84 @@ public final class Learner {
     }
 
     /// The part of a snapshot that the learner has from an interrupted transfer.
-    SnapshotPart held() {
-        return held;
+    SnapshotPart partialSnapshot() {
+        return partialSnapshot;
     }
 
-    public void promised(PeerMessage.AckEpoch ack) {
+    public void onAckEpoch(PeerMessage.AckEpoch ack) {
         lastZxid = ack.lastZxid();
-        held = ack.held();
-        stage = Stage.PROMISED;
+        partialSnapshot = ack.received();
+        stage = Stage.EPOCH_ACCEPTED;
     }
 
     /// The zxid up to which the learner is synchronized; later txns are sent as ordinary proposals. It is durable
     /// once NEWLEADER is acknowledged. The learner applies all txns up to it, so it must not serve until they are
     /// committed.
-    public Zxid base() {
-        return base;
+    public Zxid syncedZxid() {
+        return syncedZxid;
     }
 
     /// Records that the log files are being read for this learner.
     ///
     /// @param upTo the last zxid being sent; during a search, the learner's own last zxid
-    void reading(Stage next, Zxid upTo, long nowNanos) {
-        base = upTo;
-        movedAtNanos = nowNanos;
+    void startReadingLog(Stage next, Zxid upTo, long nowNanos) {
+        syncedZxid = upTo;
+        lastProgressNanos = nowNanos;
         stage = next;
     }
 
     /// Whether the learner is being sent txns or a snapshot to synchronize it.
-    public boolean isTakingIn() {
-        return stage == Stage.CATCHING_UP || stage == Stage.SYNCHRONISING;
+    public boolean isReceivingHistory() {
+        return stage == Stage.CATCHING_UP || stage == Stage.SYNCHRONIZING;
     }
 
-    void synchronising(Zxid base) {
-        this.base = base;
-        stage = Stage.SYNCHRONISING;
+    void markSynchronizing(Zxid syncedZxid) {
+        this.syncedZxid = syncedZxid;
+        stage = Stage.SYNCHRONIZING;
     }
 
-    void sendingSnapshot() {
+    void markSnapshotSent() {
         sentSnapshot = true;
     }
 
     /// Whether the learner was sent a snapshot rather than only the missed txns.
-    boolean isSentSnapshot() {
+    boolean wasSentSnapshot() {
         return sentSnapshot;
     }
 
     /// Describes the synchronization for the log.
-    String how() {
-        return how;
+    String syncDescription() {
+        return syncDescription;
     }
 
-    void how(String words) {
-        how = words;
+    void syncDescription(String description) {
+        syncDescription = description;
     }
 
-    public void heard(long nowNanos) {
-        heardAtNanos = nowNanos;
+    public void onPacket(long nowNanos) {
+        lastPacketNanos = nowNanos;
     }
 
     /// Records progress of a large transfer to or from the learner.
-    public void moved(long nowNanos) {
-        movedAtNanos = nowNanos;
+    public void onTransferProgress(long nowNanos) {
+        lastProgressNanos = nowNanos;
     }
 
     /// Whether a complete packet has been received since `nanos`.
-    public boolean hasSpokenSince(long nanos) {
-        return heardAtNanos >= nanos;
+    public boolean hasSentPacketSince(long nanos) {
+        return lastPacketNanos >= nanos;
     }
 
     /// Whether there has been neither a packet nor transfer progress since `nanos`.
-    boolean isSilentSince(long nanos) {
-        return heardAtNanos < nanos && movedAtNanos < nanos;
+    boolean isInactiveSince(long nanos) {
+        return lastPacketNanos < nanos && lastProgressNanos < nanos;
     }
 
-    long pinged() {
+    long nextPingNumber() {
         return ++pingsSent;
     }
 
-    void answeredPing() {
+    void onPingReply() {
         pingsAnswered++;
     }
 
@@ -230,26 +230,26 @@ public final class Learner {
         return pingsAnswered;
     }
 
-    void proposed(Zxid zxid, long nowNanos) {
-        if (oldest == null) {
-            oldest = zxid;
+    void onProposalSent(Zxid zxid, long nowNanos) {
+        if (oldestUnacked == null) {
+            oldestUnacked = zxid;
             oldestSentAtNanos = nowNanos;
         } else {
-            newest = zxid;
+            newestUnacked = zxid;
             newestSentAtNanos = nowNanos;
         }
     }
 
-    void acknowledged(Zxid zxid) {
-        if (oldest != null && oldest.isAtMost(zxid)) {
-            oldest = newest != null && newest.isAfter(zxid) ? newest : null;
+    void onAck(Zxid zxid) {
+        if (oldestUnacked != null && oldestUnacked.isAtMost(zxid)) {
+            oldestUnacked = newestUnacked != null && newestUnacked.isAfter(zxid) ? newestUnacked : null;
             oldestSentAtNanos = newestSentAtNanos;
-            newest = null;
+            newestUnacked = null;
         }
     }
 
     /// Whether a proposal sent before `nanos` is unacknowledged, and no transfer has made progress since then.
     boolean lagsSince(long nanos) {
-        return oldest != null && oldestSentAtNanos < nanos && movedAtNanos < nanos;
+        return oldestUnacked != null && oldestSentAtNanos < nanos && lastProgressNanos < nanos;
     }
 }

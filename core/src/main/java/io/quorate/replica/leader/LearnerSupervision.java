@@ -24,37 +24,37 @@ final class LearnerSupervision {
     private final ReplicaClock clock;
     private final Outbox outbox;
     private final Collection<Learner> learners;
-    private final Supplier<Configurations> deciders;
+    private final Supplier<Configurations> quorumConfigs;
     private final Consumer<Learner> drop;
 
-    /// @param deciders supplies the configurations whose quorums are currently required
+    /// @param quorumConfigs supplies the configurations whose quorums are currently required
     LearnerSupervision(
             Settings settings,
             History history,
             ReplicaClock clock,
             Outbox outbox,
             Collection<Learner> learners,
-            Supplier<Configurations> deciders,
+            Supplier<Configurations> quorumConfigs,
             Consumer<Learner> drop) {
         this.settings = settings;
         this.history = history;
         this.clock = clock;
         this.outbox = outbox;
         this.learners = learners;
-        this.deciders = deciders;
+        this.quorumConfigs = quorumConfigs;
         this.drop = drop;
     }
 
     /// The synchronized followers that sent a packet within the last tick; they are pinged twice per tick. A
     /// crashed follower can appear connected for a long time. A reconfiguration that needed its vote would block
     /// all commits.
-    List<ServerId> followersInStep() {
+    List<ServerId> responsiveFollowers() {
         long recently = clock.nowNanos() - clock.ticksNanos(1);
         List<ServerId> servers = new ArrayList<>();
         for (Learner learner : learners) {
             ServerId server = learner.server();
-            boolean here = learner.isAtLeast(Learner.Stage.ACTIVE) && learner.hasSpokenSince(recently);
-            if (here && server != null && !learner.isObserver()) {
+            boolean responsive = learner.isAtLeast(Learner.Stage.ACTIVE) && learner.hasSentPacketSince(recently);
+            if (responsive && server != null && !learner.isObserver()) {
                 servers.add(server);
             }
         }
@@ -62,12 +62,12 @@ final class LearnerSupervision {
     }
 
     /// Disconnects the learners that have sent nothing, or have not acknowledged a proposal, within the timeout.
-    void dropSilentLearners() {
+    void dropTimedOutLearners() {
         long syncLimit = clock.nowNanos() - clock.ticksNanos(settings.syncLimitTicks());
         long initLimit = clock.nowNanos() - clock.ticksNanos(settings.initLimitTicks() + settings.syncLimitTicks());
         for (Learner learner : List.copyOf(learners)) {
             boolean active = learner.isAtLeast(Learner.Stage.ACTIVE);
-            if (learner.isSilentSince(active ? syncLimit : initLimit)) {
+            if (learner.isInactiveSince(active ? syncLimit : initLimit)) {
                 outbox.warn("Closed the link to server %s: it has sent nothing within the timeout"
                         .formatted(learner.server()));
                 drop.accept(learner);
@@ -80,15 +80,15 @@ final class LearnerSupervision {
     }
 
     /// Whether this server and its synchronized learners form a quorum.
-    boolean isQuorumHeard() {
-        List<ServerId> heard = new ArrayList<>();
-        heard.add(settings.self());
+    boolean hasQuorum() {
+        List<ServerId> servers = new ArrayList<>();
+        servers.add(settings.self());
         for (Learner learner : learners) {
-            if (learner.isAtLeast(Learner.Stage.SYNCHRONISED) && learner.server() != null) {
-                heard.add(learner.server());
+            if (learner.isAtLeast(Learner.Stage.SYNCHRONIZED) && learner.server() != null) {
+                servers.add(learner.server());
             }
         }
-        return deciders.get().isQuorum(heard);
+        return quorumConfigs.get().isQuorum(servers);
     }
 
     /// Pings the up-to-date learners, as only these answer every ping. Returns the ping's number for each link.
@@ -98,23 +98,23 @@ final class LearnerSupervision {
         for (Learner learner : learners) {
             if (learner.isAtLeast(Learner.Stage.ACTIVE)) {
                 send(learner, ping);
-                pings.put(learner.link(), learner.pinged());
+                pings.put(learner.link(), learner.nextPingNumber());
             }
         }
         return pings;
     }
 
     /// Pings the learners that are still synchronizing, so that they do not time out. They do not reply.
-    void reassure() {
+    void pingSynchronizingLearners() {
         PeerMessage.LeaderPing ping = new PeerMessage.LeaderPing(history.lastLogged());
         for (Learner learner : learners) {
-            if (learner.isAtLeast(Learner.Stage.SYNCHRONISING) && !learner.isAtLeast(Learner.Stage.ACTIVE)) {
+            if (learner.isAtLeast(Learner.Stage.SYNCHRONIZING) && !learner.isAtLeast(Learner.Stage.ACTIVE)) {
                 send(learner, ping);
             }
         }
     }
 
     private void send(Learner learner, PeerMessage.FromLeader message) {
-        outbox.emit(new Effect.Send(learner.link(), message));
+        outbox.emit(new Effect.SendToPeer(learner.link(), message));
     }
 }

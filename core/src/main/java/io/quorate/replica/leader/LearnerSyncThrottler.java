@@ -12,7 +12,7 @@ import java.util.Collection;
 /// voter that lags behind reduces the ensemble's fault tolerance.
 final class LearnerSyncThrottler {
     /// ZooKeeper's default limit. Its learners buffer a DIFF in memory, so they are never sent more than this.
-    private static final double ZOOKEEPERS_LOG_FACTOR = 0.33;
+    private static final double ZOOKEEPER_LOG_FACTOR = 0.33;
 
     /// The size of a znode in a snapshot, without its path and data.
     private static final int ZNODE_BYTES = 76;
@@ -23,11 +23,11 @@ final class LearnerSyncThrottler {
     private final Collection<Learner> learners;
 
     /// Learners at or before this zxid get a snapshot, because the log files could not supply the txns after it.
-    private Zxid unproven = Zxid.UNKNOWN;
+    private Zxid logUnavailableUpTo = Zxid.UNKNOWN;
 
     /// The zxids at which the log files failed for a backup; size and time limits do not apply to backups. Only
     /// exact matches count, so that one outdated backup does not force a snapshot on the others.
-    private final ArrayDeque<Zxid> unprovenForBackups = new ArrayDeque<>();
+    private final ArrayDeque<Zxid> logUnavailableForBackups = new ArrayDeque<>();
 
     LearnerSyncThrottler(SyncLimits limits, Collection<Learner> learners) {
         this.limits = limits;
@@ -43,46 +43,46 @@ final class LearnerSyncThrottler {
                 history.recent(),
                 history.tree().zxid(),
                 history.pending(),
-                !learner.isZooKeepers());
+                !learner.runsZooKeeper());
         boolean readsLog = learner.isBackup()
-                ? !unprovenForBackups.contains(learner.lastZxid())
-                : readsLogAfter(learner.lastZxid());
-        return plan instanceof SyncPlan.Survey && !readsLog ? new SyncPlan.Snap() : plan;
+                ? !logUnavailableForBackups.contains(learner.lastZxid())
+                : mayReadLogAfter(learner.lastZxid());
+        return plan instanceof SyncPlan.SearchLog && !readsLog ? new SyncPlan.Snap() : plan;
     }
 
     /// Whether the log files may be tried for the txns after `zxid`.
-    boolean readsLogAfter(Zxid zxid) {
-        return limits.logFactor() >= 0 && zxid.isAfter(unproven);
+    boolean mayReadLogAfter(Zxid zxid) {
+        return limits.logFactor() >= 0 && zxid.isAfter(logUnavailableUpTo);
     }
 
     /// The maximum number of bytes to send from the log files, relative to the estimated snapshot size of `tree`.
-    long mostLogBytes(Learner learner, Tree tree) {
+    long maxLogBytes(Learner learner, Tree tree) {
         if (learner.isBackup()) {
             return Long.MAX_VALUE;
         }
         double factor =
-                learner.isZooKeepers() ? Math.min(limits.logFactor(), ZOOKEEPERS_LOG_FACTOR) : limits.logFactor();
+                learner.runsZooKeeper() ? Math.min(limits.logFactor(), ZOOKEEPER_LOG_FACTOR) : limits.logFactor();
         return (long) (factor * (tree.approximateDataSize() + (double) tree.znodeCount() * ZNODE_BYTES));
     }
 
     /// Records that the log files cannot supply the txns after `zxid`, and therefore not those after an older zxid.
-    void unproven(Learner learner, Zxid zxid) {
-        unproven = Zxid.max(unproven, zxid);
+    void markLogUnavailable(Learner learner, Zxid zxid) {
+        logUnavailableUpTo = Zxid.max(logUnavailableUpTo, zxid);
         if (learner.isBackup()) {
-            unprovenForBackups.addLast(learner.lastZxid());
-            if (unprovenForBackups.size() > MAX_REMEMBERED_BACKUPS) {
-                unprovenForBackups.removeFirst();
+            logUnavailableForBackups.addLast(learner.lastZxid());
+            if (logUnavailableForBackups.size() > MAX_REMEMBERED_BACKUPS) {
+                logUnavailableForBackups.removeFirst();
             }
         }
     }
 
     /// Whether another synchronization may start. A learner occupies its slot until it acknowledges NEWLEADER.
-    boolean admits(Learner learner, SyncPlan plan) {
+    boolean mayStart(Learner learner, SyncPlan plan) {
         boolean snapshot = plan instanceof SyncPlan.Snap;
-        long underWay = learners.stream()
-                .filter(other -> other.stage() == Learner.Stage.SURVEYED || other.isTakingIn())
-                .filter(other -> other.isSentSnapshot() == snapshot)
+        long inProgress = learners.stream()
+                .filter(other -> other.stage() == Learner.Stage.SEARCHING_LOG || other.isReceivingHistory())
+                .filter(other -> other.wasSentSnapshot() == snapshot)
                 .count();
-        return !learner.isObserver() || underWay < (snapshot ? limits.snapshots() : limits.differences());
+        return !learner.isObserver() || inProgress < (snapshot ? limits.snapshots() : limits.differences());
     }
 }

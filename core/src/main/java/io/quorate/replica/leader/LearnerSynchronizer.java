@@ -33,19 +33,19 @@ public final class LearnerSynchronizer {
     private final ReplicaClock clock;
     private final Outbox outbox;
     private final Collection<Learner> learners;
-    private final LearnerSyncThrottler turns;
+    private final LearnerSyncThrottler throttler;
     private final UnfinishedSnapshots unfinished = new UnfinishedSnapshots();
-    private final Consumer<Learner> brought;
-    private final Consumer<Learner> again;
+    private final Consumer<Learner> onCaughtUp;
+    private final Consumer<Learner> retry;
     private final Consumer<Learner> drop;
 
-    /// @param brought called when a learner has been sent all applied txns; must send the pending txns immediately
-    /// @param again called when a learner needs a different plan, which the next call of `start` chooses
+    /// @param onCaughtUp called when a learner has been sent all applied txns; must send the pending txns immediately
+    /// @param retry called when a learner needs a different plan, which the next call of `start` chooses
     public LearnerSynchronizer(
             ServerContext context,
             Collection<Learner> learners,
-            Consumer<Learner> brought,
-            Consumer<Learner> again,
+            Consumer<Learner> onCaughtUp,
+            Consumer<Learner> retry,
             Consumer<Learner> drop) {
         settings = context.settings();
         history = context.history();
@@ -53,59 +53,62 @@ public final class LearnerSynchronizer {
         clock = context.clock();
         outbox = context.outbox();
         this.learners = learners;
-        this.brought = brought;
-        this.again = again;
+        this.onCaughtUp = onCaughtUp;
+        this.retry = retry;
         this.drop = drop;
-        turns = new LearnerSyncThrottler(settings.peers().syncs(), learners);
+        throttler = new LearnerSyncThrottler(settings.peers().syncs(), learners);
     }
 
     /// Starts to synchronize the learner.
     ///
     /// @return false if the learner is throttled; nothing has been sent in that case
-    public boolean begin(Learner learner) {
-        SyncPlan plan = turns.plan(learner, history);
-        if (!turns.admits(learner, plan)) {
+    public boolean start(Learner learner) {
+        SyncPlan plan = throttler.plan(learner, history);
+        if (!throttler.mayStart(learner, plan)) {
             return false;
         }
-        carryOut(learner, plan);
+        execute(learner, plan);
         return true;
     }
 
-    private void carryOut(Learner learner, SyncPlan plan) {
+    private void execute(Learner learner, SyncPlan plan) {
         Tree tree = history.tree();
         Zxid last = tree.zxid();
         switch (plan) {
             case SyncPlan.Diff(Zxid upTo, var missing) -> {
                 send(learner, new PeerMessage.Diff(upTo));
                 sendCommitted(learner, missing);
-                learner.how("diff of %d txns".formatted(missing.size()));
-                bring(learner, upTo);
+                learner.syncDescription("diff of %d txns".formatted(missing.size()));
+                finish(learner, upTo);
             }
             case SyncPlan.Trunc(Zxid to, var missing) -> {
                 send(learner, new PeerMessage.Trunc(to));
                 sendCommitted(learner, missing);
-                learner.how("trunc to %s and %d txns".formatted(to, missing.size()));
-                bring(learner, last);
+                learner.syncDescription("trunc to %s and %d txns".formatted(to, missing.size()));
+                finish(learner, last);
             }
-            case SyncPlan.Survey() -> {
-                learner.reading(Learner.Stage.SURVEYED, learner.lastZxid(), clock.nowNanos());
-                outbox.emit(new Effect.SurveyLog(
-                        learner.link(), learner.lastZxid(), last, turns.mostLogBytes(learner, tree)));
+            case SyncPlan.SearchLog() -> {
+                learner.startReadingLog(Learner.Stage.SEARCHING_LOG, learner.lastZxid(), clock.nowNanos());
+                outbox.emit(new Effect.SearchLog(
+                        learner.link(), learner.lastZxid(), last, throttler.maxLogBytes(learner, tree)));
             }
-            case SyncPlan.Replay(Zxid from, boolean cuts) -> {
-                send(learner, cuts ? new PeerMessage.Trunc(from) : new PeerMessage.Diff(last));
-                learner.how((cuts ? "trunc to %s and the later txns" : "diff of the txns after %s").formatted(from)
-                        + " in the log files");
+            case SyncPlan.Replay(Zxid from, boolean truncates) -> {
+                send(learner, truncates ? new PeerMessage.Trunc(from) : new PeerMessage.Diff(last));
+                learner.syncDescription(
+                        (truncates ? "trunc to %s and the later txns" : "diff of the txns after %s").formatted(from)
+                                + " in the log files");
                 sendLog(learner, from, last);
             }
             case SyncPlan.Snap() -> {
-                Tree begun = unfinished.begunFor(learner);
-                if (begun != null && (remembersAllAfter(begun.zxid()) || turns.readsLogAfter(begun.zxid()))) {
-                    resume(learner, begun);
+                Tree interrupted = unfinished.resumableTreeFor(learner);
+                if (interrupted != null
+                        && (cacheHasAllAfter(interrupted.zxid()) || throttler.mayReadLogAfter(interrupted.zxid()))) {
+                    resume(learner, interrupted);
                 } else {
-                    sendSnapshot(learner, wholeState(), SnapshotPart.NONE);
-                    learner.how(learner.how().isEmpty() ? "snap" : "snap because " + learner.how());
-                    bring(learner, last);
+                    sendSnapshot(learner, snapshotTree(), SnapshotPart.NONE);
+                    learner.syncDescription(
+                            learner.syncDescription().isEmpty() ? "snap" : "snap because " + learner.syncDescription());
+                    finish(learner, last);
                 }
             }
         }
@@ -114,29 +117,30 @@ public final class LearnerSynchronizer {
     /// Resumes an interrupted transfer, which is equivalent to a slow one. The older tree cannot undo txns that
     /// the learner has acknowledged, because a learner discards its partial snapshot when it is synchronized in
     /// another way.
-    private void resume(Learner learner, Tree begun) {
-        sendSnapshot(learner, begun, learner.held());
-        learner.how("snap, resumed after %d bytes".formatted(learner.held().bytes()));
-        sendAfter(learner, begun.zxid());
+    private void resume(Learner learner, Tree interrupted) {
+        sendSnapshot(learner, interrupted, learner.partialSnapshot());
+        learner.syncDescription("snap, resumed after %d bytes"
+                .formatted(learner.partialSnapshot().bytes()));
+        sendAfter(learner, interrupted.zxid());
     }
 
-    private void sendSnapshot(Learner learner, Tree tree, SnapshotPart held) {
-        send(learner, new PeerMessage.Snap(tree.zxid(), held));
-        outbox.emit(new Effect.SendSnapshot(learner.link(), tree, held));
-        learner.sendingSnapshot();
-        if (!learner.isZooKeepers()) {
+    private void sendSnapshot(Learner learner, Tree tree, SnapshotPart alreadyReceived) {
+        send(learner, new PeerMessage.Snap(tree.zxid(), alreadyReceived));
+        outbox.emit(new Effect.SendSnapshot(learner.link(), tree, alreadyReceived));
+        learner.markSnapshotSent();
+        if (!learner.runsZooKeeper()) {
             unfinished.add(learner, tree, clock.nowNanos());
         }
     }
 
-    private void bring(Learner learner, Zxid base) {
-        learner.synchronising(base);
-        brought.accept(learner);
+    private void finish(Learner learner, Zxid syncedZxid) {
+        learner.markSynchronizing(syncedZxid);
+        onCaughtUp.accept(learner);
     }
 
     /// The tree to send. It contains the last proposed configuration, even if that is not active yet, because the
     /// learner would also know this configuration if it had received the reconfig txn.
-    private Tree wholeState() {
+    private Tree snapshotTree() {
         Tree tree = history.tree();
         EnsembleConfig newest = membership.configurations().newest();
         Zxid proposed = new Zxid(newest.version());
@@ -156,94 +160,96 @@ public final class LearnerSynchronizer {
     public void sendNewLeader(Learner learner, long epoch, EnsembleConfig config) {
         send(learner, new PeerMessage.NewLeader(Zxid.startOf(epoch), config.text()));
         if (learner.server() != null) {
-            outbox.emit(new Effect.Synchronised(learner.server(), learner.how(), learner.base()));
+            outbox.emit(
+                    new Effect.LearnerSynchronized(learner.server(), learner.syncDescription(), learner.syncedZxid()));
         }
     }
 
     // ---- from the log files
 
     /// @param learner null if the learner has disconnected in the meantime
-    public void read(@Nullable Learner learner, Event.OfLog event) {
+    public void onLogRead(@Nullable Learner learner, Event.LogReadEvent event) {
         if (learner == null) {
             return;
         }
-        boolean surveyed = learner.stage() == Learner.Stage.SURVEYED;
-        boolean catchesUp = learner.stage() == Learner.Stage.CATCHING_UP;
+        boolean searching = learner.stage() == Learner.Stage.SEARCHING_LOG;
+        boolean catchingUp = learner.stage() == Learner.Stage.CATCHING_UP;
         switch (event) {
-            case Event.LogSurveyed place when surveyed -> surveyed(learner, place);
-            case Event.LogUnproven(var ignored, String why) when surveyed -> lookElsewhere(learner, why);
-            case Event.LogUnproven(var ignored, String why)
-            when catchesUp -> {
+            case Event.LogPositionFound position when searching -> onLogPositionFound(learner, position);
+            case Event.LogUnavailable(var ignored, String reason) when searching -> fallBackToSnapshot(learner, reason);
+            case Event.LogUnavailable(var ignored, String reason)
+            when catchingUp -> {
                 // The learner will reconnect, with some or none of the txns that it was sent.
-                turns.unproven(learner, learner.base());
+                throttler.markLogUnavailable(learner, learner.syncedZxid());
                 outbox.warn("Closed the link to server %s while sending it the missed txns: %s"
-                        .formatted(learner.server(), why));
+                        .formatted(learner.server(), reason));
                 drop.accept(learner);
             }
-            case Event.LogSent ignored when catchesUp -> sendAfter(learner, learner.base());
-            case Event.OfLog ignored -> {
+            case Event.LogSent ignored when catchingUp -> sendAfter(learner, learner.syncedZxid());
+            case Event.LogReadEvent ignored -> {
                 // The result is outdated: another plan has been chosen.
             }
         }
     }
 
-    private void surveyed(Learner learner, Event.LogSurveyed place) {
-        SyncPlan plan = SyncPlan.placed(learner.lastZxid(), place.before(), place.next(), !learner.isZooKeepers());
+    private void onLogPositionFound(Learner learner, Event.LogPositionFound position) {
+        SyncPlan plan = SyncPlan.chooseBetween(
+                learner.lastZxid(), position.before(), position.next(), !learner.runsZooKeeper());
         if (plan instanceof SyncPlan.Snap) {
-            lookElsewhere(learner, "the learner has uncommitted txns after %s".formatted(place.before()));
+            fallBackToSnapshot(learner, "the learner has uncommitted txns after %s".formatted(position.before()));
         } else {
-            carryOut(learner, plan);
+            execute(learner, plan);
         }
     }
 
-    private void lookElsewhere(Learner learner, String why) {
-        turns.unproven(learner, learner.lastZxid());
-        learner.how(why);
-        learner.reached(Learner.Stage.PROMISED);
-        again.accept(learner);
+    private void fallBackToSnapshot(Learner learner, String reason) {
+        throttler.markLogUnavailable(learner, learner.lastZxid());
+        learner.syncDescription(reason);
+        learner.setStage(Learner.Stage.EPOCH_ACCEPTED);
+        retry.accept(learner);
     }
 
     /// A learner waits `initLimit` for the first packet. If the log search takes more than half of that, the
     /// learner gets a snapshot. A backup waits without limit and is pinged in the meantime.
-    public void timePassed() {
+    public void onTick() {
         unfinished.expire(learners, clock.nowNanos());
-        long late = clock.nowNanos() - clock.ticksNanos(settings.initLimitTicks()) / 2;
+        long cutoffNanos = clock.nowNanos() - clock.ticksNanos(settings.initLimitTicks()) / 2;
         for (Learner learner : List.copyOf(learners)) {
-            if (learner.stage() != Learner.Stage.SURVEYED || !learner.isSilentSince(late)) {
+            if (learner.stage() != Learner.Stage.SEARCHING_LOG || !learner.isInactiveSince(cutoffNanos)) {
                 continue;
             }
             if (learner.isBackup()) {
-                learner.moved(clock.nowNanos());
+                learner.onTransferProgress(clock.nowNanos());
                 send(learner, new PeerMessage.LeaderPing(history.lastLogged()));
             } else {
-                lookElsewhere(learner, "the log files took too long to read");
+                fallBackToSnapshot(learner, "the log files took too long to read");
             }
         }
     }
 
     private void sendLog(Learner learner, Zxid from, Zxid upTo) {
-        learner.reading(Learner.Stage.CATCHING_UP, upTo, clock.nowNanos());
+        learner.startReadingLog(Learner.Stage.CATCHING_UP, upTo, clock.nowNanos());
         outbox.emit(new Effect.SendLog(learner.link(), from, upTo));
     }
 
     /// Sends the txns after `sent`: from the cache, which ends the synchronization, or in another round from the log.
     private void sendAfter(Learner learner, Zxid sent) {
         Zxid last = history.tree().zxid();
-        if (remembersAllAfter(sent)) {
+        if (cacheHasAllAfter(sent)) {
             sendCommitted(learner, history.recent().after(sent));
-            bring(learner, last);
+            finish(learner, last);
         } else {
             sendLog(learner, sent, last);
         }
     }
 
-    private boolean remembersAllAfter(Zxid sent) {
+    private boolean cacheHasAllAfter(Zxid sent) {
         RecentTxns recent = history.recent();
         Zxid last = history.tree().zxid();
         return sent.equals(last) || (!recent.isEmpty() && recent.first().isAtMost(sent));
     }
 
     private void send(Learner learner, PeerMessage.FromLeader message) {
-        outbox.emit(new Effect.Send(learner.link(), message));
+        outbox.emit(new Effect.SendToPeer(learner.link(), message));
     }
 }

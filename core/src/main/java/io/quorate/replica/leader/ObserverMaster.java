@@ -40,7 +40,7 @@ public final class ObserverMaster {
     private final LearnerSynchronizer synchronizer;
 
     /// The designated leader of each reconfig txn that is committed but not yet applied.
-    private final Map<Zxid, ServerId> designated = new HashMap<>();
+    private final Map<Zxid, ServerId> designatedLeaders = new HashMap<>();
 
     private long epoch;
     private long pingAtNanos = Long.MAX_VALUE;
@@ -56,7 +56,7 @@ public final class ObserverMaster {
         synchronizer = new LearnerSynchronizer(
                 context,
                 observers.values(),
-                this::join,
+                this::finishSync,
                 observer -> {
                     // startPendingSyncs retries after the next event.
                 },
@@ -76,7 +76,7 @@ public final class ObserverMaster {
 
     public void close() {
         if (isOpen()) {
-            observers.keySet().forEach(link -> outbox.emit(new Effect.DropLink(link)));
+            observers.keySet().forEach(link -> outbox.emit(new Effect.CloseLink(link)));
             observers.clear();
             outbox.emit(new Effect.AcceptObservers(false));
             pingAtNanos = Long.MAX_VALUE;
@@ -85,52 +85,52 @@ public final class ObserverMaster {
 
     // ---- discovery and synchronization
 
-    public void arrived(LinkId link) {
+    public void onConnected(LinkId link) {
         if (isOpen()) {
             observers.put(link, new Learner(link, clock.nowNanos()));
         }
     }
 
-    public void lost(LinkId link) {
+    public void onLinkLost(LinkId link) {
         observers.remove(link);
     }
 
-    public void moved(LinkId link) {
+    public void onTransferProgress(LinkId link) {
         Learner observer = observers.get(link);
         if (observer != null) {
-            observer.moved(clock.nowNanos());
+            observer.onTransferProgress(clock.nowNanos());
         }
     }
 
-    public void received(LinkId link, PeerMessage.FromLearner message) {
+    public void onPacket(LinkId link, PeerMessage.FromLearner message) {
         Learner observer = observers.get(link);
         if (observer == null) {
             return;
         }
-        observer.heard(clock.nowNanos());
+        observer.onPacket(clock.nowNanos());
         switch (message) {
-            case PeerMessage.LearnerInfo info -> introduced(observer, info);
-            case PeerMessage.AckEpoch ack -> promised(observer, ack);
-            case PeerMessage.Ack(Zxid zxid) -> acknowledged(observer, zxid);
-            case PeerMessage.OfSessions ignored
+            case PeerMessage.LearnerInfo info -> onLearnerInfo(observer, info);
+            case PeerMessage.AckEpoch ack -> onAckEpoch(observer, ack);
+            case PeerMessage.Ack(Zxid zxid) -> onAck(observer, zxid);
+            case PeerMessage.SessionMessage ignored
             when !observer.isAtLeast(Learner.Stage.ACTIVE) ->
                 outbox.warn("Observer %s sent a session packet before it was synchronized; the packet is ignored"
                         .formatted(observer.server()));
             case PeerMessage.LearnerPing(Zxid ignored, var touched) -> touched.forEach(leader::touch);
-            case PeerMessage.Revalidate asked -> leader.revalidate(link, asked);
-            case PeerMessage.Forward asked -> leader.forward(link, asked);
-            case PeerMessage.Unrecognised(int type) ->
+            case PeerMessage.Revalidate request -> leader.revalidate(link, request);
+            case PeerMessage.Forward request -> leader.forward(link, request);
+            case PeerMessage.Unrecognized(int type) ->
                 outbox.warn("Observer %s sent a packet of unknown type %d; the packet is ignored"
                         .formatted(observer.server(), type));
         }
     }
 
-    private void introduced(Learner observer, PeerMessage.LearnerInfo info) {
-        String objection = info.observer()
-                ? observer.objection(info, settings.self(), membership.configurations())
+    private void onLearnerInfo(Learner observer, PeerMessage.LearnerInfo info) {
+        String rejection = info.observer()
+                ? observer.rejectionReason(info, settings.self(), membership.configurations())
                 : "it is a follower, and an observer master serves only observers";
-        if (objection != null) {
-            outbox.warn("Rejected server %s: %s".formatted(info.server(), objection));
+        if (rejection != null) {
+            outbox.warn("Rejected server %s: %s".formatted(info.server(), rejection));
             drop(observer);
             return;
         }
@@ -138,41 +138,41 @@ public final class ObserverMaster {
                 .filter(other -> info.server().equals(other.server()))
                 .toList()
                 .forEach(this::drop);
-        observer.introduced(info);
-        observer.reached(Learner.Stage.INVITED);
-        send(observer, observer.invitation(epoch, leader.takesExtensions()));
+        observer.onLearnerInfo(info);
+        observer.setStage(Learner.Stage.EPOCH_PROPOSED);
+        send(observer, observer.leaderInfo(epoch, leader.takesExtensions()));
     }
 
-    private void promised(Learner observer, PeerMessage.AckEpoch ack) {
-        if (observer.stage() == Learner.Stage.INVITED) {
-            observer.promised(ack);
+    private void onAckEpoch(Learner observer, PeerMessage.AckEpoch ack) {
+        if (observer.stage() == Learner.Stage.EPOCH_PROPOSED) {
+            observer.onAckEpoch(ack);
         } else {
             outbox.warn("Observer %s sent an unexpected ACKEPOCH; closed the link".formatted(observer.server()));
             drop(observer);
         }
     }
 
-    private void join(Learner observer) {
+    private void finishSync(Learner observer) {
         synchronizer.sendNewLeader(observer, epoch, membership.config());
     }
 
-    public void read(Event.OfLog event) {
-        synchronizer.read(observers.get(event.link()), event);
+    public void onLogRead(Event.LogReadEvent event) {
+        synchronizer.onLogRead(observers.get(event.link()), event);
     }
 
     /// Whether the observer got txns of this epoch from another server that are not applied here yet. It must
     /// then wait instead of being truncated, because its clients may have seen these txns.
     private boolean isAhead(Learner observer) {
-        Zxid theirs = observer.lastZxid();
-        return theirs.epoch() == epoch
-                && !theirs.isEpochStart()
-                && theirs.isAfter(history.tree().zxid());
+        Zxid observerZxid = observer.lastZxid();
+        return observerZxid.epoch() == epoch
+                && !observerZxid.isEpochStart()
+                && observerZxid.isAfter(history.tree().zxid());
     }
 
     /// UPTODATE is sent immediately: a quorum had the history before this server started to accept observers.
-    private void acknowledged(Learner observer, Zxid zxid) {
-        if (observer.stage() == Learner.Stage.SYNCHRONISING && zxid.equals(Zxid.startOf(epoch))) {
-            observer.reached(Learner.Stage.ACTIVE);
+    private void onAck(Learner observer, Zxid zxid) {
+        if (observer.stage() == Learner.Stage.SYNCHRONIZING && zxid.equals(Zxid.startOf(epoch))) {
+            observer.setStage(Learner.Stage.ACTIVE);
             send(observer, new PeerMessage.UpToDate());
         }
     }
@@ -181,33 +181,33 @@ public final class ObserverMaster {
 
     /// Records a COMMITANDACTIVATE. It may arrive before this server is synchronized, and its txn be applied
     /// afterwards.
-    public void activates(Zxid zxid, ServerId newLeader) {
-        designated.put(zxid, newLeader);
+    public void onCommitAndActivate(Zxid zxid, ServerId newLeader) {
+        designatedLeaders.put(zxid, newLeader);
     }
 
-    public void applied(LoggedTxn txn) {
-        ServerId newLeader = designated.remove(txn.zxid());
+    public void onApplied(LoggedTxn txn) {
+        ServerId newLeader = designatedLeaders.remove(txn.zxid());
         if (!isOpen()) {
             return;
         }
         if (txn.txn() instanceof Txn.CloseSession) {
-            leader.forget(txn.header().session());
+            leader.onSessionClosed(txn.header().session());
         }
         PeerMessage.FromLeader inform =
                 newLeader == null ? new PeerMessage.Inform(txn) : new PeerMessage.InformAndActivate(txn, newLeader);
         for (Learner observer : observers.values()) {
-            if (observer.isAtLeast(Learner.Stage.SYNCHRONISING) && txn.zxid().isAfter(observer.base())) {
+            if (observer.isAtLeast(Learner.Stage.SYNCHRONIZING) && txn.zxid().isAfter(observer.syncedZxid())) {
                 send(observer, inform);
             }
         }
     }
 
     /// Starts to synchronize the waiting observers, unless they are ahead of this server.
-    public void advance() {
+    public void startPendingSyncs() {
         for (Learner observer : observers.values()) {
-            if (observer.stage() == Learner.Stage.PROMISED && !isAhead(observer)) {
+            if (observer.stage() == Learner.Stage.EPOCH_ACCEPTED && !isAhead(observer)) {
                 // A throttled observer keeps waiting.
-                boolean ignored = synchronizer.begin(observer);
+                boolean ignored = synchronizer.start(observer);
             }
         }
     }
@@ -215,62 +215,62 @@ public final class ObserverMaster {
     // ---- replies of the leader
 
     /// Routes the leader's revalidation result to the local client or the observer that requested it.
-    public void revalidated(SessionId session, boolean valid) {
-        LinkId asker = leader.revalidated(session, valid);
-        if (asker.equals(RequestForwarding.HERE)) {
-            pipeline.revalidated(session, valid);
+    public void onRevalidated(SessionId session, boolean valid) {
+        LinkId origin = leader.onRevalidated(session, valid);
+        if (origin.equals(RequestForwarding.LOCAL)) {
+            pipeline.onRevalidated(session, valid);
         } else {
             if (valid) {
-                pipeline.moved(session);
+                pipeline.onSessionMoved(session);
             }
-            answer(asker, new PeerMessage.Revalidated(session, valid));
+            reply(origin, new PeerMessage.Revalidated(session, valid));
         }
     }
 
     /// Completes one sync for each entry of `origins`.
-    public void synced(List<LinkId> askers) {
-        for (LinkId asker : askers) {
-            if (asker.equals(RequestForwarding.HERE)) {
-                pipeline.synced(1);
+    public void completeSyncs(List<LinkId> origins) {
+        for (LinkId origin : origins) {
+            if (origin.equals(RequestForwarding.LOCAL)) {
+                pipeline.onSyncsCompleted(1);
             } else {
-                answer(asker, new PeerMessage.Synced());
+                reply(origin, new PeerMessage.Synced());
             }
         }
     }
 
-    private void answer(LinkId asker, PeerMessage.FromLeader answer) {
-        if (observers.containsKey(asker)) {
-            outbox.emit(new Effect.Send(asker, answer));
+    private void reply(LinkId origin, PeerMessage.FromLeader reply) {
+        if (observers.containsKey(origin)) {
+            outbox.emit(new Effect.SendToPeer(origin, reply));
         }
     }
 
     // ---- time
 
-    public void timePassed() {
+    public void onTick() {
         long now = clock.nowNanos();
         if (now < pingAtNanos) {
             return;
         }
         // After a pause of this process, packets may be waiting unread, so no observer is timed out.
-        boolean wasAsleep = now >= pingAtNanos + clock.ticksNanos(1);
+        boolean wasPaused = now >= pingAtNanos + clock.ticksNanos(1);
         pingAtNanos = now + clock.ticksNanos(1) / 2;
-        synchronizer.timePassed();
-        if (!wasAsleep) {
-            dropSilent();
+        synchronizer.onTick();
+        if (!wasPaused) {
+            dropTimedOutObservers();
         }
         PeerMessage.LeaderPing ping = new PeerMessage.LeaderPing(history.tree().zxid());
         for (Learner observer : observers.values()) {
-            if (observer.isAtLeast(Learner.Stage.SYNCHRONISING)) {
+            if (observer.isAtLeast(Learner.Stage.SYNCHRONIZING)) {
                 send(observer, ping);
             }
         }
     }
 
-    private void dropSilent() {
+    private void dropTimedOutObservers() {
         long syncCutoff = clock.nowNanos() - clock.ticksNanos(settings.syncLimitTicks());
         long initCutoff = syncCutoff - clock.ticksNanos(settings.initLimitTicks());
         for (Learner observer : List.copyOf(observers.values())) {
-            if (observer.isSilentSince(observer.isAtLeast(Learner.Stage.ACTIVE) ? syncCutoff : initCutoff)) {
+            if (observer.isInactiveSince(observer.isAtLeast(Learner.Stage.ACTIVE) ? syncCutoff : initCutoff)) {
                 outbox.warn("Closed the link to observer %s: it has sent nothing within the timeout"
                         .formatted(observer.server()));
                 drop(observer);
@@ -283,7 +283,7 @@ public final class ObserverMaster {
     }
 
     private void drop(Learner observer) {
-        outbox.emit(new Effect.DropLink(observer.link()));
+        outbox.emit(new Effect.CloseLink(observer.link()));
         observers.remove(observer.link());
     }
 
@@ -299,6 +299,6 @@ public final class ObserverMaster {
     }
 
     private void send(Learner observer, PeerMessage.FromLeader message) {
-        outbox.emit(new Effect.Send(observer.link(), message));
+        outbox.emit(new Effect.SendToPeer(observer.link(), message));
     }
 }

@@ -41,7 +41,7 @@ public final class OutstandingProposals {
 
     /// The zxid of the uncommitted reconfiguration, if any. It and all later txns need a quorum in both the old
     /// and the new configuration.
-    private Zxid change = Zxid.UNKNOWN;
+    private Zxid reconfigZxid = Zxid.UNKNOWN;
 
     private @Nullable ServerId successor;
     private boolean closed;
@@ -61,14 +61,14 @@ public final class OutstandingProposals {
     }
 
     /// Starts the epoch. A quorum has the leader's history up to `zxid`.
-    void begin(Zxid zxid) {
+    void start(Zxid zxid) {
         committed = zxid;
-        flushed();
+        onLogFlushed();
     }
 
     /// Counts this server's durable log as its acknowledgement.
-    public void flushed() {
-        acks.acknowledged(self, history.durable());
+    public void onLogFlushed() {
+        acks.onAck(self, history.durable());
     }
 
     Zxid committed() {
@@ -97,7 +97,7 @@ public final class OutstandingProposals {
         history.append(txn, applied);
         PeerMessage.Proposal proposal = new PeerMessage.Proposal(txn);
         for (Learner learner : learners) {
-            if (learner.isAtLeast(Learner.Stage.SYNCHRONISING) && !learner.isObserver()) {
+            if (learner.isAtLeast(Learner.Stage.SYNCHRONIZING) && !learner.isObserver()) {
                 sendProposal(learner, proposal);
             }
         }
@@ -106,7 +106,7 @@ public final class OutstandingProposals {
     private void sendProposal(Learner learner, PeerMessage.Proposal proposal) {
         send(learner, proposal);
         if (!learner.isObserver()) {
-            learner.proposed(proposal.txn().zxid(), clock.nowNanos());
+            learner.onProposalSent(proposal.txn().zxid(), clock.nowNanos());
         }
     }
 
@@ -116,7 +116,7 @@ public final class OutstandingProposals {
     public void sendPending(Learner learner) {
         for (LoggedTxn txn : history.pending()) {
             boolean isCommitted = txn.zxid().isAtMost(committed);
-            if (txn.zxid().isAtMost(learner.base()) || (learner.isObserver() && !isCommitted)) {
+            if (txn.zxid().isAtMost(learner.syncedZxid()) || (learner.isObserver() && !isCommitted)) {
                 continue;
             }
             sendProposal(learner, new PeerMessage.Proposal(txn));
@@ -128,30 +128,30 @@ public final class OutstandingProposals {
 
     // ---- from acknowledgement to commit
 
-    public void acknowledged(Learner learner, Zxid zxid) {
-        learner.acknowledged(zxid);
+    public void onAck(Learner learner, Zxid zxid) {
+        learner.onAck(zxid);
         if (learner.server() != null && !learner.isObserver()) {
-            acks.acknowledged(learner.server(), zxid);
+            acks.onAck(learner.server(), zxid);
         }
     }
 
-    public void forget(ServerId server) {
-        acks.forget(server);
+    public void removeAcksOf(ServerId server) {
+        acks.remove(server);
     }
 
     /// Commits all proposals that a quorum has acknowledged.
     ///
     /// @param before called with each zxid just before its commit is sent
-    void advance(Consumer<Zxid> before) {
-        Zxid held = held();
+    void commitAcknowledged(Consumer<Zxid> before) {
+        Zxid committable = committableZxid();
         while (successor == null
                 && !outstanding.isEmpty()
-                && outstanding.getFirst().zxid().isAtMost(held)) {
+                && outstanding.getFirst().zxid().isAtMost(committable)) {
             LoggedTxn txn = outstanding.removeFirst();
             before.accept(txn.zxid());
-            if (txn.zxid().equals(change)) {
-                commitChange(txn);
-                held = held();
+            if (txn.zxid().equals(reconfigZxid)) {
+                commitReconfig(txn);
+                committable = committableZxid();
             } else {
                 commit(txn);
             }
@@ -159,37 +159,39 @@ public final class OutstandingProposals {
     }
 
     /// The configurations whose quorums are required now. The oracle never overrides a synchronized voter.
-    public Configurations deciders() {
-        return oracle.isAsked()
-                ? oracle.deciders(learners.stream().anyMatch(this::votes))
+    public Configurations quorumConfigs() {
+        return oracle.applies()
+                ? oracle.quorumConfigs(learners.stream().anyMatch(this::isSynchronizedVoter))
                 : membership.configurations();
     }
 
-    private boolean votes(Learner learner) {
-        return learner.isAtLeast(Learner.Stage.SYNCHRONISED)
+    private boolean isSynchronizedVoter(Learner learner) {
+        return learner.isAtLeast(Learner.Stage.SYNCHRONIZED)
                 && learner.server() != null
                 && membership.config().isVoter(learner.server());
     }
 
     /// The highest zxid that may be committed.
-    private Zxid held() {
-        Zxid held = acks.heldByQuorum(deciders().current());
-        if (change.equals(Zxid.UNKNOWN) || change.isAfter(held)) {
-            return held;
+    private Zxid committableZxid() {
+        Zxid committable = acks.ackedByQuorum(quorumConfigs().current());
+        if (reconfigZxid.equals(Zxid.UNKNOWN) || reconfigZxid.isAfter(committable)) {
+            return committable;
         }
-        Zxid both = acks.heldByQuorum(membership.configurations().lastSeen());
+        Zxid ackedInNewConfig = acks.ackedByQuorum(membership.configurations().lastSeen());
         // Txns proposed before the reconfiguration need only the old quorum.
-        return both.isAfter(held) ? held : Zxid.max(both, new Zxid(change.value() - 1));
+        return ackedInNewConfig.isAfter(committable)
+                ? committable
+                : Zxid.max(ackedInNewConfig, new Zxid(reconfigZxid.value() - 1));
     }
 
     private void commit(LoggedTxn txn) {
-        tellCommitted(txn, new PeerMessage.Commit(txn.zxid()), new PeerMessage.Inform(txn));
+        sendCommit(txn, new PeerMessage.Commit(txn.zxid()), new PeerMessage.Inform(txn));
     }
 
-    private void tellCommitted(LoggedTxn txn, PeerMessage.FromLeader toFollowers, PeerMessage.FromLeader toObservers) {
+    private void sendCommit(LoggedTxn txn, PeerMessage.FromLeader toFollowers, PeerMessage.FromLeader toObservers) {
         committed = txn.zxid();
         for (Learner learner : learners) {
-            if (learner.isAtLeast(Learner.Stage.SYNCHRONISING) && committed.isAfter(learner.base())) {
+            if (learner.isAtLeast(Learner.Stage.SYNCHRONIZING) && committed.isAfter(learner.syncedZxid())) {
                 send(learner, learner.isObserver() ? toObservers : toFollowers);
             }
         }
@@ -198,19 +200,20 @@ public final class OutstandingProposals {
     // ---- reconfiguration
 
     private void proposeConfig(LoggedTxn reconfiguration) {
-        change = reconfiguration.zxid();
+        reconfigZxid = reconfiguration.zxid();
         EnsembleConfig config = Membership.proposedBy(reconfiguration);
-        membership.propose(Invariant.present(config, "a reconfiguration without a configuration: %s", reconfiguration));
+        membership.propose(
+                Invariant.requireNonNull(config, "a reconfiguration without a configuration: %s", reconfiguration));
     }
 
     /// Activates the new configuration and sends the commit to the learners. If another server is to lead, this
     /// is the last txn that this leader commits.
-    private void commitChange(LoggedTxn reconfiguration) {
-        change = Zxid.UNKNOWN;
+    private void commitReconfig(LoggedTxn reconfiguration) {
+        reconfigZxid = Zxid.UNKNOWN;
         EnsembleConfig before = membership.config();
         EnsembleConfig after = membership.configurations().lastSeen();
-        ServerId leader = Reconfiguration.leader(self, before, after, acks);
-        tellCommitted(
+        ServerId leader = Reconfiguration.chooseLeader(self, before, after, acks);
+        sendCommit(
                 reconfiguration,
                 new PeerMessage.CommitAndActivate(reconfiguration.zxid(), leader),
                 new PeerMessage.InformAndActivate(reconfiguration, leader));
@@ -227,7 +230,7 @@ public final class OutstandingProposals {
 
     /// Whether new proposals are stopped, by {@link #close} or because a reconfiguration has designated another
     /// leader.
-    public boolean isOver() {
+    public boolean isClosed() {
         return closed || successor != null;
     }
 
@@ -238,6 +241,6 @@ public final class OutstandingProposals {
     }
 
     private void send(Learner learner, PeerMessage.FromLeader message) {
-        outbox.emit(new Effect.Send(learner.link(), message));
+        outbox.emit(new Effect.SendToPeer(learner.link(), message));
     }
 }

@@ -27,18 +27,18 @@ import org.jspecify.annotations.Nullable;
 /// two form a quorum and no ping is needed, which halves the latency between distant servers.
 final class PendingSyncs {
     /// `from` is null for a client of the leader itself.
-    private record Waiting(@Nullable LinkId from, Zxid after, long round) {}
+    private record PendingSync(@Nullable LinkId from, Zxid after, long round) {}
 
     private final Supplier<Configurations> configurations;
     private final ServerId self;
-    private final ArrayDeque<Waiting> own = new ArrayDeque<>();
-    private final ArrayDeque<Waiting> others = new ArrayDeque<>();
+    private final ArrayDeque<PendingSync> localSyncs = new ArrayDeque<>();
+    private final ArrayDeque<PendingSync> learnerSyncs = new ArrayDeque<>();
     private final Map<LinkId, Long> awaitedPings = new HashMap<>();
-    private long roundsBegun;
+    private long roundsStarted;
     private long roundsConfirmed;
 
     /// Set if the learners pinged in the current round no longer form a quorum, but the connected learners do.
-    private boolean mustBeginAnew;
+    private boolean mustRestartRound;
 
     /// @param configurations supplies the configurations whose quorums are currently required
     PendingSyncs(Supplier<Configurations> configurations, ServerId self) {
@@ -49,44 +49,45 @@ final class PendingSyncs {
     /// @param from null for a client of the leader itself
     void add(@Nullable Learner from, Zxid lastProposed) {
         if (from == null) {
-            own.add(new Waiting(null, lastProposed, roundsBegun + 1));
+            localSyncs.add(new PendingSync(null, lastProposed, roundsStarted + 1));
         } else {
-            long before = others.isEmpty() ? 0 : others.getLast().round();
+            long before = learnerSyncs.isEmpty() ? 0 : learnerSyncs.getLast().round();
             boolean confirmed = isQuorum(List.of(from), learner -> learner.isAtLeast(Learner.Stage.ACTIVE));
-            others.add(new Waiting(from.link(), lastProposed, confirmed ? before : roundsBegun + 1));
+            learnerSyncs.add(new PendingSync(from.link(), lastProposed, confirmed ? before : roundsStarted + 1));
         }
     }
 
-    boolean isAwaited() {
-        return !own.isEmpty() || !others.isEmpty();
+    boolean hasPending() {
+        return !localSyncs.isEmpty() || !learnerSyncs.isEmpty();
     }
 
     /// Whether a round of pings should be sent now.
-    boolean wantsRound() {
-        return (roundsBegun == roundsConfirmed || mustBeginAnew) && (wantsRound(own) || wantsRound(others));
+    boolean needsPingRound() {
+        return (roundsStarted == roundsConfirmed || mustRestartRound)
+                && (needsPingRound(localSyncs) || needsPingRound(learnerSyncs));
     }
 
-    private boolean wantsRound(ArrayDeque<Waiting> waiting) {
-        return !waiting.isEmpty() && waiting.getLast().round() > roundsConfirmed;
+    private boolean needsPingRound(ArrayDeque<PendingSync> syncs) {
+        return !syncs.isEmpty() && syncs.getLast().round() > roundsConfirmed;
     }
 
     /// Records that a round was sent. `pings` has the number of the ping on each link.
-    void begun(Map<LinkId, Long> pings) {
-        roundsBegun++;
-        mustBeginAnew = false;
+    void onRoundStarted(Map<LinkId, Long> pings) {
+        roundsStarted++;
+        mustRestartRound = false;
         awaitedPings.clear();
         awaitedPings.putAll(pings);
     }
 
     /// Checks whether a quorum has answered the current round.
-    void observe(Collection<Learner> learners) {
-        if (roundsBegun == roundsConfirmed) {
+    void checkPingReplies(Collection<Learner> learners) {
+        if (roundsStarted == roundsConfirmed) {
             return;
         }
         if (isQuorum(learners, this::hasAnswered)) {
-            roundsConfirmed = roundsBegun;
+            roundsConfirmed = roundsStarted;
         }
-        mustBeginAnew = roundsBegun != roundsConfirmed
+        mustRestartRound = roundsStarted != roundsConfirmed
                 && !isQuorum(learners, learner -> awaitedPings.containsKey(learner.link()))
                 && isQuorum(learners, learner -> learner.isAtLeast(Learner.Stage.ACTIVE));
     }
@@ -96,11 +97,11 @@ final class PendingSyncs {
         return awaited != null && learner.pingsAnswered() >= awaited;
     }
 
-    private boolean isQuorum(Collection<Learner> learners, Predicate<Learner> which) {
+    private boolean isQuorum(Collection<Learner> learners, Predicate<Learner> filter) {
         List<ServerId> servers = new ArrayList<>();
         servers.add(self);
         for (Learner learner : learners) {
-            if (learner.server() != null && which.test(learner)) {
+            if (learner.server() != null && filter.test(learner)) {
                 servers.add(learner.server());
             }
         }
@@ -108,50 +109,50 @@ final class PendingSyncs {
     }
 
     /// Removes and counts the completed syncs of the leader's own clients. All txns up to `applied` are applied.
-    int ownDone(Zxid applied) {
-        return done(own, applied).size();
+    int completeLocal(Zxid applied) {
+        return complete(localSyncs, applied).size();
     }
 
     /// Removes and counts the syncs of the leader's own clients that must complete before `next` is applied.
-    int ownDoneBefore(Zxid next) {
-        return doneBefore(own, next).size();
+    int completeLocalBefore(Zxid next) {
+        return completeBefore(localSyncs, next).size();
     }
 
     /// Removes the completed syncs of learners and returns their links, in order. All txns up to `committed` are
     /// committed.
-    List<LinkId> othersDone(Zxid committed) {
-        return links(done(others, committed));
+    List<LinkId> completeForwarded(Zxid committed) {
+        return links(complete(learnerSyncs, committed));
     }
 
     /// Removes the syncs of learners that must complete before the commit of `next` is sent, and returns their links.
-    List<LinkId> othersDoneBefore(Zxid next) {
-        return links(doneBefore(others, next));
+    List<LinkId> completeForwardedBefore(Zxid next) {
+        return links(completeBefore(learnerSyncs, next));
     }
 
-    private List<Waiting> done(ArrayDeque<Waiting> waiting, Zxid reached) {
+    private List<PendingSync> complete(ArrayDeque<PendingSync> syncs, Zxid reached) {
         return removeWhile(
-                waiting, sync -> sync.round() <= roundsConfirmed && sync.after().isAtMost(reached));
+                syncs, sync -> sync.round() <= roundsConfirmed && sync.after().isAtMost(reached));
     }
 
-    private static List<Waiting> doneBefore(ArrayDeque<Waiting> waiting, Zxid next) {
-        return removeWhile(waiting, sync -> next.isAfter(sync.after()));
+    private static List<PendingSync> completeBefore(ArrayDeque<PendingSync> syncs, Zxid next) {
+        return removeWhile(syncs, sync -> next.isAfter(sync.after()));
     }
 
     /// Runs after every event and for every txn, and the queue is usually empty.
-    private static List<Waiting> removeWhile(ArrayDeque<Waiting> waiting, Predicate<Waiting> isDone) {
-        if (waiting.isEmpty()) {
+    private static List<PendingSync> removeWhile(ArrayDeque<PendingSync> syncs, Predicate<PendingSync> isDone) {
+        if (syncs.isEmpty()) {
             return List.of();
         }
-        List<Waiting> done = new ArrayList<>();
-        while (!waiting.isEmpty() && isDone.test(waiting.getFirst())) {
-            done.add(waiting.removeFirst());
+        List<PendingSync> done = new ArrayList<>();
+        while (!syncs.isEmpty() && isDone.test(syncs.getFirst())) {
+            done.add(syncs.removeFirst());
         }
         return done;
     }
 
-    private static List<LinkId> links(List<Waiting> done) {
+    private static List<LinkId> links(List<PendingSync> done) {
         List<LinkId> links = new ArrayList<>(done.size());
-        for (Waiting sync : done) {
+        for (PendingSync sync : done) {
             if (sync.from() != null) {
                 links.add(sync.from());
             }

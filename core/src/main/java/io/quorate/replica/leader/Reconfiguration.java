@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /// order are ZooKeeper's.
 final class Reconfiguration {
     /// With `standaloneEnabled`, a single remaining voter would run standalone, without elections.
-    private static final int FEWEST_WHERE_ALONE_IS_STANDALONE = 2;
+    private static final int MIN_VOTERS_IF_STANDALONE_ENABLED = 2;
 
     private final Settings settings;
     private final Membership membership;
@@ -55,15 +55,15 @@ final class Reconfiguration {
         this.synced = synced;
     }
 
-    Txn prepare(Request.Reconfig asked, Caller caller, WriteContext preparation) {
-        ErrorCode untimely = untimely(asked);
-        if (untimely != ErrorCode.OK) {
-            return new Txn.Failed(untimely);
+    Txn prepare(Request.Reconfig request, Caller caller, WriteContext writeContext) {
+        ErrorCode error = checkPreconditions(request);
+        if (error != ErrorCode.OK) {
+            return new Txn.Failed(error);
         }
-        EnsembleConfig wanted;
+        EnsembleConfig requested;
         try {
-            wanted = wanted(asked).withVersion(zxid.value());
-            checkReaders(wanted);
+            requested = requestedConfig(request).withVersion(zxid.value());
+            checkSecurePorts(requested);
         } catch (MalformedConfigException e) {
             outbox.warn("A reconfiguration was refused: " + e.getMessage());
             return new Txn.Failed(ErrorCode.BAD_ARGUMENTS);
@@ -71,12 +71,12 @@ final class Reconfiguration {
             outbox.warn("A reconfiguration was refused: " + e.getMessage());
             return new Txn.Failed(e.error());
         }
-        return hasQuorum(wanted)
-                ? Reconfigure.prepare(wanted.text(), caller, preparation)
+        return hasQuorum(requested)
+                ? Reconfigure.prepare(requested.text(), caller, writeContext)
                 : new Txn.Failed(ErrorCode.NEW_CONFIG_NO_QUORUM);
     }
 
-    private ErrorCode untimely(Request.Reconfig asked) {
+    private ErrorCode checkPreconditions(Request.Reconfig request) {
         Configurations configurations = membership.configurations();
         if (!settings.membership().reconfigurable()) {
             return ErrorCode.RECONFIG_DISABLED;
@@ -87,29 +87,29 @@ final class Reconfiguration {
         if (configurations.isChanging()) {
             return ErrorCode.RECONFIG_IN_PROGRESS;
         }
-        boolean expected = asked.configVersion() == -1
-                || asked.configVersion() == configurations.current().version();
+        boolean expected = request.configVersion() == -1
+                || request.configVersion() == configurations.current().version();
         return expected ? ErrorCode.OK : ErrorCode.BAD_VERSION;
     }
 
-    private EnsembleConfig wanted(Request.Reconfig asked) throws MalformedConfigException, Refused {
+    private EnsembleConfig requestedConfig(Request.Reconfig request) throws MalformedConfigException, Refused {
         boolean aloneIsStandalone = settings.membership().aloneIsStandalone();
-        EnsembleConfig wanted = asked.newMembers() != null
-                ? MembershipChange.whole(asked.newMembers(), aloneIsStandalone)
-                : MembershipChange.of(membership.config(), asked.joining(), asked.leaving());
-        int fewest = aloneIsStandalone ? FEWEST_WHERE_ALONE_IS_STANDALONE : 1;
-        if (wanted.voters() < fewest) {
+        EnsembleConfig requested = request.newMembers() != null
+                ? MembershipChange.fromMemberList(request.newMembers(), aloneIsStandalone)
+                : MembershipChange.of(membership.config(), request.joining(), request.leaving());
+        int minVoters = aloneIsStandalone ? MIN_VOTERS_IF_STANDALONE_ENABLED : 1;
+        if (requested.voters() < minVoters) {
             throw new Refused(
                     ErrorCode.BAD_ARGUMENTS,
-                    "it would leave " + wanted.voters() + " participants; the minimum is " + fewest);
+                    "it would leave " + requested.voters() + " participants; the minimum is " + minVoters);
         }
-        checkAddresses(wanted);
-        return wanted;
+        checkAddresses(requested);
+        return requested;
     }
 
     /// Without `multiAddress.enabled`, ZooKeeper cannot parse several addresses for a server and would fail to start.
-    private void checkAddresses(EnsembleConfig wanted) throws Refused {
-        for (Member member : wanted.members().values()) {
+    private void checkAddresses(EnsembleConfig requested) throws Refused {
+        for (Member member : requested.members().values()) {
             if (member.addresses().size() > 1 && !settings.membership().severalAddresses()) {
                 throw new Refused(
                         ErrorCode.BAD_ARGUMENTS,
@@ -121,38 +121,38 @@ final class Reconfiguration {
 
     /// ZooKeeper before 3.10 cannot parse a secure client port in a server line and would never find a leader
     /// again. If the active configuration already has such a port, the ensemble has no such servers.
-    private void checkReaders(EnsembleConfig wanted) throws Refused {
+    private void checkSecurePorts(EnsembleConfig requested) throws Refused {
         Configurations configurations = membership.configurations();
-        Member secure = secure(wanted);
-        ServerId old = peerTxnLimits.silent(configurations.propose(wanted));
-        if (secure != null && old != null && secure(configurations.current()) == null) {
+        Member secure = firstWithSecurePort(requested);
+        ServerId possibleZooKeeper = peerTxnLimits.possibleZooKeeper(configurations.propose(requested));
+        if (secure != null && possibleZooKeeper != null && firstWithSecurePort(configurations.current()) == null) {
             throw new Refused(
                     ErrorCode.BAD_ARGUMENTS,
                     ("it gives server %s a secure client port, which ZooKeeper before 3.10 cannot parse, and server %s"
                                     + " may run such a version. Set secureClientPort in the zoo.cfg of server %s instead")
-                            .formatted(secure.server(), old, secure.server()));
+                            .formatted(secure.server(), possibleZooKeeper, secure.server()));
         }
     }
 
-    private static @Nullable Member secure(EnsembleConfig config) {
+    private static @Nullable Member firstWithSecurePort(EnsembleConfig config) {
         return config.members().values().stream()
                 .filter(member -> member.secureClientAddress() != null)
                 .findFirst()
                 .orElse(null);
     }
 
-    private boolean hasQuorum(EnsembleConfig wanted) {
-        List<ServerId> here = new ArrayList<>(synced);
-        here.add(settings.self());
-        return wanted.isQuorum(here);
+    private boolean hasQuorum(EnsembleConfig requested) {
+        List<ServerId> available = new ArrayList<>(synced);
+        available.add(settings.self());
+        return requested.isQuorum(available);
     }
 
     /// The leader for the configuration `after`. The current leader stays if it may still lead and its quorum
     /// address is unchanged. Otherwise it is the new voter with the highest acknowledged zxid.
-    static ServerId leader(ServerId leader, EnsembleConfig before, EnsembleConfig after, Acks acks) {
-        var was = before.member(leader);
-        var is = after.member(leader);
-        if (was != null && is != null && after.mayLead(leader) && was.leadsWhere(is)) {
+    static ServerId chooseLeader(ServerId leader, EnsembleConfig before, EnsembleConfig after, Acks acks) {
+        var oldEntry = before.member(leader);
+        var newEntry = after.member(leader);
+        if (oldEntry != null && newEntry != null && after.mayLead(leader) && oldEntry.leadsWhere(newEntry)) {
             return leader;
         }
         return after.voterIds().stream()

@@ -28,36 +28,37 @@ import java.util.Map;
 public final class Restoration {
     private Restoration() {}
 
-    public static Tree of(Tree sent, Settings settings, History history, Membership membership, ReplicaClock clock) {
-        Tree present = history.preparedTree();
+    public static Tree of(
+            Tree snapshot, Settings settings, History history, Membership membership, ReplicaClock clock) {
+        Tree current = history.preparedTree();
         Zxid last = history.lastLogged();
-        boolean alone = settings.standalone();
-        Tree tree = alone && sent.zxid().isAfter(last) ? sent : sent.as(last.next());
-        for (Map.Entry<SessionId, Integer> living : present.sessions().entries()) {
-            SessionId session = living.getKey();
+        boolean standalone = settings.standalone();
+        Tree tree = standalone && snapshot.zxid().isAfter(last) ? snapshot : snapshot.withZxid(last.next());
+        for (Map.Entry<SessionId, Integer> liveSession : current.sessions().entries()) {
+            SessionId session = liveSession.getKey();
             // In an ensemble no session survives: the other servers would not fire watches for reverted znodes.
-            boolean goesOn = alone && owned(present, session).equals(owned(sent, session));
-            boolean isThere = sent.sessions().containsKey(session);
-            if (goesOn != isThere) {
-                Txn txn = goesOn ? new Txn.CreateSession(living.getValue()) : new Txn.CloseSession(List.of());
+            boolean survives = standalone && ephemerals(current, session).equals(ephemerals(snapshot, session));
+            boolean inSnapshot = snapshot.sessions().containsKey(session);
+            if (survives != inSnapshot) {
+                Txn txn = survives ? new Txn.CreateSession(liveSession.getValue()) : new Txn.CloseSession(List.of());
                 TxnHeader header = new TxnHeader(session, 0, tree.zxid().next(), clock.wallMillis());
                 tree = tree.apply(header, txn).tree();
             }
         }
         // Keep this ensemble's configuration, not the one in the snapshot.
-        return alone
+        return standalone
                 ? tree
                 : tree.withConfig(membership.configText(), membership.config().version(), clock.wallMillis());
     }
 
     /// The paths of a session's ephemeral znodes, each with its mzxid.
-    private static Map<String, Long> owned(Tree tree, SessionId session) {
+    private static Map<String, Long> ephemerals(Tree tree, SessionId session) {
         OrderedMap<String, Boolean> paths = tree.ephemeralsOf(session);
-        Map<String, Long> owned = new HashMap<>();
+        Map<String, Long> ephemerals = new HashMap<>();
         for (String path : paths.keys()) {
             Znode znode = tree.find(path);
-            owned.put(path, znode == null ? 0 : znode.stat().mzxid());
+            ephemerals.put(path, znode == null ? 0 : znode.stat().mzxid());
         }
-        return owned;
+        return ephemerals;
     }
 }

@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 /// tree retains old versions of znodes in memory, so their number and lifetime are limited.
 final class UnfinishedSnapshots {
     /// How long a tree is kept after the link has closed.
-    private static final long KEPT_NANOS = TimeUnit.MINUTES.toNanos(2);
+    private static final long RETENTION_NANOS = TimeUnit.MINUTES.toNanos(2);
 
-    private static final int MOST_KEPT = 16;
+    private static final int MAX_TRANSFERS = 16;
 
     private record Transfer(Learner learner, Tree tree, long connectedAtNanos) {
         boolean isTo(Learner other) {
@@ -26,17 +26,17 @@ final class UnfinishedSnapshots {
 
     void add(Learner learner, Tree tree, long nowNanos) {
         transfers.removeIf(transfer -> transfer.isTo(learner));
-        if (transfers.size() < MOST_KEPT) {
+        if (transfers.size() < MAX_TRANSFERS) {
             transfers.add(new Transfer(learner, tree, nowNanos));
         }
     }
 
     /// The tree that the learner has partly received, or null if no such tree is kept.
     @Nullable
-    Tree begunFor(Learner learner) {
+    Tree resumableTreeFor(Learner learner) {
         for (Transfer transfer : transfers) {
             if (transfer.isTo(learner)
-                    && transfer.tree.zxid().equals(learner.held().zxid())) {
+                    && transfer.tree.zxid().equals(learner.partialSnapshot().zxid())) {
                 return transfer.tree;
             }
         }
@@ -47,9 +47,10 @@ final class UnfinishedSnapshots {
         if (transfers.isEmpty()) {
             return;
         }
-        transfers.replaceAll(
-                one -> connected.contains(one.learner) ? new Transfer(one.learner, one.tree, nowNanos) : one);
-        transfers.removeIf(one ->
-                one.learner.isAtLeast(Learner.Stage.SYNCHRONISED) || nowNanos - one.connectedAtNanos > KEPT_NANOS);
+        transfers.replaceAll(transfer -> connected.contains(transfer.learner)
+                ? new Transfer(transfer.learner, transfer.tree, nowNanos)
+                : transfer);
+        transfers.removeIf(transfer -> transfer.learner.isAtLeast(Learner.Stage.SYNCHRONIZED)
+                || nowNanos - transfer.connectedAtNanos > RETENTION_NANOS);
     }
 }

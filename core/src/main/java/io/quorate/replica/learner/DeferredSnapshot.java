@@ -10,52 +10,52 @@ public final class DeferredSnapshot {
     private final Settings settings;
     private final Membership membership;
     private final ReplicaClock clock;
-    private final boolean helps;
-    private long asksAtNanos = Long.MAX_VALUE;
-    private boolean passedOver;
+    private final boolean isDeferred;
+    private long requestAtNanos = Long.MAX_VALUE;
+    private boolean withheldHistory;
 
-    /// @param helps whether this server defers its snapshot
-    public DeferredSnapshot(Settings settings, Membership membership, ReplicaClock clock, boolean helps) {
+    /// @param isDeferred whether this server defers its snapshot
+    public DeferredSnapshot(Settings settings, Membership membership, ReplicaClock clock, boolean isDeferred) {
         this.settings = settings;
         this.membership = membership;
         this.clock = clock;
-        this.helps = helps;
+        this.isDeferred = isDeferred;
     }
 
-    public boolean helps() {
-        return helps;
+    public boolean isDeferred() {
+        return isDeferred;
     }
 
     /// Whether ACKEPOCH may contain this server's real last zxid. If not, it reports an empty history, and the
     /// leader sends a snapshot.
     ///
     /// @param counts whether this ACKEPOCH would count towards the leader's quorum
-    public boolean showsHistory(boolean needsSnapshot, boolean counts) {
-        boolean shows = !needsSnapshot || (helps && counts);
-        passedOver |= counts && !shows;
-        return shows;
+    public boolean mayReportHistory(boolean needsSnapshot, boolean counts) {
+        boolean reports = !needsSnapshot || (isDeferred && counts);
+        withheldHistory |= counts && !reports;
+        return reports;
     }
 
     /// Whether this server reported an empty history although the leader may need it for a quorum.
-    public boolean isPassedOver() {
-        return passedOver;
+    public boolean hasWithheldHistory() {
+        return withheldHistory;
     }
 
     /// Schedules the snapshot request, as the epoch is now established.
-    public void hasHelped() {
-        asksAtNanos = clock.nowNanos() + turnNanos();
+    public void scheduleRequest() {
+        requestAtNanos = clock.nowNanos() + delayNanos();
     }
 
     /// Voters request their snapshots in id order, `initLimit` apart, so that the leader keeps its quorum.
-    private long turnNanos() {
-        long before = membership.config().members().keySet().stream()
+    private long delayNanos() {
+        long lowerVoters = membership.config().members().keySet().stream()
                 .filter(server -> membership.config().isVoter(server) && server.compareTo(settings.self()) < 0)
                 .count();
-        return clock.ticksNanos(1) + before * clock.ticksNanos(settings.initLimitTicks());
+        return clock.ticksNanos(1) + lowerVoters * clock.ticksNanos(settings.initLimitTicks());
     }
 
     /// When to reconnect and request the snapshot.
-    public long asksAtNanos() {
-        return asksAtNanos;
+    public long requestAtNanos() {
+        return requestAtNanos;
     }
 }

@@ -19,13 +19,13 @@ public final class DigestCheck {
         this.outbox = outbox;
     }
 
-    public void distrust() {
+    public void ignoreUntilFirstMatch() {
         trusted = false;
     }
 
     /// @param tree the state right after `txn`
     /// @return false if the trees are known to differ
-    public boolean agree(LoggedTxn txn, Tree tree) {
+    public boolean verify(LoggedTxn txn, Tree tree) {
         TxnDigest expected = txn.digest();
         if (expected == null || expected.version() != TxnDigest.VERSION) {
             return true;
@@ -33,7 +33,7 @@ public final class DigestCheck {
         boolean same = expected.equals(tree.digest());
         if (same && !trusted) {
             trusted = true;
-            history.forgetDigests();
+            history.clearPastDigests();
         } else if (!trusted && !warned) {
             warned = true;
             outbox.warn(

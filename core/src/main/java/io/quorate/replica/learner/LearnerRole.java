@@ -19,7 +19,7 @@ public final class LearnerRole {
     /// The server to connect to: the leader or an observer master.
     private final ServerId master;
 
-    private final boolean observes;
+    private final boolean isObserver;
 
     /// The configuration from NEWLEADER, which becomes active with UPTODATE.
     private @Nullable EnsembleConfig announced;
@@ -29,11 +29,11 @@ public final class LearnerRole {
         this.membership = membership;
         this.leader = leader;
         this.master = master;
-        observes = membership.isObserver();
+        isObserver = membership.isObserver();
     }
 
-    public boolean observes() {
-        return observes;
+    public boolean isObserver() {
+        return isObserver;
     }
 
     public ServerId master() {
@@ -46,14 +46,14 @@ public final class LearnerRole {
     }
 
     /// The effect that connects to the master.
-    public Effect dial(LinkId link, long limitMillis) {
+    public Effect connect(LinkId link, long timeoutMillis) {
         return knowsLeader()
-                ? new Effect.DialLeader(link, leader, limitMillis)
-                : new Effect.DialObserverMaster(link, master, limitMillis);
+                ? new Effect.ConnectToLeader(link, leader, timeoutMillis)
+                : new Effect.ConnectToObserverMaster(link, master, timeoutMillis);
     }
 
-    public void announce(String config) {
-        announced = membership.parsed(config);
+    public void onNewLeader(String config) {
+        announced = membership.tryParse(config);
         if (announced != null) {
             membership.adopt(announced);
         }
@@ -62,36 +62,37 @@ public final class LearnerRole {
     /// Activates the configuration from NEWLEADER if it is committed.
     ///
     /// @return whether the learner must reconnect
-    public boolean changesWithAnnounced(long epoch, Zxid committed) {
+    public boolean activateAnnounced(long epoch, Zxid committed) {
         EnsembleConfig before = membership.config();
         return announced != null
                 && isCommitted(announced, epoch, committed)
                 && membership.activate(announced)
-                && isAnother(before, announced);
+                && mustReconnect(before, announced);
     }
 
     /// NEWLEADER carries the last proposed configuration. An uncommitted one of the current epoch is activated later.
     private static boolean isCommitted(EnsembleConfig config, long epoch, Zxid committed) {
-        Zxid since = new Zxid(config.version());
-        return since.epoch() < epoch || since.isAtMost(committed) || since.isEpochStart();
+        Zxid configZxid = new Zxid(config.version());
+        return configZxid.epoch() < epoch || configZxid.isAtMost(committed) || configZxid.isEpochStart();
     }
 
     /// Whether this server's role has changed, or its master has lost its vote or changed its address.
-    private boolean isAnother(EnsembleConfig before, EnsembleConfig after) {
-        Member was = before.member(master);
-        Member is = after.member(master);
-        boolean ledOn = was != null && is != null && after.isVoter(master) && was.leadsWhere(is);
-        return after.isObserver(self) != observes || !ledOn;
+    private boolean mustReconnect(EnsembleConfig before, EnsembleConfig after) {
+        Member oldEntry = before.member(master);
+        Member newEntry = after.member(master);
+        boolean masterUnchanged =
+                oldEntry != null && newEntry != null && after.isVoter(master) && oldEntry.leadsWhere(newEntry);
+        return after.isObserver(self) != isObserver || !masterUnchanged;
     }
 
     /// Activates the configuration that the txn `zxid` proposed.
     ///
     /// @param designated the leader of the new configuration
     /// @return whether the learner must reconnect
-    public boolean changesWith(Zxid zxid, ServerId designated) {
+    public boolean activateProposed(Zxid zxid, ServerId designated) {
         EnsembleConfig proposed = membership.configurations().lastSeen();
         return proposed.version() == zxid.value()
                 && membership.activate(proposed)
-                && (membership.isObserver() != observes || (knowsLeader() && !designated.equals(leader)));
+                && (membership.isObserver() != isObserver || (knowsLeader() && !designated.equals(leader)));
     }
 }

@@ -17,23 +17,23 @@ import java.util.function.Consumer;
 public final class ReceivedProposals {
     private final History history;
     private final Membership membership;
-    private final Consumer<Sentence> misfit;
+    private final Consumer<Sentence> onMismatch;
 
     /// Each proposal needs its own ACK, because the ACK of NEWLEADER covers only the txns committed before it.
     private final ArrayDeque<Zxid> unacknowledged = new ArrayDeque<>();
 
     private Zxid committed = Zxid.ZERO;
-    private int received;
+    private int receivedCount;
 
-    /// @param misfit called with the reason if a packet does not fit this server's history
-    public ReceivedProposals(History history, Membership membership, Consumer<Sentence> misfit) {
+    /// @param onMismatch called with the reason if a packet does not fit this server's history
+    public ReceivedProposals(History history, Membership membership, Consumer<Sentence> onMismatch) {
         this.history = history;
         this.membership = membership;
-        this.misfit = misfit;
+        this.onMismatch = onMismatch;
     }
 
     /// This server's history equals the leader's, and is committed, up to `zxid`.
-    public void begin(Zxid zxid) {
+    public void startAt(Zxid zxid) {
         committed = zxid;
     }
 
@@ -42,19 +42,19 @@ public final class ReceivedProposals {
         return committed;
     }
 
-    public int received() {
-        return received;
+    public int receivedCount() {
+        return receivedCount;
     }
 
-    /// @param inStep whether UPTODATE has been received; before that, the leader may send duplicates
-    public void propose(LoggedTxn txn, boolean inStep) {
+    /// @param upToDate whether UPTODATE has been received; before that, the leader may send duplicates
+    public void onProposal(LoggedTxn txn, boolean upToDate) {
         Zxid last = history.lastLogged();
-        if (txn.zxid().isAtMost(last) && !inStep) {
+        if (txn.zxid().isAtMost(last) && !upToDate) {
             // The snapshot already contains this txn: it may be newer than the first txns sent after it.
             return;
         }
         if (!txn.zxid().follows(last)) {
-            misfit.accept(Sentence.of("the leader proposed %s after %s", txn.zxid(), last));
+            onMismatch.accept(Sentence.of("the leader proposed %s after %s", txn.zxid(), last));
             return;
         }
         EnsembleConfig config = Membership.proposedBy(txn);
@@ -63,32 +63,32 @@ public final class ReceivedProposals {
         }
         history.append(txn, null);
         unacknowledged.add(txn.zxid());
-        received++;
+        receivedCount++;
     }
 
-    /// @param inStep whether UPTODATE has been received; before that, the leader may skip commits
-    public void commit(Zxid zxid, boolean inStep) {
+    /// @param upToDate whether UPTODATE has been received; before that, the leader may skip commits
+    public void onCommit(Zxid zxid, boolean upToDate) {
         if (zxid.isAtMost(committed)) {
             return;
         }
         if (zxid.isAfter(history.lastLogged())) {
-            misfit.accept(Sentence.of("the leader committed %s, which it has not proposed", zxid));
-        } else if (inStep && !zxid.follows(committed)) {
-            misfit.accept(Sentence.of("the leader committed %s after %s", zxid, committed));
+            onMismatch.accept(Sentence.of("the leader committed %s, which it has not proposed", zxid));
+        } else if (upToDate && !zxid.follows(committed)) {
+            onMismatch.accept(Sentence.of("the leader committed %s after %s", zxid, committed));
         } else {
             committed = zxid;
         }
     }
 
     /// Committed txns need no ACK of their own, because the ACK of NEWLEADER covers them.
-    public void coverCommitted() {
+    public void skipAcksOfCommitted() {
         while (!unacknowledged.isEmpty() && unacknowledged.getFirst().isAtMost(committed)) {
             unacknowledged.removeFirst();
         }
     }
 
     /// Acknowledges the proposals that have been flushed.
-    public void acknowledgeWhatIsDurable(Consumer<PeerMessage.Ack> leader) {
+    public void acknowledgeFlushed(Consumer<PeerMessage.Ack> leader) {
         Zxid durable = history.durable();
         while (!unacknowledged.isEmpty() && unacknowledged.getFirst().isAtMost(durable)) {
             leader.accept(new PeerMessage.Ack(unacknowledged.removeFirst()));

@@ -19,43 +19,43 @@ import java.util.function.Consumer;
 /// touches are collected for the next ping reply.
 public final class RequestForwarding implements Upstream {
     /// The origin of requests from this server's own clients. No real link has this id.
-    public static final LinkId HERE = new LinkId(0);
+    public static final LinkId LOCAL = new LinkId(0);
 
     /// A sync that the leader has answered. It completes when the txn `committed` is applied on this server.
-    private record Synced(LinkId asker, Zxid committed) {}
+    private record AnsweredSync(LinkId origin, Zxid committed) {}
 
     private final Consumer<PeerMessage.FromLearner> leader;
     private final TouchTable touched = new TouchTable();
     private final SessionMoves moves = new SessionMoves();
 
     /// The origins of the syncs that the leader has not answered, oldest first.
-    private final ArrayDeque<LinkId> syncing = new ArrayDeque<>();
+    private final ArrayDeque<LinkId> unansweredSyncs = new ArrayDeque<>();
 
-    private final ArrayDeque<Synced> syncs = new ArrayDeque<>();
+    private final ArrayDeque<AnsweredSync> answeredSyncs = new ArrayDeque<>();
 
-    private boolean takesExtensions;
+    private boolean supportsExtensions;
 
     public RequestForwarding(Consumer<PeerMessage.FromLearner> leader) {
         this.leader = leader;
     }
 
     /// Records whether the leader supports extension operations.
-    public void extensions(boolean taken) {
-        takesExtensions = taken;
+    public void setSupportsExtensions(boolean supported) {
+        supportsExtensions = supported;
     }
 
     @Override
     public boolean takesExtensions() {
-        return takesExtensions;
+        return supportsExtensions;
     }
 
     @Override
-    public boolean isElsewhere() {
+    public boolean isRemote() {
         return true;
     }
 
     @Override
-    public boolean takesWrites() {
+    public boolean acceptsWrites() {
         return true;
     }
 
@@ -63,7 +63,7 @@ public final class RequestForwarding implements Upstream {
 
     @Override
     public void write(SessionId session, int cxid, Request request, List<Identity> identities) {
-        forward(HERE, new PeerMessage.Forward(session, cxid, request, identities));
+        forward(LOCAL, new PeerMessage.Forward(session, cxid, request, identities));
     }
 
     @Override
@@ -73,21 +73,21 @@ public final class RequestForwarding implements Upstream {
 
     @Override
     public void revalidate(SessionId session, int timeoutMillis) {
-        revalidate(HERE, new PeerMessage.Revalidate(session, timeoutMillis));
+        revalidate(LOCAL, new PeerMessage.Revalidate(session, timeoutMillis));
     }
 
-    public void forward(LinkId asker, PeerMessage.Forward asked) {
-        if (moves.keeps(asker, asked) || moves.isLate(asker, asked)) {
+    public void forward(LinkId origin, PeerMessage.Forward asked) {
+        if (moves.holdIfMoving(origin, asked) || moves.isStale(origin, asked)) {
             return;
         }
         if (asked.request().op() == OpCode.SYNC) {
-            syncing.add(asker);
+            unansweredSyncs.add(origin);
         }
         leader.accept(asked);
     }
 
-    public void revalidate(LinkId asker, PeerMessage.Revalidate asked) {
-        moves.wantsToMove(asked.session(), asker);
+    public void revalidate(LinkId origin, PeerMessage.Revalidate asked) {
+        moves.startMove(asked.session(), origin);
         leader.accept(asked);
     }
 
@@ -97,51 +97,51 @@ public final class RequestForwarding implements Upstream {
     }
 
     /// The sessions touched since the last call, with their timeouts in milliseconds.
-    public Map<SessionId, Integer> touched() {
+    public Map<SessionId, Integer> drainTouched() {
         return touched.drain();
     }
 
     // ---- from the leader
 
     /// Forgets a closed session.
-    public void forget(SessionId session) {
-        moves.forget(session);
+    public void onSessionClosed(SessionId session) {
+        moves.onSessionClosed(session);
     }
 
     /// Handles the leader's reply to a revalidation, and forwards the requests that were held back for it.
     ///
     /// @return the origin of the revalidation
-    public LinkId revalidated(SessionId session, boolean valid) {
-        SessionMoves.Move move = moves.answered(session, valid);
+    public LinkId onRevalidated(SessionId session, boolean valid) {
+        SessionMoves.Move move = moves.finishMove(session, valid);
         if (move == null) {
-            return HERE;
+            return LOCAL;
         }
-        move.kept().forEach(said -> forward(said.from(), said.asked()));
-        return move.asker();
+        move.heldRequests().forEach(held -> forward(held.from(), held.packet()));
+        return move.origin();
     }
 
     /// The leader has answered the oldest sync. It had committed all txns up to `committed` before.
-    public void synced(Zxid committed) {
-        LinkId asker = syncing.poll();
-        if (asker != null) {
-            syncs.add(new Synced(asker, committed));
+    public void onSyncReply(Zxid committed) {
+        LinkId origin = unansweredSyncs.poll();
+        if (origin != null) {
+            answeredSyncs.add(new AnsweredSync(origin, committed));
         }
     }
 
     /// Removes the syncs that are complete once `applied` is applied, and returns their origins in order.
-    public List<LinkId> syncsDone(Zxid applied) {
+    public List<LinkId> completeSyncs(Zxid applied) {
         List<LinkId> done = new ArrayList<>();
-        while (!syncs.isEmpty() && syncs.getFirst().committed().isAtMost(applied)) {
-            done.add(syncs.removeFirst().asker());
+        while (!answeredSyncs.isEmpty() && answeredSyncs.getFirst().committed().isAtMost(applied)) {
+            done.add(answeredSyncs.removeFirst().origin());
         }
         return done;
     }
 
     /// Removes the syncs that must complete before `next` is applied, and returns their origins in order.
-    public List<LinkId> syncsDoneBefore(Zxid next) {
+    public List<LinkId> completeSyncsBefore(Zxid next) {
         List<LinkId> done = new ArrayList<>();
-        while (!syncs.isEmpty() && next.isAfter(syncs.getFirst().committed())) {
-            done.add(syncs.removeFirst().asker());
+        while (!answeredSyncs.isEmpty() && next.isAfter(answeredSyncs.getFirst().committed())) {
+            done.add(answeredSyncs.removeFirst().origin());
         }
         return done;
     }

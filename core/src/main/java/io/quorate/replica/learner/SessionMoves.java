@@ -21,30 +21,30 @@ import org.jspecify.annotations.Nullable;
 /// nothing, and their replies are matched only by order.
 final class SessionMoves {
     /// A request that is held back, and its origin.
-    record Said(LinkId from, PeerMessage.Forward asked) {}
+    record HeldRequest(LinkId from, PeerMessage.Forward packet) {}
 
     /// A client has reconnected at `origin`, and the leader has not answered the revalidation yet.
     ///
     /// @param heldRequests the session's requests that have arrived from other origins since
-    record Move(SessionId session, LinkId asker, List<Said> kept) {}
+    record Move(SessionId session, LinkId origin, List<HeldRequest> heldRequests) {}
 
-    private final Map<SessionId, LinkId> passages = new HashMap<>();
+    private final Map<SessionId, LinkId> owners = new HashMap<>();
     private final List<Move> moves = new ArrayList<>();
 
-    void wantsToMove(SessionId session, LinkId asker) {
-        moves.add(new Move(session, asker, new ArrayList<>()));
+    void startMove(SessionId session, LinkId origin) {
+        moves.add(new Move(session, origin, new ArrayList<>()));
     }
 
     /// Ends the oldest pending move of `session`. The caller must forward its held requests again.
     ///
     /// @return null if no move is pending
     @Nullable
-    Move answered(SessionId session, boolean mayMove) {
+    Move finishMove(SessionId session, boolean mayMove) {
         for (Move move : moves) {
             if (move.session().equals(session)) {
                 moves.remove(move);
                 if (mayMove) {
-                    entered(session, move.asker());
+                    setOwner(session, move.origin());
                 }
                 return move;
             }
@@ -53,13 +53,13 @@ final class SessionMoves {
     }
 
     /// Holds the request back if its session may be moving to another origin, and returns whether it did.
-    boolean keeps(LinkId from, PeerMessage.Forward asked) {
-        if (asked.request().op() == OpCode.SYNC) {
+    boolean holdIfMoving(LinkId from, PeerMessage.Forward packet) {
+        if (packet.request().op() == OpCode.SYNC) {
             return false;
         }
         for (Move move : moves) {
-            if (move.session().equals(asked.session()) && !move.asker().equals(from)) {
-                move.kept().add(new Said(from, asked));
+            if (move.session().equals(packet.session()) && !move.origin().equals(from)) {
+                move.heldRequests().add(new HeldRequest(from, packet));
                 return true;
             }
         }
@@ -67,28 +67,28 @@ final class SessionMoves {
     }
 
     /// Records the session's owner. A session that has always been on this server needs no entry.
-    private void entered(SessionId session, LinkId where) {
-        if (where.equals(RequestForwarding.HERE)) {
-            passages.replace(session, where);
+    private void setOwner(SessionId session, LinkId owner) {
+        if (owner.equals(RequestForwarding.LOCAL)) {
+            owners.replace(session, owner);
         } else {
-            passages.put(session, where);
+            owners.put(session, owner);
         }
     }
 
     /// Forgets a closed session.
-    void forget(SessionId session) {
-        passages.remove(session);
+    void onSessionClosed(SessionId session) {
+        owners.remove(session);
     }
 
     /// Whether the request comes from the session's previous server and must be dropped; no client waits for its
     /// reply. This includes closeSession: the requests before it were dropped too, and the session continues
     /// elsewhere.
-    boolean isLate(LinkId from, PeerMessage.Forward asked) {
-        OpCode op = asked.request().op();
+    boolean isStale(LinkId from, PeerMessage.Forward packet) {
+        OpCode op = packet.request().op();
         if (op == OpCode.CREATE_SESSION) {
-            entered(asked.session(), from);
+            setOwner(packet.session(), from);
         }
-        boolean moved = !from.equals(passages.getOrDefault(asked.session(), from));
+        boolean moved = !from.equals(owners.getOrDefault(packet.session(), from));
         return moved && op != OpCode.SYNC;
     }
 }

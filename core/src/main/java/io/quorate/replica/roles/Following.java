@@ -44,18 +44,18 @@ import org.jspecify.annotations.Nullable;
 /// acknowledged. A proposal is durable before it is acknowledged or applied.
 public final class Following implements Role {
     private enum Phase {
-        DIALLING,
+        CONNECTING,
         /// FOLLOWERINFO sent.
         DISCOVERY,
         /// LEADERINFO received; the accepted epoch is being saved.
-        PROMISING,
+        SAVING_ACCEPTED_EPOCH,
         /// ACKEPOCH sent; waiting for DIFF, TRUNC or SNAP.
-        PROMISED,
+        EPOCH_ACCEPTED,
         SYNCHRONIZATION,
         /// NEWLEADER received; the history and the current epoch are being saved.
-        ADOPTING,
+        SAVING_HISTORY,
         /// NEWLEADER acknowledged.
-        ADOPTED,
+        NEW_LEADER_ACKED,
         BROADCAST
     }
 
@@ -80,25 +80,25 @@ public final class Following implements Role {
     private final ServerId leader;
 
     private final LinkId link;
-    private final RequestForwarding forwarding = new RequestForwarding(this::ask);
+    private final RequestForwarding forwarding = new RequestForwarding(this::forwardToLeader);
     private final ObserverMaster observers;
     private final LearnerRole role;
     private final ReceivedProposals proposals;
     private final DigestCheck digests;
     private final DeferredSnapshot deferredSnapshot;
 
-    private Phase phase = Phase.DIALLING;
+    private Phase phase = Phase.CONNECTING;
     private long epoch;
-    private boolean epochOrdered;
+    private boolean epochSaveIssued;
     private SyncMode syncMode = SyncMode.DIFF;
 
     /// The last zxid of the leader's initial history, which must be durable before NEWLEADER is acknowledged.
     private Zxid initialHistory = Zxid.ZERO;
 
     /// The packets that arrive while the log is being truncated.
-    private final ArrayDeque<PeerMessage.FromLeader> held = new ArrayDeque<>();
+    private final ArrayDeque<PeerMessage.FromLeader> buffered = new ArrayDeque<>();
 
-    private long heldBytes;
+    private long bufferedBytes;
     private boolean truncating;
 
     /// The leader that a reconfiguration has designated. It is followed once all committed txns are applied.
@@ -116,72 +116,73 @@ public final class Following implements Role {
         this.pipeline = pipeline;
         role = new LearnerRole(settings.self(), context.membership(), elected, context.nextMaster(elected));
         leader = role.master();
-        link = context.nextDialledLink();
+        link = context.nextOutgoingLink();
         observers = new ObserverMaster(context, pipeline, forwarding);
-        proposals = new ReceivedProposals(history, context.membership(), this::resynchronise);
+        proposals = new ReceivedProposals(history, context.membership(), this::failAndRequireSnapshot);
         digests = new DigestCheck(history, outbox);
-        boolean defers = context.needsSnapshot() && context.isNeededForQuorum() && !role.observes();
+        boolean defers = context.needsSnapshot() && context.isNeededForQuorum() && !role.isObserver();
         deferredSnapshot = new DeferredSnapshot(settings, context.membership(), clock, defers);
-        if (deferredSnapshot.helps()) {
-            digests.distrust();
+        if (deferredSnapshot.isDeferred()) {
+            digests.ignoreUntilFirstMatch();
         }
     }
 
     @Override
     public Role enter() {
-        outbox.emit(new Effect.StateChanged(state(), word() + " - discovery"));
+        outbox.emit(new Effect.StateChanged(state(), roleName() + " - discovery"));
         int asked = settings.peers().connectTicks();
         int limitTicks = asked == 0 ? settings.initLimitTicks() : asked;
-        hear(limitTicks);
+        resetTimeout(limitTicks);
         long limitMillis = (long) limitTicks * settings.tickMillis();
-        outbox.emit(role.dial(link, limitMillis));
+        outbox.emit(role.connect(link, limitMillis));
         return this;
     }
 
     @Override
     public Role step(Event event) {
         switch (event) {
-            case Event.LeaderDialled(LinkId of) when of.equals(link) -> introduce();
-            case Event.FromLeader(LinkId of, PeerMessage.FromLeader message)
-            when of.equals(link) -> {
-                hear();
+            case Event.LeaderConnected(LinkId eventLink) when eventLink.equals(link) -> sendLearnerInfo();
+            case Event.FromLeader(LinkId eventLink, PeerMessage.FromLeader message)
+            when eventLink.equals(link) -> {
+                resetTimeout();
                 if (truncating) {
-                    hold(message);
+                    buffer(message);
                 } else {
-                    received(message);
+                    onPacket(message);
                 }
             }
-            case Event.SnapshotReceived(LinkId of, var tree)
-            when of.equals(link) -> {
-                context.membership().proposeWhatIsIn(tree);
+            case Event.SnapshotReceived(LinkId eventLink, var tree)
+            when eventLink.equals(link) -> {
+                context.membership().proposeFromSnapshot(tree);
                 history.install(tree);
-                proposals.begin(tree.zxid());
+                proposals.startAt(tree.zxid());
             }
-            case Event.BytesMoved(LinkId of) when of.equals(link) -> hear();
-            case Event.LinkLost(LinkId of)
-            when of.equals(link) ->
+            case Event.TransferProgress(LinkId eventLink) when eventLink.equals(link) -> resetTimeout();
+            case Event.LinkLost(LinkId eventLink)
+            when eventLink.equals(link) ->
                 fail(
                         phase == Phase.DISCOVERY && context.election().vote().hasLongCounter()
-                                ? longCounters()
+                                ? longCountersUnsupported()
                                 : Sentence.of("the link to leader %s broke", leader));
             case Event.Tick ignored
-            when clock.nowNanos() >= deferredSnapshot.asksAtNanos() ->
+            when clock.nowNanos() >= deferredSnapshot.requestAtNanos() ->
                 fail(Sentence.of("the epoch is established; reconnects to request a snapshot"));
             case Event.Tick ignored
             when clock.nowNanos() >= deadlineNanos -> fail(Sentence.of("leader %s has timed out", leader));
             case Event.Tick ignored
             when phase == Phase.BROADCAST && context.disk().isStalled() ->
                 fail(Sentence.of("its disk does not complete writes"));
-            case Event.EpochsSaved ignored -> epochSaved();
-            case Event.LogTruncated ignored -> truncated();
+            case Event.EpochsSaved ignored -> onEpochsSaved();
+            case Event.LogTruncated ignored -> onLogTruncated();
             case Event.TruncationRefused(Zxid zxid) ->
-                resynchronise(Sentence.of("cannot truncate the log to zxid %s, which it does not contain", zxid));
-            case Event.Tick ignored -> observers.timePassed();
-            case Event.LearnerArrived(LinkId of) -> observers.arrived(of);
-            case Event.FromLearner(LinkId of, var message) -> observers.received(of, message);
-            case Event.BytesMoved(LinkId of) -> observers.moved(of);
-            case Event.LinkLost(LinkId of) -> observers.lost(of);
-            case Event.OfLog read -> observers.read(read);
+                failAndRequireSnapshot(
+                        Sentence.of("cannot truncate the log to zxid %s, which it does not contain", zxid));
+            case Event.Tick ignored -> observers.onTick();
+            case Event.LearnerConnected(LinkId eventLink) -> observers.onConnected(eventLink);
+            case Event.FromLearner(LinkId eventLink, var message) -> observers.onPacket(eventLink, message);
+            case Event.TransferProgress(LinkId eventLink) -> observers.onTransferProgress(eventLink);
+            case Event.LinkLost(LinkId eventLink) -> observers.onLinkLost(eventLink);
+            case Event.LogReadEvent read -> observers.onLogRead(read);
             case Event.ForLearner ignored -> {
                 // The event belongs to an earlier role or link.
             }
@@ -189,12 +190,12 @@ public final class Following implements Role {
                 // The replica has already handled it.
             }
         }
-        if (!(event instanceof Event.FromLeader heard && heard.message() instanceof PeerMessage.Proposal)) {
+        if (!(event instanceof Event.FromLeader fromLeader && fromLeader.message() instanceof PeerMessage.Proposal)) {
             // A proposal enables nothing until it is flushed.
-            progress();
+            advance();
         }
         if (failure != null) {
-            return lookAgain();
+            return returnToLooking();
         }
         return successor != null
                         && proposals.committed().isAtMost(history.tree().zxid())
@@ -203,24 +204,24 @@ public final class Following implements Role {
     }
 
     /// A leader that rejects this server closes the link and would do so again. The delay prevents a busy loop.
-    private Role lookAgain() {
-        if (role.observes()) {
+    private Role returnToLooking() {
+        if (role.isObserver()) {
             return Looking.after(context, pipeline, context.observerDelayNanos());
         }
-        boolean turnedAway = phase != Phase.DIALLING && phase.compareTo(Phase.SYNCHRONIZATION) < 0;
-        int pauseMillis = turnedAway ? settings.peers().minRepeatMillis() : 0;
+        boolean rejected = phase != Phase.CONNECTING && phase.compareTo(Phase.SYNCHRONIZATION) < 0;
+        int pauseMillis = rejected ? settings.peers().minRepeatMillis() : 0;
         return Looking.after(context, pipeline, TimeUnit.MILLISECONDS.toNanos(pauseMillis));
     }
 
     @Override
     public ServerState state() {
-        return role.observes() ? ServerState.OBSERVING : ServerState.FOLLOWING;
+        return role.isObserver() ? ServerState.OBSERVING : ServerState.FOLLOWING;
     }
 
     /// The server that an observer is connected to; null for a follower.
     @Nullable
     public ServerId master() {
-        return role.observes() ? leader : null;
+        return role.isObserver() ? leader : null;
     }
 
     public boolean knowsLeader() {
@@ -232,17 +233,17 @@ public final class Following implements Role {
         return observers.learners();
     }
 
-    private String word() {
-        return role.observes() ? "observing" : "following";
+    private String roleName() {
+        return role.isObserver() ? "observing" : "following";
     }
 
     // ---- discovery and synchronization
 
-    private void introduce() {
+    private void sendLearnerInfo() {
         phase = Phase.DISCOVERY;
-        hear(settings.initLimitTicks());
+        resetTimeout(settings.initLimitTicks());
         send(new PeerMessage.LearnerInfo(
-                role.observes(),
+                role.isObserver(),
                 history.acceptedEpoch(),
                 settings.self(),
                 Learner.PROTOCOL_VERSION,
@@ -250,29 +251,29 @@ public final class Following implements Role {
                 context.peerTxnLimits().ownBytes()));
     }
 
-    private void received(PeerMessage.FromLeader message) {
+    private void onPacket(PeerMessage.FromLeader message) {
         switch (message) {
-            case PeerMessage.LeaderInfo info -> promise(info);
-            case PeerMessage.Diff ignored -> synchronise(SyncMode.DIFF);
-            case PeerMessage.Trunc(Zxid zxid) -> truncate(zxid);
+            case PeerMessage.LeaderInfo info -> onLeaderInfo(info);
+            case PeerMessage.Diff ignored -> startSync(SyncMode.DIFF);
+            case PeerMessage.Trunc(Zxid zxid) -> onTrunc(zxid);
             case PeerMessage.Snap ignored -> {
-                synchronise(SyncMode.SNAP);
-                digests.distrust();
+                startSync(SyncMode.SNAP);
+                digests.ignoreUntilFirstMatch();
             }
-            case PeerMessage.Proposal(LoggedTxn txn) -> proposed(txn);
-            case PeerMessage.Commit(Zxid zxid) -> commit(zxid);
-            case PeerMessage.CommitAndActivate(Zxid zxid, ServerId designated) -> activate(zxid, designated);
-            case PeerMessage.NewLeader(Zxid ignored, String config) -> adopt(config);
-            case PeerMessage.UpToDate ignored -> serve();
-            case PeerMessage.LeaderPing(Zxid zxid) -> answer(zxid);
-            case PeerMessage.Revalidated(SessionId session, boolean valid) -> observers.revalidated(session, valid);
-            case PeerMessage.Synced ignored -> forwarding.synced(proposals.committed());
-            case PeerMessage.Inform(LoggedTxn txn) -> informed(txn);
+            case PeerMessage.Proposal(LoggedTxn txn) -> onProposal(txn);
+            case PeerMessage.Commit(Zxid zxid) -> onCommit(zxid);
+            case PeerMessage.CommitAndActivate(Zxid zxid, ServerId designated) -> onCommitAndActivate(zxid, designated);
+            case PeerMessage.NewLeader(Zxid ignored, String config) -> onNewLeader(config);
+            case PeerMessage.UpToDate ignored -> onUpToDate();
+            case PeerMessage.LeaderPing(Zxid zxid) -> onPing(zxid);
+            case PeerMessage.Revalidated(SessionId session, boolean valid) -> observers.onRevalidated(session, valid);
+            case PeerMessage.Synced ignored -> forwarding.onSyncReply(proposals.committed());
+            case PeerMessage.Inform(LoggedTxn txn) -> onInform(txn);
             case PeerMessage.InformAndActivate(LoggedTxn txn, ServerId designated) -> {
-                informed(txn);
-                activate(txn.zxid(), designated);
+                onInform(txn);
+                onCommitAndActivate(txn.zxid(), designated);
             }
-            case PeerMessage.Unrecognised(int type) ->
+            case PeerMessage.Unrecognized(int type) ->
                 outbox.warn(
                         "Leader %s sent a packet of unknown type %d; the packet is ignored".formatted(leader, type));
         }
@@ -280,23 +281,23 @@ public final class Following implements Role {
 
     /// Pings are answered only after UPTODATE. ZooKeeper's leader also pings during synchronization, but closes
     /// the link if it then receives anything other than the ACK of NEWLEADER.
-    private void answer(Zxid ping) {
+    private void onPing(Zxid ping) {
         if (phase == Phase.BROADCAST) {
-            send(new PeerMessage.LearnerPing(ping, forwarding.touched()));
+            send(new PeerMessage.LearnerPing(ping, forwarding.drainTouched()));
         }
     }
 
     /// Accepts the new epoch, which is a promise to ignore older leaders. It is durable before ACKEPOCH is sent.
-    private void promise(PeerMessage.LeaderInfo info) {
+    private void onLeaderInfo(PeerMessage.LeaderInfo info) {
         if (!expect(Phase.DISCOVERY, "LEADERINFO")) {
             return;
         }
         if (info.longCounters()) {
-            fail(longCounters());
+            fail(longCountersUnsupported());
             return;
         }
         epoch = info.newEpoch();
-        forwarding.extensions(info.extensions());
+        forwarding.setSupportsExtensions(info.extensions());
         if (epoch < history.acceptedEpoch()) {
             fail(Sentence.of(
                     "leader %s proposes epoch %d, but the accepted epoch is already %d",
@@ -304,44 +305,44 @@ public final class Following implements Role {
         } else if (epoch == history.acceptedEpoch()) {
             acknowledgeEpoch(OptionalLong.empty());
         } else {
-            phase = Phase.PROMISING;
+            phase = Phase.SAVING_ACCEPTED_EPOCH;
             history.saveEpochs(epoch, history.currentEpoch());
         }
     }
 
-    private Sentence longCounters() {
+    private Sentence longCountersUnsupported() {
         return Sentence.of("leader %s uses zxids with 40-bit counters, which this release cannot read", leader);
     }
 
     private void acknowledgeEpoch(OptionalLong currentEpoch) {
-        phase = Phase.PROMISED;
-        if (deferredSnapshot.showsHistory(context.needsSnapshot(), currentEpoch.isPresent())) {
+        phase = Phase.EPOCH_ACCEPTED;
+        if (deferredSnapshot.mayReportHistory(context.needsSnapshot(), currentEpoch.isPresent())) {
             send(new PeerMessage.AckEpoch(history.lastLogged(), currentEpoch));
         } else {
             send(new PeerMessage.AckEpoch(Zxid.ZERO, OptionalLong.empty()));
         }
     }
 
-    private void epochSaved() {
-        if (phase == Phase.PROMISING) {
+    private void onEpochsSaved() {
+        if (phase == Phase.SAVING_ACCEPTED_EPOCH) {
             acknowledgeEpoch(OptionalLong.of(history.currentEpoch()));
-        } else if (phase == Phase.ADOPTING) {
-            acknowledgeHistory();
+        } else if (phase == Phase.SAVING_HISTORY) {
+            acknowledgeNewLeader();
         }
     }
 
-    private void synchronise(SyncMode mode) {
-        if (expect(Phase.PROMISED, mode.name())) {
+    private void startSync(SyncMode mode) {
+        if (expect(Phase.EPOCH_ACCEPTED, mode.name())) {
             phase = Phase.SYNCHRONIZATION;
             syncMode = mode;
-            proposals.begin(history.tree().zxid());
-            outbox.emit(new Effect.StateChanged(state(), word() + " - synchronization - " + mode.text()));
+            proposals.startAt(history.tree().zxid());
+            outbox.emit(new Effect.StateChanged(state(), roleName() + " - synchronization - " + mode.text()));
         }
     }
 
     /// Txns that follow TRUNC must not be appended until the truncation is complete.
-    private void truncate(Zxid end) {
-        synchronise(SyncMode.TRUNC);
+    private void onTrunc(Zxid end) {
+        startSync(SyncMode.TRUNC);
         if (failure == null) {
             truncating = true;
             history.truncate(end);
@@ -349,57 +350,57 @@ public final class Following implements Role {
     }
 
     /// Buffers a packet during truncation. If the buffer overflows, the learner reconnects and gets the txns again.
-    private void hold(PeerMessage.FromLeader message) {
-        held.add(message);
+    private void buffer(PeerMessage.FromLeader message) {
+        buffered.add(message);
         if (message instanceof PeerMessage.Proposal(LoggedTxn txn)) {
-            heldBytes += txn.encoded().length;
+            bufferedBytes += txn.encoded().length;
         } else if (message instanceof PeerMessage.Inform(LoggedTxn txn)) {
-            heldBytes += txn.encoded().length;
+            bufferedBytes += txn.encoded().length;
         }
         // Allow for a DIFF from the leader's txn cache, and the same amount of new txns.
-        if (heldBytes > 2 * settings.txnCacheBytes()) {
+        if (bufferedBytes > 2 * settings.txnCacheBytes()) {
             fail(Sentence.of("the leader sent more txns than fit in memory while the log was being truncated"));
         }
     }
 
-    private void truncated() {
+    private void onLogTruncated() {
         truncating = false;
-        proposals.begin(history.lastLogged());
-        while (!held.isEmpty() && failure == null) {
-            received(held.removeFirst());
+        proposals.startAt(history.lastLogged());
+        while (!buffered.isEmpty() && failure == null) {
+            onPacket(buffered.removeFirst());
         }
     }
 
-    private void proposed(LoggedTxn txn) {
+    private void onProposal(LoggedTxn txn) {
         if (phase.compareTo(Phase.SYNCHRONIZATION) < 0) {
             fail(Sentence.of("leader %s sent a proposal before DIFF, TRUNC or SNAP", leader));
         } else {
-            proposals.propose(txn, phase == Phase.BROADCAST);
+            proposals.onProposal(txn, phase == Phase.BROADCAST);
         }
     }
 
     /// INFORM is a proposal and its commit in one packet, for observers.
-    private void informed(LoggedTxn txn) {
-        if (!role.observes()) {
+    private void onInform(LoggedTxn txn) {
+        if (!role.isObserver()) {
             outbox.warn("Leader " + leader + " sent INFORM, which is only for observers; the packet is ignored");
             return;
         }
-        proposed(txn);
+        onProposal(txn);
         if (failure == null) {
-            commit(txn.zxid());
+            onCommit(txn.zxid());
         }
     }
 
-    private void commit(Zxid zxid) {
-        proposals.commit(zxid, phase == Phase.BROADCAST);
+    private void onCommit(Zxid zxid) {
+        proposals.onCommit(zxid, phase == Phase.BROADCAST);
     }
 
     /// Activates the last proposed configuration. If that changes this server's role or its leader, the server
     /// reconnects without an election.
-    private void activate(Zxid zxid, ServerId designated) {
-        commit(zxid);
-        observers.activates(zxid, designated);
-        if (failure != null || !role.changesWith(zxid, designated)) {
+    private void onCommitAndActivate(Zxid zxid, ServerId designated) {
+        onCommit(zxid);
+        observers.onCommitAndActivate(zxid, designated);
+        if (failure != null || !role.activateProposed(zxid, designated)) {
             return;
         }
         if (phase == Phase.BROADCAST) {
@@ -410,162 +411,163 @@ public final class Following implements Role {
     }
 
     /// The history is complete. It must be durable, and then the current epoch, before NEWLEADER is acknowledged.
-    private void adopt(String config) {
+    private void onNewLeader(String config) {
         if (expect(Phase.SYNCHRONIZATION, "NEWLEADER")) {
-            phase = Phase.ADOPTING;
-            role.announce(config);
+            phase = Phase.SAVING_HISTORY;
+            role.onNewLeader(config);
             initialHistory = history.lastLogged();
-            proposals.coverCommitted();
+            proposals.skipAcksOfCommitted();
         }
     }
 
-    private void acknowledgeHistory() {
-        phase = Phase.ADOPTED;
+    private void acknowledgeNewLeader() {
+        phase = Phase.NEW_LEADER_ACKED;
         context.markSynchronized();
-        if (!isOnlyHelping()) {
+        if (!isSnapshotDeferred()) {
             context.clearSnapshotRequest();
         }
         send(new PeerMessage.Ack(Zxid.startOf(epoch)));
     }
 
     /// A quorum has the history, so this server can start serving.
-    private void serve() {
-        if (!expect(Phase.ADOPTED, "UPTODATE")) {
+    private void onUpToDate() {
+        if (!expect(Phase.NEW_LEADER_ACKED, "UPTODATE")) {
             return;
         }
-        if (role.changesWithAnnounced(epoch, proposals.committed())) {
+        if (role.activateAnnounced(epoch, proposals.committed())) {
             fail(Sentence.of("the configuration has changed"));
             return;
         }
         phase = Phase.BROADCAST;
-        hear(settings.syncLimitTicks());
-        context.membership().showConfig();
+        resetTimeout(settings.syncLimitTicks());
+        context.membership().writeConfigNode();
         context.election().adoptEpoch(epoch);
         send(new PeerMessage.Ack(Zxid.startOf(epoch)));
-        if (isOnlyHelping()) {
-            deferredSnapshot.hasHelped();
+        if (isSnapshotDeferred()) {
+            deferredSnapshot.scheduleRequest();
         } else {
             pipeline.open(forwarding);
-            if (!role.observes() && settings.membership().observers().masters()) {
+            if (!role.isObserver() && settings.membership().observers().masters()) {
                 observers.open(epoch);
             }
         }
-        outbox.emit(new Effect.Synchronised(
+        outbox.emit(new Effect.LearnerSynchronized(
                 settings.self(),
-                "%s and %d txns".formatted(syncMode.text(), proposals.received()),
+                "%s and %d txns".formatted(syncMode.text(), proposals.receivedCount()),
                 proposals.committed()));
-        outbox.emit(new Effect.StateChanged(state(), word() + " - broadcast"));
+        outbox.emit(new Effect.StateChanged(state(), roleName() + " - broadcast"));
     }
 
-    private boolean isOnlyHelping() {
-        return deferredSnapshot.helps() && syncMode != SyncMode.SNAP;
+    private boolean isSnapshotDeferred() {
+        return deferredSnapshot.isDeferred() && syncMode != SyncMode.SNAP;
     }
 
     // ---- work that any event may enable
 
-    private void progress() {
+    private void advance() {
         if (failure != null) {
             return;
         }
-        if (phase == Phase.ADOPTING && !epochOrdered && history.isDurable(initialHistory)) {
-            epochOrdered = true;
+        if (phase == Phase.SAVING_HISTORY && !epochSaveIssued && history.isDurable(initialHistory)) {
+            epochSaveIssued = true;
             history.saveEpochs(Math.max(epoch, history.acceptedEpoch()), epoch);
         }
         if (phase == Phase.SYNCHRONIZATION) {
-            proposals.coverCommitted();
+            proposals.skipAcksOfCommitted();
         }
-        if (phase.compareTo(Phase.ADOPTED) >= 0 || (phase == Phase.SYNCHRONIZATION && history.isAnswered())) {
+        if (phase.compareTo(Phase.NEW_LEADER_ACKED) >= 0
+                || (phase == Phase.SYNCHRONIZATION && history.hasNoPendingCommands())) {
             // Also apply during a DIFF, so that a long DIFF does not accumulate in memory.
-            history.apply(proposals.committed(), this::beforeApplying, this::applied);
+            history.apply(proposals.committed(), this::beforeApplying, this::onApplied);
         }
         if (phase == Phase.BROADCAST) {
-            proposals.acknowledgeWhatIsDurable(this::acknowledge);
-            observers.synced(forwarding.syncsDone(history.tree().zxid()));
-            observers.advance();
+            proposals.acknowledgeFlushed(this::acknowledge);
+            observers.completeSyncs(forwarding.completeSyncs(history.tree().zxid()));
+            observers.startPendingSyncs();
         }
     }
 
     /// Observers do not acknowledge txns.
     private void acknowledge(PeerMessage.Ack ack) {
-        if (!role.observes()) {
+        if (!role.isObserver()) {
             send(ack);
         }
     }
 
-    private void applied(LoggedTxn txn, Applied applied) {
+    private void onApplied(LoggedTxn txn, Applied applied) {
         if (txn.txn() instanceof Txn.CreateSession(int timeoutMillis)) {
             forwarding.touch(txn.header().session(), timeoutMillis);
         }
-        pipeline.committed(txn, applied);
-        observers.applied(txn);
-        if (!digests.agree(txn, applied.tree())) {
-            resynchronise(Sentence.of("the tree differs from the leader's after txn %s", txn.zxid()));
+        pipeline.onCommit(txn, applied);
+        observers.onApplied(txn);
+        if (!digests.verify(txn, applied.tree())) {
+            failAndRequireSnapshot(Sentence.of("the tree differs from the leader's after txn %s", txn.zxid()));
         }
     }
 
     /// Earlier syncs complete before a later write becomes visible.
     private void beforeApplying(Zxid next) {
-        observers.synced(forwarding.syncsDoneBefore(next));
+        observers.completeSyncs(forwarding.completeSyncsBefore(next));
     }
 
-    private boolean expect(Phase expected, String what) {
+    private boolean expect(Phase expected, String packet) {
         if (phase != expected) {
-            fail(Sentence.of("leader %s sent an unexpected %s in phase %s", leader, what, phase));
+            fail(Sentence.of("leader %s sent an unexpected %s in phase %s", leader, packet, phase));
             return false;
         }
         return true;
     }
 
     /// Restarts the timeout for the leader. It limits inactivity, not the duration of a transfer.
-    private void hear() {
-        hear(phase == Phase.BROADCAST ? settings.syncLimitTicks() : settings.initLimitTicks());
+    private void resetTimeout() {
+        resetTimeout(phase == Phase.BROADCAST ? settings.syncLimitTicks() : settings.initLimitTicks());
     }
 
-    private void hear(int ticks) {
+    private void resetTimeout(int ticks) {
         deadlineNanos = clock.nowNanos() + clock.ticksNanos(ticks);
     }
 
-    private void resynchronise(Sentence why) {
-        context.requireSnapshot(why);
-        fail(why);
+    private void failAndRequireSnapshot(Sentence reason) {
+        context.requireSnapshot(reason);
+        fail(reason);
     }
 
-    private void fail(Sentence why) {
+    private void fail(Sentence reason) {
         if (failure == null) {
-            failure = why;
-            outbox.explain(Sentence.of("no longer follows %s: %s", leader, why));
+            failure = reason;
+            outbox.explain(Sentence.of("no longer follows %s: %s", leader, reason));
         }
     }
 
     /// ZooKeeper's leader closes the link if a packet exceeds its size limit. An oversized request is therefore
     /// replaced by a malformed multi, the only request that every leader answers with the right error.
-    private void ask(PeerMessage.FromLearner message) {
+    private void forwardToLeader(PeerMessage.FromLearner message) {
         int bytes = context.peerTxnLimits().bytesOf(leader);
         if (message instanceof PeerMessage.Forward asked && !RequestSize.isWithin(bytes, asked.request())) {
             outbox.emit(new Effect.TxnTooLarge(asked.session(), bytes, leader));
-            Request unreadable = new Request.Malformed(OpCode.MULTI, "exceeds the leader's size limit");
-            send(new PeerMessage.Forward(asked.session(), asked.cxid(), unreadable, asked.identities()));
+            Request malformed = new Request.Malformed(OpCode.MULTI, "exceeds the leader's size limit");
+            send(new PeerMessage.Forward(asked.session(), asked.cxid(), malformed, asked.identities()));
         } else {
             send(message);
         }
     }
 
     private void send(PeerMessage.FromLearner message) {
-        outbox.emit(new Effect.Send(link, message));
+        outbox.emit(new Effect.SendToPeer(link, message));
     }
 
     @Override
     public void leave() {
         // If this server withheld its history and no epoch was established, the quorum needs it next time.
-        context.setNeededForQuorum(deferredSnapshot.isPassedOver() && phase == Phase.PROMISED);
+        context.setNeededForQuorum(deferredSnapshot.hasWithheldHistory() && phase == Phase.EPOCH_ACCEPTED);
         pipeline.close();
         observers.close();
-        outbox.emit(new Effect.DropLink(link));
+        outbox.emit(new Effect.CloseLink(link));
     }
 
     @Override
     public long wakeAtNanos() {
-        return Math.min(Math.min(deadlineNanos, deferredSnapshot.asksAtNanos()), observers.wakeAtNanos());
+        return Math.min(Math.min(deadlineNanos, deferredSnapshot.requestAtNanos()), observers.wakeAtNanos());
     }
 
     @Override
@@ -576,8 +578,8 @@ public final class Following implements Role {
     @Override
     public String phase() {
         return switch (phase) {
-            case DIALLING, DISCOVERY, PROMISING, PROMISED -> "discovery";
-            case SYNCHRONIZATION, ADOPTING, ADOPTED -> "synchronization";
+            case CONNECTING, DISCOVERY, SAVING_ACCEPTED_EPOCH, EPOCH_ACCEPTED -> "discovery";
+            case SYNCHRONIZATION, SAVING_HISTORY, NEW_LEADER_ACKED -> "synchronization";
             case BROADCAST -> "broadcast";
         };
     }

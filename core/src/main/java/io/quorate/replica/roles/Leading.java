@@ -43,11 +43,11 @@ public final class Leading implements Role {
         /// Waiting for FOLLOWERINFO, with the accepted epoch, from a quorum.
         DISCOVERY,
         /// Saving the new epoch as this server's accepted epoch.
-        PROMISING,
+        SAVING_ACCEPTED_EPOCH,
         /// LEADERINFO sent; waiting for ACKEPOCH from a quorum.
-        PROMISED,
+        AWAITING_EPOCH_ACKS,
         /// Saving the new epoch as this server's current epoch.
-        BEGINNING,
+        SAVING_CURRENT_EPOCH,
         /// Waiting for a quorum to acknowledge NEWLEADER.
         SYNCHRONIZATION,
         BROADCAST
@@ -62,15 +62,15 @@ public final class Leading implements Role {
     private final RequestPipeline pipeline;
     private final Discovery discovery;
     private final Map<LinkId, Learner> learners = new TreeMap<>((a, b) -> Long.compare(a.value(), b.value()));
-    private final Set<ServerId> synchronised = new TreeSet<>();
+    private final Set<ServerId> newLeaderAcks = new TreeSet<>();
     private final LearnerSynchronizer synchronizer;
     private final OutstandingProposals proposals;
     private final Broadcast broadcast;
 
     private Phase phase = Phase.DISCOVERY;
     private long phaseEndsAtNanos;
-    private long reassuresAtNanos = Long.MAX_VALUE;
-    private boolean waitsForWord;
+    private long pingAtNanos = Long.MAX_VALUE;
+    private boolean awaitsQuorumContact;
     private @Nullable Sentence failure;
 
     /// After a reconfiguration has designated another leader, this one steps down when all learners have
@@ -89,17 +89,18 @@ public final class Leading implements Role {
         outbox = context.outbox();
         this.pipeline = pipeline;
         boolean alone = context.election().leadsAlone();
-        long promised = context.highestPromise();
+        long acceptedEpoch = context.maxAcceptedEpoch();
         discovery = new Discovery(
-                context.oracle().deciders(!alone).current(),
+                context.oracle().quorumConfigs(!alone).current(),
                 settings.self(),
-                alone ? context.oracle().epochBefore(promised) : promised,
+                alone ? context.oracle().epochBefore(acceptedEpoch) : acceptedEpoch,
                 history.currentEpoch(),
                 history.lastLogged());
         proposals = new OutstandingProposals(context, learners.values());
-        synchronizer = new LearnerSynchronizer(context, learners.values(), this::join, this::synchronise, this::drop);
+        synchronizer =
+                new LearnerSynchronizer(context, learners.values(), this::finishSync, this::synchronize, this::drop);
         broadcast = new Broadcast(context, pipeline, proposals, this::drop);
-        synchronised.add(settings.self());
+        newLeaderAcks.add(settings.self());
     }
 
     @Override
@@ -108,34 +109,34 @@ public final class Leading implements Role {
         if (!settings.standalone()) {
             outbox.emit(new Effect.AcceptLearners(true));
         }
-        begin(Phase.DISCOVERY);
+        enterPhase(Phase.DISCOVERY);
         return advance();
     }
 
     @Override
     public Role step(Event event) {
         switch (event) {
-            case Event.LearnerArrived(LinkId link) -> learners.put(link, new Learner(link, clock.nowNanos()));
+            case Event.LearnerConnected(LinkId link) -> learners.put(link, new Learner(link, clock.nowNanos()));
             case Event.FromLearner(LinkId link, PeerMessage.FromLearner message) -> {
                 Learner learner = learners.get(link);
                 if (learner != null) {
-                    learner.heard(clock.nowNanos());
-                    received(learner, message);
+                    learner.onPacket(clock.nowNanos());
+                    onPacket(learner, message);
                 }
             }
-            case Event.BytesMoved(LinkId link) -> moved(learners.get(link));
-            case Event.LinkLost(LinkId link) -> forget(link);
-            case Event.OfLog read -> synchronizer.read(learners.get(read.link()), read);
-            case Event.Tick ignored -> timePassed();
-            case Event.EpochsSaved ignored -> epochSaved();
-            case Event.LogFlushed ignored -> proposals.flushed();
+            case Event.TransferProgress(LinkId link) -> onTransferProgress(learners.get(link));
+            case Event.LinkLost(LinkId link) -> removeLearner(link);
+            case Event.LogReadEvent read -> synchronizer.onLogRead(learners.get(read.link()), read);
+            case Event.Tick ignored -> onTick();
+            case Event.EpochsSaved ignored -> onEpochsSaved();
+            case Event.LogFlushed ignored -> proposals.onLogFlushed();
             case Event.NotificationReceived(ServerId from, var notification) -> {
                 if (notification.state() == ServerState.LOOKING) {
-                    looksAgain(from);
+                    onVoterLooking(from);
                 }
             }
             case Event.ClientRequest ignored -> {
-                if (phase == Phase.BROADCAST && broadcast.isAtRest()) {
+                if (phase == Phase.BROADCAST && broadcast.isIdle()) {
                     // Fast path for the most frequent event: it cannot enable a commit or complete a sync.
                     return this;
                 }
@@ -156,16 +157,16 @@ public final class Leading implements Role {
     }
 
     private Role advance() {
-        if (waitsForWord && hearsQuorum()) {
-            waitsForWord = false;
+        if (awaitsQuorumContact && hasRecentQuorumContact()) {
+            awaitsQuorumContact = false;
             pipeline.open(broadcast);
         }
         if (failure == null && phase == Phase.BROADCAST) {
             broadcast.commit();
             // Send UPTODATE first, so that these learners can confirm the leadership for syncs.
-            activate();
-            failure = broadcast.confirm();
-            if (failure == null && !proposals.isOver() && !membership.config().mayLead(settings.self())) {
+            sendUpToDate();
+            failure = broadcast.confirmSyncs();
+            if (failure == null && !proposals.isClosed() && !membership.config().mayLead(settings.self())) {
                 // An earlier leader proposed this configuration. A quorum has it now, so this server can step down.
                 failure = Sentence.of("the active configuration does not allow it to lead");
             }
@@ -184,7 +185,7 @@ public final class Leading implements Role {
         if (handsOverAtNanos == Long.MAX_VALUE) {
             handsOverAtNanos = clock.nowNanos() + clock.ticksNanos(1);
         }
-        boolean alone = learners.values().stream().noneMatch(learner -> learner.isAtLeast(Learner.Stage.SYNCHRONISING));
+        boolean alone = learners.values().stream().noneMatch(learner -> learner.isAtLeast(Learner.Stage.SYNCHRONIZING));
         return alone || clock.nowNanos() >= handsOverAtNanos;
     }
 
@@ -195,28 +196,28 @@ public final class Leading implements Role {
 
     // ---- discovery
 
-    private void received(Learner learner, PeerMessage.FromLearner message) {
+    private void onPacket(Learner learner, PeerMessage.FromLearner message) {
         switch (message) {
-            case PeerMessage.LearnerInfo info -> introduced(learner, info);
-            case PeerMessage.AckEpoch ack -> promised(learner, ack);
-            case PeerMessage.Ack(Zxid zxid) -> acknowledged(learner, zxid);
-            case PeerMessage.OfSessions ignored
+            case PeerMessage.LearnerInfo info -> onLearnerInfo(learner, info);
+            case PeerMessage.AckEpoch ack -> onAckEpoch(learner, ack);
+            case PeerMessage.Ack(Zxid zxid) -> onAck(learner, zxid);
+            case PeerMessage.SessionMessage ignored
             when phase != Phase.BROADCAST ->
                 outbox.warn("Learner %s sent a session packet before it was synchronized; the packet is ignored"
                         .formatted(learner.server()));
-            case PeerMessage.LearnerPing(Zxid ignored, var touched) -> broadcast.answered(learner, touched);
+            case PeerMessage.LearnerPing(Zxid ignored, var touched) -> broadcast.onPingReply(learner, touched);
             case PeerMessage.Revalidate revalidate -> broadcast.revalidate(learner, revalidate);
-            case PeerMessage.Forward forward -> broadcast.forwarded(learner, forward);
-            case PeerMessage.Unrecognised(int type) ->
+            case PeerMessage.Forward forward -> broadcast.onForwardedRequest(learner, forward);
+            case PeerMessage.Unrecognized(int type) ->
                 outbox.warn("Learner %s sent a packet of unknown type %d; the packet is ignored"
                         .formatted(learner.server(), type));
         }
     }
 
-    private void introduced(Learner learner, PeerMessage.LearnerInfo info) {
-        String objection = learner.objection(info, settings.self(), membership.configurations());
-        if (objection != null) {
-            outbox.warn("Rejected server %s: %s".formatted(info.server(), objection));
+    private void onLearnerInfo(Learner learner, PeerMessage.LearnerInfo info) {
+        String rejection = learner.rejectionReason(info, settings.self(), membership.configurations());
+        if (rejection != null) {
+            outbox.warn("Rejected server %s: %s".formatted(info.server(), rejection));
             drop(learner);
             return;
         }
@@ -224,58 +225,58 @@ public final class Leading implements Role {
                 .filter(other -> info.server().equals(other.server()))
                 .toList()
                 .forEach(this::drop);
-        learner.introduced(info);
+        learner.onLearnerInfo(info);
         boolean member = membership.configurations().member(info.server()) != null;
         if (member) {
-            context.heardOfPromise(info.acceptedEpoch());
+            context.recordAcceptedEpoch(info.acceptedEpoch());
         }
-        discovery.promised(info.server(), info.observer(), info.acceptedEpoch());
-        if (phase == Phase.DISCOVERY && discovery.isSettled()) {
-            promise();
-        } else if (phase.compareTo(Phase.PROMISED) >= 0) {
+        discovery.onLearnerInfo(info.server(), info.observer(), info.acceptedEpoch());
+        if (phase == Phase.DISCOVERY && discovery.isEpochChosen()) {
+            saveAcceptedEpoch();
+        } else if (phase.compareTo(Phase.AWAITING_EPOCH_ACKS) >= 0) {
             if (member && info.acceptedEpoch() > discovery.epoch()) {
                 // The learner cannot accept a lower epoch, so it could never follow this leader.
                 failure = Sentence.of(
                         "server %s has accepted epoch %d, which is higher than this leader's epoch %d",
                         info.server(), info.acceptedEpoch(), discovery.epoch());
             } else {
-                invite(learner);
+                sendLeaderInfo(learner);
             }
         }
     }
 
     /// A quorum has reported its accepted epochs, and the new epoch is higher than all of them. The leader makes
     /// it durable before it sends LEADERINFO.
-    private void promise() {
-        begin(Phase.PROMISING);
+    private void saveAcceptedEpoch() {
+        enterPhase(Phase.SAVING_ACCEPTED_EPOCH);
         history.saveEpochs(discovery.epoch(), history.currentEpoch());
     }
 
-    private void epochSaved() {
-        if (phase == Phase.PROMISING) {
-            begin(Phase.PROMISED);
+    private void onEpochsSaved() {
+        if (phase == Phase.SAVING_ACCEPTED_EPOCH) {
+            enterPhase(Phase.AWAITING_EPOCH_ACKS);
             learners.values().stream()
-                    .filter(learner -> learner.stage() == Learner.Stage.INTRODUCED)
-                    .forEach(this::invite);
-            beginEpochWithQuorum();
-        } else if (phase == Phase.BEGINNING) {
-            synchroniseAll();
+                    .filter(learner -> learner.stage() == Learner.Stage.INFO_RECEIVED)
+                    .forEach(this::sendLeaderInfo);
+            startEpochIfQuorum();
+        } else if (phase == Phase.SAVING_CURRENT_EPOCH) {
+            synchronizeAll();
         }
     }
 
-    private void invite(Learner learner) {
-        learner.reached(Learner.Stage.INVITED);
-        send(learner, learner.invitation(discovery.epoch(), settings.writes().extensions()));
+    private void sendLeaderInfo(Learner learner) {
+        learner.setStage(Learner.Stage.EPOCH_PROPOSED);
+        send(learner, learner.leaderInfo(discovery.epoch(), settings.writes().extensions()));
     }
 
-    private void promised(Learner learner, PeerMessage.AckEpoch ack) {
+    private void onAckEpoch(Learner learner, PeerMessage.AckEpoch ack) {
         ServerId server = learner.server();
-        if (learner.stage() != Learner.Stage.INVITED || server == null) {
+        if (learner.stage() != Learner.Stage.EPOCH_PROPOSED || server == null) {
             outbox.warn("Learner %s sent an unexpected ACKEPOCH; closed the link".formatted(server));
             drop(learner);
             return;
         }
-        if (discovery.acknowledged(server, learner.isObserver(), ack.lastZxid(), ack.currentEpoch())
+        if (discovery.onAckEpoch(server, learner.isObserver(), ack.lastZxid(), ack.currentEpoch())
                         == Discovery.Verdict.MORE_RECENT
                 && membership.config().isVoter(server)
                 && !isIndispensable()) {
@@ -283,31 +284,31 @@ public final class Leading implements Role {
             drop(learner);
             return;
         }
-        learner.promised(ack);
-        if (phase == Phase.PROMISED) {
-            beginEpochWithQuorum();
+        learner.onAckEpoch(ack);
+        if (phase == Phase.AWAITING_EPOCH_ACKS) {
+            startEpochIfQuorum();
         } else if (phase.compareTo(Phase.SYNCHRONIZATION) >= 0) {
-            synchronise(learner);
+            synchronize(learner);
         }
     }
 
     /// Whether every quorum includes this server. A txn that it does not have then cannot be committed.
     private boolean isIndispensable() {
         return membership.configurations().isIndispensable(settings.self())
-                && !context.oracle().isAsked();
+                && !context.oracle().applies();
     }
 
-    private void beginEpochWithQuorum() {
+    private void startEpochIfQuorum() {
         if (discovery.hasQuorum()) {
-            begin(Phase.BEGINNING);
+            enterPhase(Phase.SAVING_CURRENT_EPOCH);
             history.saveEpochs(history.acceptedEpoch(), discovery.epoch());
         }
     }
 
     // ---- synchronization
 
-    private void synchroniseAll() {
-        begin(Phase.SYNCHRONIZATION);
+    private void synchronizeAll() {
+        enterPhase(Phase.SYNCHRONIZATION);
         if (membership.configurations().newest().version() == 0) {
             // The first epoch gives the configuration a version, so that later configurations can be compared
             // with it.
@@ -317,56 +318,58 @@ public final class Leading implements Role {
         }
         outbox.emit(new Effect.StateChanged(ServerState.LEADING, "leading - synchronization"));
         learners.values().stream()
-                .filter(learner -> learner.stage() == Learner.Stage.PROMISED)
+                .filter(learner -> learner.stage() == Learner.Stage.EPOCH_ACCEPTED)
                 .toList()
-                .forEach(this::synchronise);
-        reassure();
-        activateWithQuorum();
+                .forEach(this::synchronize);
+        pingSynchronizingLearners();
+        startBroadcastIfQuorum();
     }
 
-    private void synchronise(Learner learner) {
-        if (!synchronizer.begin(learner)) {
+    private void synchronize(Learner learner) {
+        if (!synchronizer.start(learner)) {
             outbox.warn("Rejected observer %s: too many learners are being synchronized".formatted(learner.server()));
             drop(learner);
         }
     }
 
     /// The learner has been sent all applied txns. It now gets the pending txns, NEWLEADER and all new proposals.
-    private void join(Learner learner) {
+    private void finishSync(Learner learner) {
         proposals.sendPending(learner);
         synchronizer.sendNewLeader(
                 learner, discovery.epoch(), membership.configurations().newest());
     }
 
     /// Transfer progress to a voter extends the phase's timeout, because this voter may complete the quorum.
-    private void moved(@Nullable Learner learner) {
+    private void onTransferProgress(@Nullable Learner learner) {
         if (learner == null) {
             return;
         }
-        learner.moved(clock.nowNanos());
-        if (phase == Phase.SYNCHRONIZATION && learner.isTakingIn() && !learner.isObserver()) {
+        learner.onTransferProgress(clock.nowNanos());
+        if (phase == Phase.SYNCHRONIZATION && learner.isReceivingHistory() && !learner.isObserver()) {
             phaseEndsAtNanos = initLimitFromNow();
         }
     }
 
-    private void acknowledged(Learner learner, Zxid zxid) {
+    private void onAck(Learner learner, Zxid zxid) {
         if (!zxid.isEpochStart()) {
-            proposals.acknowledged(learner, zxid);
-        } else if (learner.stage() == Learner.Stage.SYNCHRONISING && zxid.equals(Zxid.startOf(discovery.epoch()))) {
-            learner.reached(Learner.Stage.SYNCHRONISED);
+            proposals.onAck(learner, zxid);
+        } else if (learner.stage() == Learner.Stage.SYNCHRONIZING && zxid.equals(Zxid.startOf(discovery.epoch()))) {
+            learner.setStage(Learner.Stage.SYNCHRONIZED);
             if (learner.server() != null) {
                 // Observers are added too, because they may be voters in the proposed configuration.
-                synchronised.add(learner.server());
+                newLeaderAcks.add(learner.server());
             }
-            proposals.acknowledged(learner, learner.base());
-            activateWithQuorum();
+            proposals.onAck(learner, learner.syncedZxid());
+            startBroadcastIfQuorum();
         }
     }
 
     /// Once a quorum has acknowledged NEWLEADER, the epoch is established and the leader starts serving.
-    private void activateWithQuorum() {
+    private void startBroadcastIfQuorum() {
         if (phase != Phase.SYNCHRONIZATION
-                || !context.oracle().deciders(!context.election().leadsAlone()).isQuorum(synchronised)) {
+                || !context.oracle()
+                        .quorumConfigs(!context.election().leadsAlone())
+                        .isQuorum(newLeaderAcks)) {
             return;
         }
         phase = Phase.BROADCAST;
@@ -376,9 +379,9 @@ public final class Leading implements Role {
         context.election().adoptEpoch(discovery.epoch());
         // Both quorums have the history, so a configuration that the previous leader proposed is committed.
         membership.activate(membership.configurations().newest());
-        broadcast.begin(discovery.epoch());
-        if (settings.service().leaderServes() && !hearsQuorum()) {
-            waitsForWord = true;
+        broadcast.start(discovery.epoch());
+        if (settings.service().leaderServes() && !hasRecentQuorumContact()) {
+            awaitsQuorumContact = true;
             pipeline.close();
         }
         outbox.emit(new Effect.StateChanged(ServerState.LEADING, "leading - broadcast"));
@@ -387,26 +390,26 @@ public final class Leading implements Role {
     /// Whether a quorum has sent a packet within the last tick. Some followers may have acknowledged NEWLEADER
     /// long ago and follow another leader by now. A new leader therefore serves clients only after this check has
     /// passed once; from then on, `syncLimit` applies.
-    private boolean hearsQuorum() {
+    private boolean hasRecentQuorumContact() {
         long recently = clock.nowNanos() - clock.ticksNanos(1);
-        Set<ServerId> heard = new TreeSet<>();
-        heard.add(settings.self());
+        Set<ServerId> servers = new TreeSet<>();
+        servers.add(settings.self());
         for (Learner learner : learners.values()) {
             if (learner.server() != null
-                    && learner.isAtLeast(Learner.Stage.SYNCHRONISED)
-                    && learner.hasSpokenSince(recently)) {
-                heard.add(learner.server());
+                    && learner.isAtLeast(Learner.Stage.SYNCHRONIZED)
+                    && learner.hasSentPacketSince(recently)) {
+                servers.add(learner.server());
             }
         }
-        return proposals.deciders().isQuorum(heard);
+        return proposals.quorumConfigs().isQuorum(servers);
     }
 
-    private void activate() {
+    private void sendUpToDate() {
         for (Learner learner : learners.values()) {
-            if (learner.stage() == Learner.Stage.SYNCHRONISED && proposals.hasCommitted(learner.base())) {
-                learner.reached(Learner.Stage.ACTIVE);
+            if (learner.stage() == Learner.Stage.SYNCHRONIZED && proposals.hasCommitted(learner.syncedZxid())) {
+                learner.setStage(Learner.Stage.ACTIVE);
                 // Proposals were queued behind the synchronization, so their timeout starts now.
-                learner.moved(clock.nowNanos());
+                learner.onTransferProgress(clock.nowNanos());
                 send(learner, new PeerMessage.UpToDate());
             }
         }
@@ -418,11 +421,11 @@ public final class Leading implements Role {
     /// then steps down. It has the highest zxid in the next election, after which the others receive the state.
     ///
     /// @return the zxid of the restored state
-    public Zxid restore(Tree sent) {
+    public Zxid restore(Tree snapshot) {
         isRestoring = true;
         proposals.close();
         pipeline.close();
-        Tree restored = Restoration.of(sent, settings, history, membership, clock);
+        Tree restored = Restoration.of(snapshot, settings, history, membership, clock);
         history.replace(restored);
         return restored.zxid();
     }
@@ -432,11 +435,11 @@ public final class Leading implements Role {
         return phase == Phase.BROADCAST && !isRestoring;
     }
 
-    private void begin(Phase next) {
+    private void enterPhase(Phase next) {
         phase = next;
         phaseEndsAtNanos = initLimitFromNow();
-        if (next == Phase.DISCOVERY && discovery.isSettled()) {
-            promise();
+        if (next == Phase.DISCOVERY && discovery.isEpochChosen()) {
+            saveAcceptedEpoch();
         }
     }
 
@@ -444,8 +447,8 @@ public final class Leading implements Role {
         return clock.nowNanos() + clock.ticksNanos(settings.initLimitTicks());
     }
 
-    private void timePassed() {
-        synchronizer.timePassed();
+    private void onTick() {
+        synchronizer.onTick();
         if (proposals.successor() != null) {
             return;
         }
@@ -454,53 +457,53 @@ public final class Leading implements Role {
         } else if (phase == Phase.BROADCAST && context.disk().isStalled()) {
             failure = Sentence.of("its disk does not complete writes");
         } else if (phase == Phase.BROADCAST) {
-            failure = broadcast.timePassed();
-        } else if (clock.nowNanos() >= reassuresAtNanos) {
-            reassure();
+            failure = broadcast.onTick();
+        } else if (clock.nowNanos() >= pingAtNanos) {
+            pingSynchronizingLearners();
         }
     }
 
-    private void reassure() {
-        broadcast.reassure();
-        reassuresAtNanos = clock.nowNanos() + clock.ticksNanos(1) / 2;
+    private void pingSynchronizingLearners() {
+        broadcast.pingSynchronizingLearners();
+        pingAtNanos = clock.nowNanos() + clock.ticksNanos(1) / 2;
     }
 
     /// A voter that elected this leader and is looking again will not connect. The leader steps down early,
     /// because the other servers may need it for a quorum.
-    private void looksAgain(ServerId voter) {
+    private void onVoterLooking(ServerId voter) {
         int waitMillis = settings.peers().epochWaitMillis();
-        long beganAtNanos = phaseEndsAtNanos - clock.ticksNanos(settings.initLimitTicks());
+        long startedAtNanos = phaseEndsAtNanos - clock.ticksNanos(settings.initLimitTicks());
         if (phase == Phase.DISCOVERY
                 && waitMillis >= 0
-                && clock.nowNanos() - beganAtNanos >= TimeUnit.MILLISECONDS.toNanos(waitMillis)
+                && clock.nowNanos() - startedAtNanos >= TimeUnit.MILLISECONDS.toNanos(waitMillis)
                 && context.election().isElectedBy(voter)) {
             failure = Sentence.of("server %s voted for it, but is looking for a leader again", voter);
         }
     }
 
     private void drop(Learner learner) {
-        outbox.emit(new Effect.DropLink(learner.link()));
-        forget(learner.link());
+        outbox.emit(new Effect.CloseLink(learner.link()));
+        removeLearner(learner.link());
     }
 
-    private void forget(LinkId link) {
+    private void removeLearner(LinkId link) {
         Learner learner = learners.remove(link);
         if (learner != null && learner.server() != null) {
-            proposals.forget(learner.server());
+            proposals.removeAcksOf(learner.server());
             if (phase != Phase.BROADCAST) {
-                synchronised.remove(learner.server());
+                newLeaderAcks.remove(learner.server());
             }
         }
     }
 
     private void send(Learner learner, PeerMessage.FromLeader message) {
-        outbox.emit(new Effect.Send(learner.link(), message));
+        outbox.emit(new Effect.SendToPeer(learner.link(), message));
     }
 
     @Override
     public void leave() {
         pipeline.close();
-        learners.keySet().forEach(link -> outbox.emit(new Effect.DropLink(link)));
+        learners.keySet().forEach(link -> outbox.emit(new Effect.CloseLink(link)));
         learners.clear();
         if (!settings.standalone()) {
             outbox.emit(new Effect.AcceptLearners(false));
@@ -511,7 +514,7 @@ public final class Leading implements Role {
     public long wakeAtNanos() {
         return phase == Phase.BROADCAST
                 ? Math.min(handsOverAtNanos, broadcast.wakeAtNanos())
-                : Math.min(phaseEndsAtNanos, reassuresAtNanos);
+                : Math.min(phaseEndsAtNanos, pingAtNanos);
     }
 
     @Override
@@ -522,7 +525,7 @@ public final class Leading implements Role {
     @Override
     public String phase() {
         return switch (phase) {
-            case DISCOVERY, PROMISING, PROMISED, BEGINNING -> "discovery";
+            case DISCOVERY, SAVING_ACCEPTED_EPOCH, AWAITING_EPOCH_ACKS, SAVING_CURRENT_EPOCH -> "discovery";
             case SYNCHRONIZATION -> "synchronization";
             case BROADCAST -> "broadcast";
         };

@@ -34,11 +34,11 @@ public final class Looking implements Role {
     private final @Nullable ServerId designated;
 
     private long readOnlyAtNanos = Long.MAX_VALUE;
-    private boolean begun;
+    private boolean electionStarted;
     private boolean hasStalled;
-    private boolean hasOfferedReads;
+    private boolean enteredReadOnly;
     private long notBeforeNanos = Long.MIN_VALUE;
-    private @Nullable Configurations votingBy;
+    private @Nullable Configurations electionConfigs;
 
     public Looking(ServerContext context, RequestPipeline pipeline) {
         this(context, pipeline, null);
@@ -71,49 +71,51 @@ public final class Looking implements Role {
         int graceMillis = Math.max(READ_ONLY_GRACE_MILLIS, settings.tickMillis());
         readOnlyAtNanos = clock.nowNanos() + TimeUnit.MILLISECONDS.toNanos(graceMillis);
         context.outbox().emit(new Effect.StateChanged(ServerState.LOOKING, "looking"));
-        return go();
+        return advance();
     }
 
     @Override
     public Role step(Event event) {
-        if (begun && event instanceof Event.Tick) {
-            election.timePassed(clock.nowNanos());
+        if (electionStarted && event instanceof Event.Tick) {
+            election.onTick(clock.nowNanos());
         }
         if (event instanceof Event.NotificationReceived(ServerId from, var notification)) {
             joinLoneLeader(from, notification);
         }
-        return go();
+        return advance();
     }
 
     /// A server that leads with the oracle's permission has no quorum to confirm it. Following it is safe: once
     /// this server is synchronized, commits need both servers again.
     private void joinLoneLeader(ServerId from, ElectionNotification notification) {
-        if (begun
+        if (electionStarted
                 && election.isSearching()
-                && context.oracle().isAsked()
+                && context.oracle().applies()
                 && notification.state() == ServerState.LEADING
                 && notification.vote().leader().equals(from)
                 && context.membership().config().isVoter(from)) {
-            election.designated(from, notification.vote().zxid(), Sentence.of("its own notification"));
+            election.acceptDesignatedLeader(from, notification.vote().zxid(), Sentence.of("its own notification"));
         }
     }
 
     private boolean mayLeadAlone() {
-        return context.mayVote() && !context.needsSnapshot() && context.oracle().appoints(election.heardAtNanos());
+        return context.mayVote()
+                && !context.needsSnapshot()
+                && context.oracle().permitsLeadingAlone(election.lastContactNanos());
     }
 
     /// Whether this server must not answer election notifications, after its disk has stalled. Until its election
     /// starts it would report its former role, and others would try to follow a leader that has stepped down.
     public boolean isWithdrawn() {
-        return hasStalled && !begun;
+        return hasStalled && !electionStarted;
     }
 
-    private Role go() {
+    private Role advance() {
         hasStalled |= context.disk().isStalled();
-        if (!begun && !begin()) {
+        if (!electionStarted && !tryStartElection()) {
             return this;
         }
-        if (election.isSearching() && !context.membership().configurations().equals(votingBy)) {
+        if (election.isSearching() && !context.membership().configurations().equals(electionConfigs)) {
             // The set of voters has changed, so restart the election.
             lookForLeader();
         }
@@ -121,7 +123,7 @@ public final class Looking implements Role {
             election.leadAlone();
         }
         if (election.isSearching()) {
-            return offersReads()
+            return tryEnterReadOnly()
                     ? new ReadOnly(settings, context.localSessions(), context.outbox(), pipeline, this)
                     : this;
         }
@@ -134,15 +136,15 @@ public final class Looking implements Role {
     }
 
     /// True once, after the grace period. A server without a valid history never enters read-only mode.
-    private boolean offersReads() {
-        if (hasOfferedReads
+    private boolean tryEnterReadOnly() {
+        if (enteredReadOnly
                 || !settings.service().readOnlyMode()
                 || clock.nowNanos() < readOnlyAtNanos
                 || !context.mayVote()
                 || context.needsSnapshot()) {
             return false;
         }
-        hasOfferedReads = true;
+        enteredReadOnly = true;
         return true;
     }
 
@@ -150,23 +152,23 @@ public final class Looking implements Role {
     ///
     /// After an interrupted synchronization, the last zxid may be of a later epoch than `currentEpoch`. The log
     /// then contains that epoch's whole initial history, which precedes its txns, so the epoch can be adopted.
-    private boolean begin() {
-        if (!history.isQuiet() || clock.nowNanos() < notBeforeNanos) {
+    private boolean tryStartElection() {
+        if (!history.isIdle() || clock.nowNanos() < notBeforeNanos) {
             return false;
         }
-        history.adoptLog();
+        history.applyWholeLog();
         Zxid last = history.lastLogged();
         if (last.epoch() > history.currentEpoch()) {
             history.saveEpochs(Math.max(last.epoch(), history.acceptedEpoch()), last.epoch());
             return false;
         }
-        if (mayMeetItsFormerLeader() && history.acceptedEpoch() == history.currentEpoch()) {
+        if (mayReachFormerLeader() && history.acceptedEpoch() == history.currentEpoch()) {
             history.saveEpochs(history.currentEpoch() + 1, history.currentEpoch());
             return false;
         }
-        begun = true;
+        electionStarted = true;
         if (designated != null) {
-            election.designated(designated, last, Sentence.of("the new configuration"));
+            election.acceptDesignatedLeader(designated, last, Sentence.of("the new configuration"));
         } else {
             lookForLeader();
         }
@@ -176,17 +178,17 @@ public final class Looking implements Role {
     /// Whether the designated leader has taken over the former leader's address. The former leader may still
     /// accept followers there, as ZooKeeper does, but commits nothing. This server must then fence off the old
     /// epoch.
-    private boolean mayMeetItsFormerLeader() {
+    private boolean mayReachFormerLeader() {
         ServerId former = election.leader();
         return designated != null
                 && former != null
                 && !designated.equals(settings.self())
                 && !designated.equals(former)
-                && context.membership().hasTakenThePlace(designated, former);
+                && context.membership().hasTakenOverAddress(designated, former);
     }
 
     private void lookForLeader() {
-        votingBy = context.membership().configurations();
+        electionConfigs = context.membership().configurations();
         election.lookForLeader(
                 context.mayVote() ? history.lastLogged() : Zxid.UNKNOWN, history.currentEpoch(), clock.nowNanos());
     }
@@ -198,12 +200,12 @@ public final class Looking implements Role {
 
     @Override
     public long wakeAtNanos() {
-        if (!begun) {
+        if (!electionStarted) {
             return clock.nowNanos() < notBeforeNanos ? notBeforeNanos : Long.MAX_VALUE;
         }
-        boolean waits = settings.service().readOnlyMode() && clock.nowNanos() < readOnlyAtNanos;
+        boolean awaitsReadOnly = settings.service().readOnlyMode() && clock.nowNanos() < readOnlyAtNanos;
         long electionNanos = election.wakeAtNanos();
-        return waits ? Math.min(readOnlyAtNanos, electionNanos) : electionNanos;
+        return awaitsReadOnly ? Math.min(readOnlyAtNanos, electionNanos) : electionNanos;
     }
 
     @Override

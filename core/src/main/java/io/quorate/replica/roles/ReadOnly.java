@@ -24,14 +24,14 @@ public final class ReadOnly implements Role, Upstream {
     private final LocalSessions localSessions;
     private final Outbox outbox;
     private final RequestPipeline pipeline;
-    private final Looking search;
+    private final Looking looking;
 
-    ReadOnly(Settings settings, LocalSessions localSessions, Outbox outbox, RequestPipeline pipeline, Looking search) {
+    ReadOnly(Settings settings, LocalSessions localSessions, Outbox outbox, RequestPipeline pipeline, Looking looking) {
         this.settings = settings;
         this.localSessions = localSessions;
         this.outbox = outbox;
         this.pipeline = pipeline;
-        this.search = search;
+        this.looking = looking;
     }
 
     @Override
@@ -43,8 +43,8 @@ public final class ReadOnly implements Role, Upstream {
 
     @Override
     public Role step(Event event) {
-        Role next = search.step(event);
-        return next == search ? this : next;
+        Role next = looking.step(event);
+        return next == looking ? this : next;
     }
 
     @Override
@@ -52,14 +52,14 @@ public final class ReadOnly implements Role, Upstream {
         pipeline.close();
         if (settings.service().newSessions() == NewSessions.GLOBAL) {
             // Local sessions are disabled, so they exist only in read-only mode.
-            localSessions.endAll();
+            localSessions.clear();
         }
-        search.leave();
+        looking.leave();
     }
 
     @Override
     public long wakeAtNanos() {
-        return search.wakeAtNanos();
+        return looking.wakeAtNanos();
     }
 
     @Override
@@ -69,34 +69,34 @@ public final class ReadOnly implements Role, Upstream {
 
     @Override
     public String phase() {
-        return search.phase();
+        return looking.phase();
     }
 
     // ---- Upstream without a leader
 
     @Override
-    public boolean isElsewhere() {
+    public boolean isRemote() {
         return false;
     }
 
     @Override
-    public boolean takesWrites() {
+    public boolean acceptsWrites() {
         return false;
     }
 
     @Override
     public void write(SessionId session, int cxid, Request request, List<Identity> identities) {
-        throw Invariant.broken("no leader for the write %s of session %s", request, session);
+        throw Invariant.violation("no leader for the write %s of session %s", request, session);
     }
 
     @Override
     public void sync(SessionId session, int cxid, Request request, List<Identity> identities) {
-        throw Invariant.broken("no leader for the sync of session %s", session);
+        throw Invariant.violation("no leader for the sync of session %s", session);
     }
 
     @Override
     public void revalidate(SessionId session, int timeoutMillis) {
-        pipeline.revalidated(session, false);
+        pipeline.onRevalidated(session, false);
     }
 
     /// Extension writes are rejected like all other writes, not treated as unknown operations.

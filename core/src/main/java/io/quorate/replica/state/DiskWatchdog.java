@@ -17,7 +17,7 @@ public final class DiskWatchdog {
     private final Outbox outbox;
 
     /// The value of `History.completions()` when the wait started.
-    private long answers = IDLE;
+    private long completions = IDLE;
 
     private long waitedNanos;
     private long checkedAtNanos;
@@ -31,9 +31,9 @@ public final class DiskWatchdog {
 
     /// Call after time has advanced, and after a storage command was issued or has completed.
     public void check() {
-        long current = history.isQuiet() || history.isRewriting() ? IDLE : history.answers();
-        if (current == IDLE || current != answers) {
-            answers = current;
+        long current = history.isIdle() || history.isRewriting() ? IDLE : history.completions();
+        if (current == IDLE || current != completions) {
+            completions = current;
             waitedNanos = 0;
         } else if (!isStalled()) {
             // A gap of more than one tick means that the process was paused; the completion may be the next event.
@@ -53,7 +53,7 @@ public final class DiskWatchdog {
 
     /// When {@link #check} is due; `Long.MAX_VALUE` if no write is pending.
     public long wakeAtNanos() {
-        return answers == IDLE || isStalled()
+        return completions == IDLE || isStalled()
                 ? Long.MAX_VALUE
                 : checkedAtNanos + Math.min(limitNanos() - waitedNanos, clock.ticksNanos(1) / 2);
     }

@@ -37,12 +37,12 @@ public final class History {
     private long currentEpoch;
 
     /// The number of incomplete storage commands other than appends: epoch saves, truncations and snapshot installs.
-    private int unanswered;
+    private int pendingCommands;
 
     /// The number of those commands that are truncations or snapshot installs.
-    private int rewritings;
+    private int pendingRewrites;
 
-    private long answers;
+    private long completions;
 
     /// The restored tree while it is being written; otherwise null.
     private @Nullable Tree replacement;
@@ -101,28 +101,28 @@ public final class History {
     }
 
     /// Whether all storage commands other than appends have completed.
-    public boolean isAnswered() {
-        return unanswered == 0;
+    public boolean hasNoPendingCommands() {
+        return pendingCommands == 0;
     }
 
     /// Whether all storage commands have completed. Only then is the end of the durable history certain.
-    public boolean isQuiet() {
-        return unanswered == 0 && durable.equals(lastLogged);
+    public boolean isIdle() {
+        return pendingCommands == 0 && durable.equals(lastLogged);
     }
 
     /// Whether a whole snapshot is being written or loaded, which takes time in proportion to its size.
     boolean isRewriting() {
-        return rewritings > 0;
+        return pendingRewrites > 0;
     }
 
     /// The number of completed flushes and epoch saves.
-    long answers() {
-        return answers;
+    long completions() {
+        return completions;
     }
 
     /// Whether all txns up to `zxid` are durable, and all commands other than appends have completed.
     public boolean isDurable(Zxid zxid) {
-        return unanswered == 0 && zxid.isAtMost(durable);
+        return pendingCommands == 0 && zxid.isAtMost(durable);
     }
 
     /// The txns that are logged and not applied, oldest first.
@@ -136,7 +136,7 @@ public final class History {
 
     public void append(LoggedTxn txn, @Nullable Applied applied) {
         if (!txn.zxid().follows(lastLogged)) {
-            throw Invariant.broken("%s must follow %s in the log", txn, lastLogged);
+            throw Invariant.violation("%s must follow %s in the log", txn, lastLogged);
         }
         pending.addLast(new Entry(txn, applied));
         lastLogged = txn.zxid();
@@ -152,7 +152,7 @@ public final class History {
                 accepted,
                 currentEpoch,
                 current);
-        unanswered++;
+        pendingCommands++;
         outbox.emit(new Effect.SaveEpochs(accepted, current));
     }
 
@@ -163,72 +163,72 @@ public final class History {
                 "cannot truncate a log that ends at %s to %s",
                 lastLogged,
                 end);
-        unanswered++;
-        rewritings++;
+        pendingCommands++;
+        pendingRewrites++;
         outbox.emit(new Effect.TruncateLog(end));
     }
 
     public void install(Tree received) {
-        unanswered++;
-        rewritings++;
-        become(received);
+        pendingCommands++;
+        pendingRewrites++;
+        resetTo(received);
         outbox.emit(new Effect.InstallSnapshot(received));
     }
 
-    private void become(Tree other) {
+    private void resetTo(Tree other) {
         pending.clear();
         recent.clear();
         tree = other;
-        recentChanges.restart(tree.zxid());
+        recentChanges.reset(tree.zxid());
         lastLogged = tree.zxid();
     }
 
     /// Replaces the whole state with `restored` once that is durable. Nothing may be appended until then.
     public void replace(Tree restored) {
         Invariant.check(restored.zxid().isAfter(lastLogged), "%s must come after %s", restored, lastLogged);
-        unanswered++;
-        rewritings++;
+        pendingCommands++;
+        pendingRewrites++;
         replacement = restored;
         outbox.emit(new Effect.ReplaceState(restored));
     }
 
     // ---- storage completions
 
-    public void flushed(Zxid zxid) {
-        answers++;
+    public void onFlushed(Zxid zxid) {
+        completions++;
         durable = zxid;
     }
 
-    public void epochsSaved(long accepted, long current) {
-        answers++;
-        unanswered--;
+    public void onEpochsSaved(long accepted, long current) {
+        completions++;
+        pendingCommands--;
         acceptedEpoch = accepted;
         currentEpoch = current;
     }
 
-    public void truncated(Tree reloaded, List<LoggedTxn> txns) {
-        rewritings--;
-        unanswered--;
+    public void onTruncated(Tree reloaded, List<LoggedTxn> txns) {
+        pendingRewrites--;
+        pendingCommands--;
         recent.clear();
         txns.forEach(recent::add);
         tree = reloaded;
-        recentChanges.restart(tree.zxid());
+        recentChanges.reset(tree.zxid());
         lastLogged = reloaded.zxid();
         durable = lastLogged;
     }
 
-    public void truncationRefused() {
-        rewritings--;
-        unanswered--;
+    public void onTruncationRefused() {
+        pendingRewrites--;
+        pendingCommands--;
     }
 
-    public void installed(Zxid zxid) {
-        rewritings--;
-        unanswered--;
+    public void onSnapshotInstalled(Zxid zxid) {
+        pendingRewrites--;
+        pendingCommands--;
         durable = zxid;
         if (replacement != null) {
-            become(replacement);
-            recentChanges.rewrittenAt(zxid);
+            resetTo(replacement);
+            recentChanges.markRestored(zxid);
             replacement = null;
         }
     }
@@ -238,7 +238,7 @@ public final class History {
     /// Applies the durable txns up to `committed`, in order.
     ///
     /// @param before called with each zxid before its txn becomes visible to clients
-    public void apply(Zxid committed, Consumer<Zxid> before, BiConsumer<LoggedTxn, Applied> observer) {
+    public void apply(Zxid committed, Consumer<Zxid> before, BiConsumer<LoggedTxn, Applied> onApplied) {
         while (!pending.isEmpty()) {
             Entry entry = pending.getFirst();
             Zxid zxid = entry.txn().zxid();
@@ -253,24 +253,24 @@ public final class History {
             tree = applied.tree();
             recent.add(entry.txn());
             recentChanges.add(zxid, applied.changes());
-            observer.accept(entry.txn(), applied);
+            onApplied.accept(entry.txn(), applied);
         }
     }
 
     /// Applies the uncommitted txns at the end of the log, as a restart would. The next leader commits or
     /// truncates them.
-    public void adoptLog() {
-        Invariant.check(isQuiet(), "the log must be flushed before it is adopted");
+    public void applyWholeLog() {
+        Invariant.check(isIdle(), "the log must be flushed before it is adopted");
         apply(lastLogged, zxid -> {}, (txn, applied) -> {});
     }
 
     /// Discards the past digests, which after a fuzzy snapshot differ from those of other servers.
-    public void forgetDigests() {
+    public void clearPastDigests() {
         tree = tree.withoutPastDigests();
     }
 
     /// Writes the configuration to `/zookeeper/config`. Each server does this locally, without a txn.
-    void showConfig(String text, long version, long wallMillis) {
+    void writeConfigNode(String text, long version, long wallMillis) {
         Invariant.check(
                 pending.stream().allMatch(entry -> entry.applied() == null),
                 "the configuration node must not change while prepared txns are pending");

@@ -28,12 +28,12 @@ public final class Membership {
     private Configurations configurations;
 
     /// The previously active configuration.
-    private EnsembleConfig replaced;
+    private EnsembleConfig previous;
 
     private String configText;
 
     /// The configuration in the tree that was recovered at startup.
-    private final String foundConfig;
+    private final String recoveredConfig;
 
     Membership(
             Settings settings,
@@ -48,8 +48,8 @@ public final class Membership {
         this.clock = clock;
         this.outbox = outbox;
         this.configurations = configurations;
-        foundConfig = history.tree().configText();
-        replaced = configurations.current();
+        recoveredConfig = history.tree().configText();
+        previous = configurations.current();
         configText = configurations.current().text();
     }
 
@@ -73,40 +73,40 @@ public final class Membership {
     }
 
     /// Writes the active configuration to `/zookeeper/config`, except on a standalone server.
-    public void showConfig() {
+    public void writeConfigNode() {
         if (!settings.standalone()) {
-            history.showConfig(configText, config().version(), clock.wallMillis());
+            history.writeConfigNode(configText, config().version(), clock.wallMillis());
         }
     }
 
     /// Records a proposed configuration. Until it is activated or replaced, decisions need a quorum in both.
     public void propose(EnsembleConfig proposed) {
-        become(configurations.propose(proposed));
+        update(configurations.propose(proposed));
     }
 
     /// Records the last proposed configuration from a received snapshot. It is saved before the snapshot, as it
     /// would be saved before its reconfig txn.
-    public void proposeWhatIsIn(Tree received) {
+    public void proposeFromSnapshot(Tree received) {
         proposeIfNewer(received.configText());
     }
 
     /// Records the configuration from the recovered tree if it is newer than the one in the configuration files.
-    public void proposeWhatWasFound() {
-        proposeIfNewer(foundConfig);
+    public void proposeFromRecoveredTree() {
+        proposeIfNewer(recoveredConfig);
     }
 
     private void proposeIfNewer(String text) {
-        EnsembleConfig held = parsed(text);
-        if (held != null && held.version() > configurations.newest().version()) {
-            propose(held);
+        EnsembleConfig config = tryParse(text);
+        if (config != null && config.version() > configurations.newest().version()) {
+            propose(config);
         }
     }
 
     /// Whether `server` now has the quorum address that `other` had before the last reconfiguration.
-    public boolean hasTakenThePlace(ServerId server, ServerId other) {
-        Member is = config().member(server);
-        Member was = replaced.member(other);
-        return is != null && was != null && is.leadsWhere(was);
+    public boolean hasTakenOverAddress(ServerId server, ServerId other) {
+        Member newEntry = config().member(server);
+        Member oldEntry = previous.member(other);
+        return newEntry != null && oldEntry != null && newEntry.leadsWhere(oldEntry);
     }
 
     /// Activates a committed configuration.
@@ -116,8 +116,8 @@ public final class Membership {
         if (!settings.membership().reconfigurable() || committed.version() <= config().version()) {
             return false;
         }
-        replaced = config();
-        become(configurations.activate(committed));
+        previous = config();
+        update(configurations.activate(committed));
         configText = committed.text();
         outbox.emit(new Effect.Reconfigured(committed));
         return true;
@@ -126,26 +126,26 @@ public final class Membership {
     /// Discards a proposed configuration whose txn is not in the recovered history; its files are written before
     /// the txn. This server has not acknowledged it and must not activate it as a leader. The proposal is kept if
     /// it is from an epoch before `currentEpoch`, because a leader then sent it in NEWLEADER.
-    public void forgetWhatNeverCame() {
+    public void discardUnloggedProposal() {
         Zxid proposed = new Zxid(configurations.newest().version());
         if (configurations.isChanging()
                 && !proposed.isEpochStart()
                 && proposed.isAfter(history.lastLogged())
                 && proposed.epoch() >= history.currentEpoch()) {
-            become(Configurations.of(config()));
+            update(Configurations.of(config()));
         }
     }
 
     /// Replaces any proposed configuration with the leader's. Other proposals are not in the leader's history.
-    public void adopt(EnsembleConfig leaders) {
-        if (leaders.version() >= config().version()) {
-            become(new Configurations(config(), leaders));
+    public void adopt(EnsembleConfig leaderConfig) {
+        if (leaderConfig.version() >= config().version()) {
+            update(new Configurations(config(), leaderConfig));
         }
     }
 
     /// Parses a configuration; null if the text is empty or malformed.
     @Nullable
-    public EnsembleConfig parsed(String text) {
+    public EnsembleConfig tryParse(String text) {
         if (text.isEmpty()) {
             return null;
         }
@@ -157,11 +157,11 @@ public final class Membership {
         }
     }
 
-    private void become(Configurations next) {
+    private void update(Configurations next) {
         // A standalone server keeps no dynamic configuration.
         if (settings.membership().reconfigurable() && !settings.standalone() && !next.equals(configurations)) {
             configurations = next;
-            election.configured(next);
+            election.setConfigurations(next);
             outbox.emit(new Effect.SaveConfigurations(next));
         }
     }

@@ -12,16 +12,16 @@ import java.util.concurrent.TimeUnit;
 /// sync while the other continued alone.
 public final class Oracle {
     /// A permission expires after this many ticks, even if the oracle cannot be read.
-    private static final int TRUSTED_TICKS = 2;
+    private static final int PERMISSION_TICKS = 2;
 
     /// A running server answers a vote within this time.
-    private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long PEER_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final ServerId self;
     private final Membership membership;
     private final ReplicaClock clock;
     private final Outbox outbox;
-    private boolean exists;
+    private boolean configured;
     private boolean alone;
     private long permittedUntilNanos = Long.MIN_VALUE;
 
@@ -32,33 +32,33 @@ public final class Oracle {
         this.outbox = outbox;
     }
 
-    public void said(boolean mayGoOnAlone, long askedAtNanos) {
-        exists = true;
-        permittedUntilNanos = mayGoOnAlone ? askedAtNanos + clock.ticksNanos(TRUSTED_TICKS) : Long.MIN_VALUE;
+    public void onRead(boolean mayLeadAlone, long readAtNanos) {
+        configured = true;
+        permittedUntilNanos = mayLeadAlone ? readAtNanos + clock.ticksNanos(PERMISSION_TICKS) : Long.MIN_VALUE;
     }
 
     /// Whether the oracle applies: it is configured, and the ensemble has exactly two voters and no groups.
-    public boolean isAsked() {
+    public boolean applies() {
         EnsembleConfig config = membership.config();
-        return exists && config.groups() == null && config.voters() == 2;
+        return configured && config.groups() == null && config.voters() == 2;
     }
 
     private boolean permits() {
         return clock.nowNanos() < permittedUntilNanos
-                && isAsked()
+                && applies()
                 && membership.config().isVoter(self);
     }
 
     /// Whether a looking server may lead without an election.
-    public boolean appoints(long otherHeardAtNanos) {
-        return clock.nowNanos() >= otherHeardAtNanos + SILENCE_NANOS && permits();
+    public boolean permitsLeadingAlone(long lastContactNanos) {
+        return clock.nowNanos() >= lastContactNanos + PEER_TIMEOUT_NANOS && permits();
     }
 
     /// The configurations whose quorums are required: only this server if it may continue alone.
     ///
-    /// @param otherIsHere whether the other voter takes part; if so, its vote is always required
-    public Configurations deciders(boolean otherIsHere) {
-        boolean decidesAlone = !otherIsHere && permits();
+    /// @param otherIsConnected whether the other voter takes part; if so, its vote is always required
+    public Configurations quorumConfigs(boolean otherIsConnected) {
+        boolean decidesAlone = !otherIsConnected && permits();
         if (decidesAlone != alone) {
             alone = decidesAlone;
             outbox.warn(
@@ -72,9 +72,9 @@ public final class Oracle {
     /// The epoch that precedes the new epoch of a server that leads alone. If both servers ever lead alone, their
     /// epochs must differ to keep their histories distinguishable. One therefore uses even epochs and the other
     /// odd ones.
-    public long epochBefore(long highestPromise) {
+    public long epochBefore(long maxAcceptedEpoch) {
         ServerId first = membership.config().voterIds().getFirst();
-        boolean mayBeNext = (highestPromise + 1) % 2 == (first.equals(self) ? 0 : 1);
-        return mayBeNext ? highestPromise : highestPromise + 1;
+        boolean mayBeNext = (maxAcceptedEpoch + 1) % 2 == (first.equals(self) ? 0 : 1);
+        return mayBeNext ? maxAcceptedEpoch : maxAcceptedEpoch + 1;
     }
 }

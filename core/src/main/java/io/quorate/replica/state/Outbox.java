@@ -26,12 +26,12 @@ public final class Outbox implements ElectionOutput {
     }
 
     @Override
-    public void tell(ServerId server, ElectionNotification notification) {
-        emit(new Effect.Notify(server, notification));
+    public void send(ServerId server, ElectionNotification notification) {
+        emit(new Effect.SendNotification(server, notification));
     }
 
     @Override
     public void explain(Sentence sentence) {
-        emit(new Effect.ElectionNews(sentence));
+        emit(new Effect.ElectionProgress(sentence));
     }
 }

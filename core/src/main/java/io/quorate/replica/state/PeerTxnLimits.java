@@ -1,7 +1,7 @@
 package io.quorate.replica.state;
 
 import io.quorate.model.ServerId;
-import io.quorate.zab.election.TxnLimits;
+import io.quorate.replica.TxnLimits;
 import io.quorate.zab.quorum.Configurations;
 import java.util.Collections;
 import java.util.List;
@@ -17,122 +17,122 @@ import org.jspecify.annotations.Nullable;
 /// servers that are down count too. ZooKeeper servers report no limit.
 public final class PeerTxnLimits {
     /// Bounds the memory for non-members, because any peer can claim any server id.
-    private static final int MOST_STRANGERS = 100;
+    private static final int MAX_NON_MEMBERS = 100;
 
-    private static final int SAYS_NOTHING = 0;
+    private static final int NOT_REPORTED = 0;
     private static final int UNKNOWN = -1;
 
     private final ServerId self;
     private final TxnLimits limits;
-    private final SortedMap<ServerId, Integer> said;
+    private final SortedMap<ServerId, Integer> reported;
 
     /// The connected followers, including non-members: a new server follows before it becomes a member.
     private List<ServerId> followers = List.of();
 
     /// The server with the lowest limit.
-    private ServerId least;
+    private ServerId limitingServer;
 
-    private int leastBytes = UNKNOWN;
+    private int minBytes = UNKNOWN;
 
     /// A server that reports no limit; null if all servers report one.
-    private @Nullable ServerId silent;
+    private @Nullable ServerId possibleZooKeeper;
 
     /// The versions of the configurations for which the cached results were computed.
-    private long current;
+    private long currentVersion;
 
-    private long lastSeen;
+    private long lastSeenVersion;
 
-    /// @param said the persisted limits; 0 for a server that reports none
-    public PeerTxnLimits(ServerId self, TxnLimits limits, Map<ServerId, Integer> said) {
+    /// @param reported the persisted limits; 0 for a server that reports none
+    public PeerTxnLimits(ServerId self, TxnLimits limits, Map<ServerId, Integer> reported) {
         this.self = self;
         this.limits = limits;
-        this.said = new TreeMap<>(said);
-        least = self;
+        this.reported = new TreeMap<>(reported);
+        limitingServer = self;
     }
 
     /// Records the limit that a server has reported.
     ///
     /// @param bytes 0 if the server reports no limit
     /// @return whether the limits have changed and must be persisted
-    public boolean heard(ServerId server, int bytes, Configurations members) {
-        boolean stranger = members.member(server) == null;
+    public boolean recordLimit(ServerId server, int bytes, Configurations members) {
+        boolean nonMember = members.member(server) == null;
         if (server.equals(self)
-                || Integer.valueOf(bytes).equals(said.get(server))
-                || (stranger && said.size() >= MOST_STRANGERS)) {
+                || Integer.valueOf(bytes).equals(reported.get(server))
+                || (nonMember && reported.size() >= MAX_NON_MEMBERS)) {
             return false;
         }
-        said.put(server, bytes);
-        leastBytes = UNKNOWN;
+        reported.put(server, bytes);
+        minBytes = UNKNOWN;
         return true;
     }
 
     /// Sets the connected followers. They count like members, because they receive all proposals.
-    public void followedBy(List<ServerId> others) {
+    public void setFollowers(List<ServerId> others) {
         if (!followers.equals(others)) {
             followers = List.copyOf(others);
-            leastBytes = UNKNOWN;
+            minBytes = UNKNOWN;
         }
     }
 
     /// The limits to persist.
-    public Map<ServerId, Integer> said() {
-        return Collections.unmodifiableMap(said);
+    public Map<ServerId, Integer> reported() {
+        return Collections.unmodifiableMap(reported);
     }
 
     /// The limit that this server reports to the others.
     public int ownBytes() {
-        return limits.readBytes();
+        return limits.maxReadBytes();
     }
 
     /// The limit of `server`, or the assumed limit if it has reported none.
     public int bytesOf(ServerId server) {
         if (server.equals(self)) {
-            return limits.proposedBytes();
+            return limits.maxProposalBytes();
         }
-        int bytes = said.getOrDefault(server, SAYS_NOTHING);
-        return bytes == SAYS_NOTHING ? limits.silentBytes() : bytes;
+        int bytes = reported.getOrDefault(server, NOT_REPORTED);
+        return bytes == NOT_REPORTED ? limits.assumedPeerBytes() : bytes;
     }
 
     /// The maximum size of a txn that may be proposed.
-    public int leastBytes(Configurations members) {
-        compareAll(members);
-        return leastBytes;
+    public int minBytes(Configurations members) {
+        recomputeIfStale(members);
+        return minBytes;
     }
 
     /// A member or follower that reports no limit and may therefore run ZooKeeper; null if there is none.
-    public @Nullable ServerId silent(Configurations members) {
-        compareAll(members);
-        return silent;
+    public @Nullable ServerId possibleZooKeeper(Configurations members) {
+        recomputeIfStale(members);
+        return possibleZooKeeper;
     }
 
-    private void compareAll(Configurations members) {
-        if (leastBytes == UNKNOWN
-                || members.current().version() != current
-                || members.lastSeen().version() != lastSeen) {
-            current = members.current().version();
-            lastSeen = members.lastSeen().version();
-            least = self;
-            leastBytes = bytesOf(self);
-            silent = null;
-            members.current().members().keySet().forEach(this::compare);
-            members.lastSeen().members().keySet().forEach(this::compare);
-            followers.forEach(this::compare);
+    private void recomputeIfStale(Configurations members) {
+        if (minBytes == UNKNOWN
+                || members.current().version() != currentVersion
+                || members.lastSeen().version() != lastSeenVersion) {
+            currentVersion = members.current().version();
+            lastSeenVersion = members.lastSeen().version();
+            limitingServer = self;
+            minBytes = bytesOf(self);
+            possibleZooKeeper = null;
+            members.current().members().keySet().forEach(this::include);
+            members.lastSeen().members().keySet().forEach(this::include);
+            followers.forEach(this::include);
         }
     }
 
-    private void compare(ServerId member) {
-        if (!member.equals(self) && said.getOrDefault(member, SAYS_NOTHING) == SAYS_NOTHING) {
-            silent = member;
+    private void include(ServerId member) {
+        if (!member.equals(self) && reported.getOrDefault(member, NOT_REPORTED) == NOT_REPORTED) {
+            possibleZooKeeper = member;
         }
         int bytes = bytesOf(member);
-        if (bytes < leastBytes) {
-            least = member;
-            leastBytes = bytes;
+        if (bytes < minBytes) {
+            limitingServer = member;
+            minBytes = bytes;
         }
     }
 
-    /// The server whose limit is {@link #leastBytes}.
-    public ServerId least() {
-        return least;
+    /// The server whose limit is {@link #minBytes}.
+    public ServerId limitingServer() {
+        return limitingServer;
     }
 }

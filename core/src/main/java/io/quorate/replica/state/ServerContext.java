@@ -8,7 +8,7 @@ import io.quorate.replica.PeerLimits;
 import io.quorate.replica.Recovered;
 import io.quorate.replica.Settings;
 import io.quorate.session.LocalSessions;
-import io.quorate.session.SessionIds;
+import io.quorate.session.SessionIdGenerator;
 import io.quorate.zab.election.Election;
 import io.quorate.zab.quorum.Configurations;
 import io.quorate.zab.synchronization.RecentTxns;
@@ -20,9 +20,9 @@ import java.util.concurrent.TimeUnit;
 public final class ServerContext {
     /// The range of the random gap before the first session id, in milliseconds. It avoids the ids of an earlier
     /// start, of which only the live sessions are known.
-    private static final int LEAST_LEFT_OUT = 10_000;
+    private static final int MIN_SESSION_ID_GAP = 10_000;
 
-    private static final int MOST_LEFT_OUT = 3_600_000;
+    private static final int MAX_SESSION_ID_GAP = 3_600_000;
 
     private final Settings settings;
     private final ReplicaClock clock;
@@ -33,15 +33,15 @@ public final class ServerContext {
     private final PeerTxnLimits peerTxnLimits;
     private final Oracle oracle;
     private final DiskWatchdog disk;
-    private final SessionIds sessionIds;
+    private final SessionIdGenerator sessionIds;
     private final LocalSessions localSessions;
     private final SplittableRandom random;
     private final ObserverMasterChoice masters;
     private boolean mayVote;
     private boolean needsSnapshot;
     private boolean neededForQuorum;
-    private long highestPromise;
-    private long lastDialled;
+    private long maxAcceptedEpoch;
+    private long lastOutgoingLink;
 
     public ServerContext(Settings settings, Configurations configurations, Recovered recovered, long startMillis) {
         this.settings = settings;
@@ -53,14 +53,15 @@ public final class ServerContext {
         var recent = new RecentTxns(settings.recentTxns(), peers.syncs().recentBytes(), settings.txnCacheBytes());
         history = new History(recovered, recent, settings.service().watchHistoryBytes(), outbox);
         mayVote = recovered.mayVote();
-        peerTxnLimits = new PeerTxnLimits(settings.self(), settings.txns(), recovered.readers());
-        var repeats = new Election.Repeats(peers.minRepeatMillis(), peers.maxRepeatMillis());
+        peerTxnLimits = new PeerTxnLimits(settings.self(), settings.txns(), recovered.peerTxnLimits());
+        var repeats = new Election.ResendBackoff(peers.minRepeatMillis(), peers.maxRepeatMillis());
         election = new Election(settings.self(), configurations, repeats, peerTxnLimits.ownBytes(), outbox);
         membership = new Membership(settings, history, election, clock, outbox, configurations);
         oracle = new Oracle(settings.self(), membership, clock, outbox);
         disk = new DiskWatchdog(settings, history, clock, outbox);
         localSessions = new LocalSessions(settings.tickMillis());
-        sessionIds = new SessionIds(settings.self(), startMillis, random.nextLong(LEAST_LEFT_OUT, MOST_LEFT_OUT));
+        sessionIds = new SessionIdGenerator(
+                settings.self(), startMillis, random.nextLong(MIN_SESSION_ID_GAP, MAX_SESSION_ID_GAP));
         skipLiveSessionIds();
     }
 
@@ -105,7 +106,7 @@ public final class ServerContext {
         return disk;
     }
 
-    public SessionIds sessionIds() {
+    public SessionIdGenerator sessionIds() {
         return sessionIds;
     }
 
@@ -130,9 +131,9 @@ public final class ServerContext {
         return needsSnapshot;
     }
 
-    public void requireSnapshot(Sentence why) {
+    public void requireSnapshot(Sentence reason) {
         needsSnapshot = true;
-        outbox.warn(why + "; requesting a snapshot from the leader");
+        outbox.warn(reason + "; requesting a snapshot from the leader");
     }
 
     public void clearSnapshotRequest() {
@@ -150,13 +151,13 @@ public final class ServerContext {
 
     /// Remembers another member's accepted epoch. Otherwise a leader that steps down because of it could be elected
     /// again and again, each time with a quorum that does not know this epoch.
-    public void heardOfPromise(long acceptedEpoch) {
-        highestPromise = Math.max(highestPromise, acceptedEpoch);
+    public void recordAcceptedEpoch(long acceptedEpoch) {
+        maxAcceptedEpoch = Math.max(maxAcceptedEpoch, acceptedEpoch);
     }
 
     /// The highest accepted epoch of this server and, as far as it knows, of the other members.
-    public long highestPromise() {
-        return Math.max(highestPromise, history.acceptedEpoch());
+    public long maxAcceptedEpoch() {
+        return Math.max(maxAcceptedEpoch, history.acceptedEpoch());
     }
 
     /// The server to connect to: `leader`, or the next observer master.
@@ -166,18 +167,19 @@ public final class ServerContext {
         return usesMasters ? masters.next(membership.config(), leader) : leader;
     }
 
-    public LinkId nextDialledLink() {
-        return new LinkId(--lastDialled);
+    public LinkId nextOutgoingLink() {
+        return new LinkId(--lastOutgoingLink);
     }
 
     /// A random delay for an observer that has lost its link, so that the observers do not all reconnect at once.
     public long observerDelayNanos() {
         ObserverSettings observers = settings.membership().observers();
-        boolean newRound = observers.masters() && masters.areTried();
-        return upToNanos(observers.delayMillis()) + (newRound ? upToNanos(observers.roundDelayMillis()) : 0);
+        boolean newRound = observers.masters() && masters.allTried();
+        return randomDelayNanos(observers.delayMillis())
+                + (newRound ? randomDelayNanos(observers.roundDelayMillis()) : 0);
     }
 
-    private long upToNanos(int maxMillis) {
+    private long randomDelayNanos(int maxMillis) {
         return maxMillis <= 0 ? 0 : random.nextLong(TimeUnit.MILLISECONDS.toNanos(maxMillis));
     }
 }

@@ -14,7 +14,7 @@ import java.util.SplittableRandom;
 /// load would be snapshotted continuously.
 public final class SnapshotSchedule {
     /// The pause after a snapshot, as a multiple of the snapshot's duration.
-    private static final int REST = 3;
+    private static final int PAUSE_FACTOR = 3;
 
     /// Raises the default limit for large trees. Replaying one txn takes about as long as loading seven znodes, so
     /// the replay stays below a quarter of the time to load the snapshot.
@@ -22,18 +22,18 @@ public final class SnapshotSchedule {
 
     private final SnapshotLimits limits;
     private final SplittableRandom random;
-    private Zxid seen = Zxid.UNKNOWN;
+    private Zxid lastZxid = Zxid.UNKNOWN;
     private long txnsLeft;
     private long bytesLimit;
-    private boolean taking;
-    private long begunAtNanos;
-    private long restsUntilNanos = Long.MIN_VALUE;
+    private boolean inProgress;
+    private long startedAtNanos;
+    private long pausedUntilNanos = Long.MIN_VALUE;
 
     /// @param znodes the number of znodes at startup
     public SnapshotSchedule(SnapshotLimits limits, int znodes, Recovered.Replayed replayed, SplittableRandom random) {
         this.limits = limits;
         this.random = random;
-        redraw(znodes, -replayed.bytes());
+        drawThresholds(znodes, -replayed.bytes());
         txnsLeft -= replayed.txns();
     }
 
@@ -42,26 +42,26 @@ public final class SnapshotSchedule {
     ///
     /// @param loggedBytes the total size of all txns logged since startup
     public boolean isDue(Zxid zxid, int znodes, long loggedBytes, long nowNanos) {
-        if (!zxid.equals(seen)) {
-            txnsLeft -= seen.epoch() == zxid.epoch() ? zxid.value() - seen.value() : 1;
-            seen = zxid;
+        if (!zxid.equals(lastZxid)) {
+            txnsLeft -= lastZxid.epoch() == zxid.epoch() ? zxid.value() - lastZxid.value() : 1;
+            lastZxid = zxid;
         }
-        boolean isWanted = txnsLeft <= 0 || loggedBytes >= bytesLimit;
-        if (!isWanted || taking || nowNanos < restsUntilNanos) {
+        boolean thresholdReached = txnsLeft <= 0 || loggedBytes >= bytesLimit;
+        if (!thresholdReached || inProgress || nowNanos < pausedUntilNanos) {
             return false;
         }
-        taking = true;
-        begunAtNanos = nowNanos;
-        redraw(znodes, loggedBytes);
+        inProgress = true;
+        startedAtNanos = nowNanos;
+        drawThresholds(znodes, loggedBytes);
         return true;
     }
 
-    public void taken(long nowNanos) {
-        taking = false;
-        restsUntilNanos = nowNanos + REST * (nowNanos - begunAtNanos);
+    public void onSnapshotTaken(long nowNanos) {
+        inProgress = false;
+        pausedUntilNanos = nowNanos + PAUSE_FACTOR * (nowNanos - startedAtNanos);
     }
 
-    private void redraw(int znodes, long loggedBytes) {
+    private void drawThresholds(int znodes, long loggedBytes) {
         boolean isDefault = limits.txns() == SnapshotLimits.USUAL_TXNS;
         int maxTxns = isDefault ? Math.max(limits.txns(), znodes / ZNODES_PER_TXN) : limits.txns();
         int half = Math.max(1, maxTxns / 2);

@@ -14,26 +14,26 @@ import org.jspecify.annotations.Nullable;
 public final class Acks {
     private final Map<ServerId, Zxid> durable = new HashMap<>();
 
-    /// The configuration for which `quorumZxid` is cached, as {@link #heldByQuorum} runs after every event. It
+    /// The configuration for which `quorumZxid` is cached, as {@link #ackedByQuorum} runs after every event. It
     /// is reset when a server's ACK passes the cached zxid.
-    private @Nullable EnsembleConfig countedFor;
+    private @Nullable EnsembleConfig cachedConfig;
 
-    private Zxid held = Zxid.UNKNOWN;
+    private Zxid quorumZxid = Zxid.UNKNOWN;
 
     /// Records that `server` has flushed all txns up to `zxid`.
-    public void acknowledged(ServerId server, Zxid zxid) {
+    public void onAck(ServerId server, Zxid zxid) {
         Zxid before = durable.get(server);
         if (before == null || zxid.isAfter(before)) {
             durable.put(server, zxid);
-            if (before == null || (before.isAtMost(held) && zxid.isAfter(held))) {
-                countedFor = null;
+            if (before == null || (before.isAtMost(quorumZxid) && zxid.isAfter(quorumZxid))) {
+                cachedConfig = null;
             }
         }
     }
 
-    public void forget(ServerId server) {
+    public void remove(ServerId server) {
         durable.remove(server);
-        countedFor = null;
+        cachedConfig = null;
     }
 
     /// The last zxid that `server` has acknowledged; {@link Zxid#UNKNOWN} if there is none.
@@ -43,32 +43,32 @@ public final class Acks {
 
     /// The last zxid that a quorum of `config` has acknowledged; {@link Zxid#UNKNOWN} if there is none.
     @SuppressWarnings("ReferenceEquality") // an equal but different instance only causes a recount
-    public Zxid heldByQuorum(EnsembleConfig config) {
-        if (config != countedFor) {
-            held = count(config);
-            countedFor = config;
+    public Zxid ackedByQuorum(EnsembleConfig config) {
+        if (config != cachedConfig) {
+            quorumZxid = count(config);
+            cachedConfig = config;
         }
-        return held;
+        return quorumZxid;
     }
 
     private Zxid count(EnsembleConfig config) {
-        List<Map.Entry<ServerId, Zxid>> farthestFirst = new ArrayList<>(durable.size());
+        List<Map.Entry<ServerId, Zxid>> highestFirst = new ArrayList<>(durable.size());
         for (Map.Entry<ServerId, Zxid> entry : durable.entrySet()) {
             if (config.isVoter(entry.getKey())) {
-                farthestFirst.add(entry);
+                highestFirst.add(entry);
             }
         }
-        farthestFirst.sort((a, b) -> b.getValue().compareTo(a.getValue()));
+        highestFirst.sort((a, b) -> b.getValue().compareTo(a.getValue()));
         if (config.groups() == null) {
             int majority = config.majority();
-            return farthestFirst.size() < majority
+            return highestFirst.size() < majority
                     ? Zxid.UNKNOWN
-                    : farthestFirst.get(majority - 1).getValue();
+                    : highestFirst.get(majority - 1).getValue();
         }
-        List<ServerId> holders = new ArrayList<>();
-        for (Map.Entry<ServerId, Zxid> entry : farthestFirst) {
-            holders.add(entry.getKey());
-            if (config.isQuorum(holders)) {
+        List<ServerId> servers = new ArrayList<>();
+        for (Map.Entry<ServerId, Zxid> entry : highestFirst) {
+            servers.add(entry.getKey());
+            if (config.isQuorum(servers)) {
                 return entry.getValue();
             }
         }

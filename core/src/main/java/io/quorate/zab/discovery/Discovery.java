@@ -22,10 +22,10 @@ public final class Discovery {
     private final EnsembleConfig config;
     private final long leaderEpoch;
     private final Zxid leaderZxid;
-    private final Set<ServerId> promised = new TreeSet<>();
+    private final Set<ServerId> reported = new TreeSet<>();
     private final Set<ServerId> acknowledged = new TreeSet<>();
     private long epoch;
-    private boolean settled;
+    private boolean epochChosen;
 
     /// The leader counts towards both quorums from the start.
     ///
@@ -37,41 +37,41 @@ public final class Discovery {
         leaderEpoch = currentEpoch;
         leaderZxid = lastZxid;
         epoch = acceptedEpoch + 1;
-        promised.add(self);
+        reported.add(self);
         acknowledged.add(self);
-        settled = config.isQuorum(promised);
+        epochChosen = config.isQuorum(reported);
     }
 
     /// Records the accepted epoch from a learner's FOLLOWERINFO or OBSERVERINFO.
-    public void promised(ServerId learner, boolean observer, long acceptedEpoch) {
-        if (settled) {
+    public void onLearnerInfo(ServerId learner, boolean observer, long acceptedEpoch) {
+        if (epochChosen) {
             return;
         }
         epoch = Math.max(epoch, acceptedEpoch + 1);
         if (!observer) {
-            promised.add(learner);
-            settled = config.isQuorum(promised);
+            reported.add(learner);
+            epochChosen = config.isQuorum(reported);
         }
     }
 
     /// Whether a quorum has reported its accepted epochs. The new epoch is then final.
-    public boolean isSettled() {
-        return settled;
+    public boolean isEpochChosen() {
+        return epochChosen;
     }
 
     public long epoch() {
         return epoch;
     }
 
-    public Verdict acknowledged(ServerId learner, boolean observer, Zxid lastZxid, OptionalLong currentEpoch) {
+    public Verdict onAckEpoch(ServerId learner, boolean observer, Zxid lastZxid, OptionalLong currentEpoch) {
         if (hasQuorum()) {
             return Verdict.NOT_COUNTED;
         }
         if (currentEpoch.isEmpty() || lastZxid.equals(Zxid.UNKNOWN)) {
             return Verdict.NOT_COUNTED;
         }
-        long theirs = currentEpoch.getAsLong();
-        if (theirs > leaderEpoch || (theirs == leaderEpoch && lastZxid.isAfter(leaderZxid))) {
+        long learnerEpoch = currentEpoch.getAsLong();
+        if (learnerEpoch > leaderEpoch || (learnerEpoch == leaderEpoch && lastZxid.isAfter(leaderZxid))) {
             return Verdict.MORE_RECENT;
         }
         if (observer) {

@@ -6,21 +6,21 @@ import java.util.concurrent.TimeUnit;
 /// configuration ignore it, while the others vote only for it. It therefore alternates between running and
 /// withdrawing, and doubles the period each time.
 final class Candidacy {
-    private static final long FIRST_TURN_NANOS = TimeUnit.SECONDS.toNanos(1);
-    private static final long LONGEST_TURN_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final long MIN_PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long MAX_PERIOD_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    private long turnNanos = FIRST_TURN_NANOS;
+    private long periodNanos = MIN_PERIOD_NANOS;
     private long endsAtNanos = Long.MAX_VALUE;
     private long notBeforeNanos = Long.MIN_VALUE;
 
     void begin(long nowNanos) {
-        endsAtNanos = nowNanos + turnNanos;
+        endsAtNanos = nowNanos + periodNanos;
     }
 
     void end(long nowNanos) {
         endsAtNanos = Long.MAX_VALUE;
-        notBeforeNanos = nowNanos + turnNanos;
-        turnNanos = Math.min(2 * turnNanos, LONGEST_TURN_NANOS);
+        notBeforeNanos = nowNanos + periodNanos;
+        periodNanos = Math.min(2 * periodNanos, MAX_PERIOD_NANOS);
     }
 
     /// `Long.MAX_VALUE` while this server is not a candidate.

@@ -1,6 +1,6 @@
 package io.quorate.zab.election;
 
-import static io.quorate.zab.election.Eligibility.NOBODY;
+import static io.quorate.zab.election.Eligibility.NO_CANDIDATE;
 
 import io.quorate.model.Sentence;
 import io.quorate.model.ServerId;
@@ -27,11 +27,11 @@ public final class Election {
     private static final int FORMAT_WITH_CONFIG = 2;
 
     /// Bounds the memory for non-voters, because any peer can claim any server id.
-    private static final int MOST_STRANGERS = 100;
+    private static final int MAX_NON_VOTERS = 100;
 
     /// The backoff for resending a vote while no leader is elected. The interval starts at `minMillis` and
     /// doubles up to `maxMillis`.
-    public record Repeats(int minMillis, int maxMillis) {
+    public record ResendBackoff(int minMillis, int maxMillis) {
         long first() {
             return TimeUnit.MILLISECONDS.toNanos(minMillis);
         }
@@ -43,7 +43,7 @@ public final class Election {
 
     private final ServerId self;
     private final ElectionOutput output;
-    private final Repeats repeats;
+    private final ResendBackoff backoff;
     private final int maxTxnBytes;
     private Configurations configurations;
     private VoteOrder order;
@@ -51,7 +51,7 @@ public final class Election {
     private ServerState state = ServerState.LOOKING;
     private boolean searching;
     private boolean alone;
-    private long heardAtNanos;
+    private long lastContactNanos;
     private long round;
     private Vote initial;
     private Vote proposal;
@@ -63,16 +63,16 @@ public final class Election {
     private final Eligibility eligibility;
 
     /// The votes of following and leading servers, from any round.
-    private final ReceivedVotes settled;
+    private final ReceivedVotes outOfElection;
 
     /// The servers that have disconnected since their last notification.
-    private final Set<ServerId> lost = new TreeSet<>();
+    private final Set<ServerId> disconnected = new TreeSet<>();
 
     /// When each non-voter was last answered during an election.
-    private final Map<ServerId, Long> strangers = new TreeMap<>();
+    private final Map<ServerId, Long> nonVoterReplyNanos = new TreeMap<>();
 
-    private long repeatAtNanos;
-    private long repeatNanos;
+    private long resendAtNanos;
+    private long resendIntervalNanos;
     private long finalizeAtNanos = Long.MAX_VALUE;
     private long lowerRoundAtNanos = Long.MIN_VALUE;
     private Candidacy candidacy = new Candidacy();
@@ -80,28 +80,32 @@ public final class Election {
 
     /// @param maxTxnBytes the largest txn that this server can read; its notifications report this limit
     public Election(
-            ServerId self, Configurations configurations, Repeats repeats, int maxTxnBytes, ElectionOutput output) {
+            ServerId self,
+            Configurations configurations,
+            ResendBackoff backoff,
+            int maxTxnBytes,
+            ElectionOutput output) {
         this.self = self;
         this.configurations = configurations;
         this.output = output;
-        this.repeats = repeats;
+        this.backoff = backoff;
         this.maxTxnBytes = maxTxnBytes;
         order = new VoteOrder(configurations);
         thisRound = new ReceivedVotes(configurations);
         eligibility = new Eligibility(self, configurations, thisRound);
-        settled = new ReceivedVotes(configurations);
+        outOfElection = new ReceivedVotes(configurations);
         initial = new Vote(self, Zxid.ZERO, 0, 0);
         proposal = initial;
         currentVote = initial;
     }
 
     /// Sets the configurations that define the voters. This does not restart a running election.
-    public void configured(Configurations configurations) {
+    public void setConfigurations(Configurations configurations) {
         this.configurations = configurations;
         order = new VoteOrder(configurations);
-        thisRound.configured(configurations);
-        settled.configured(configurations);
-        eligibility.configured(configurations);
+        thisRound.setConfigurations(configurations);
+        outOfElection.setConfigurations(configurations);
+        eligibility.setConfigurations(configurations);
     }
 
     /// Starts a new round. The server votes for itself or, if it is not a voter, for no candidate.
@@ -111,17 +115,17 @@ public final class Election {
         state = ServerState.LOOKING;
         searching = true;
         alone = false;
-        heardAtNanos = nowNanos;
+        lastContactNanos = nowNanos;
         lastCount = null;
         round++;
         thisRound.clear();
-        settled.clear();
-        initial = eligibility.firstVote(lastZxid, round, currentEpoch);
+        outOfElection.clear();
+        initial = eligibility.initialVote(lastZxid, round, currentEpoch);
         currentVote = initial;
-        repeatNanos = repeats.first();
-        repeatAtNanos = nowNanos + repeatNanos;
+        resendIntervalNanos = backoff.first();
+        resendAtNanos = nowNanos + resendIntervalNanos;
         finalizeAtNanos = Long.MAX_VALUE;
-        eligibility.newSearch();
+        eligibility.reset();
         candidacy = new Candidacy();
         if (!configurations.current().isVoter(self)) {
             output.explain(
@@ -144,10 +148,10 @@ public final class Election {
     /// Accepts a leader without an election, such as one that a committed reconfiguration has designated.
     ///
     /// @param zxid the leader's last zxid, as far as it is known
-    /// @param why completes the log line "... according to"
-    public void designated(ServerId leader, Zxid zxid, Sentence why) {
+    /// @param source completes the log line "... according to"
+    public void acceptDesignatedLeader(ServerId leader, Zxid zxid, Sentence source) {
         settle(new Vote(leader, zxid, currentVote.round(), currentVote.peerEpoch()));
-        output.explain(Sentence.of("%s is the leader, according to %s", leader, why));
+        output.explain(Sentence.of("%s is the leader, according to %s", leader, source));
     }
 
     /// Makes this server the leader without a quorum, because the oracle permits it.
@@ -164,8 +168,8 @@ public final class Election {
     }
 
     /// When the last notification from a voter arrived, or when the election started.
-    public long heardAtNanos() {
-        return heardAtNanos;
+    public long lastContactNanos() {
+        return lastContactNanos;
     }
 
     /// Whether the election started by {@link #lookForLeader} is still running.
@@ -194,12 +198,12 @@ public final class Election {
         currentVote = new Vote(currentVote.leader(), currentVote.zxid(), currentVote.round(), epoch);
     }
 
-    /// When {@link #timePassed} is due.
+    /// When {@link #onTick} is due.
     public long wakeAtNanos() {
-        return searching ? Math.min(candidacy.endsAtNanos(), Math.min(repeatAtNanos, finalizeAtNanos)) : Long.MAX_VALUE;
+        return searching ? Math.min(candidacy.endsAtNanos(), Math.min(resendAtNanos, finalizeAtNanos)) : Long.MAX_VALUE;
     }
 
-    public void timePassed(long nowNanos) {
+    public void onTick(long nowNanos) {
         if (!searching) {
             return;
         }
@@ -207,30 +211,32 @@ public final class Election {
             finalizeAtNanos = Long.MAX_VALUE;
             if (thisRound.isQuorumFor(ownBallot())) {
                 decide(proposal);
-            } else if (mayVote() && eligibility.isMissed(proposal) && nowNanos >= candidacy.notBeforeNanos()) {
-                stand(nowNanos);
+            } else if (mayVote()
+                    && eligibility.mustBecomeCandidate(proposal)
+                    && nowNanos >= candidacy.notBeforeNanos()) {
+                becomeCandidate(nowNanos);
             } else {
                 countVotes(nowNanos);
             }
         } else if (nowNanos >= candidacy.endsAtNanos()) {
-            standBack(nowNanos);
-        } else if (nowNanos >= repeatAtNanos) {
-            repeatNanos = repeats.after(repeatNanos);
-            repeatAtNanos = nowNanos + repeatNanos;
+            withdrawCandidacy(nowNanos);
+        } else if (nowNanos >= resendAtNanos) {
+            resendIntervalNanos = backoff.after(resendIntervalNanos);
+            resendAtNanos = nowNanos + resendIntervalNanos;
             sendToVoters(proposal);
         }
     }
 
     /// `peer` has disconnected, so its vote is not awaited.
-    public void lost(ServerId peer, long nowNanos) {
-        lost.add(peer);
-        eligibility.heard(peer, false);
+    public void onPeerLost(ServerId peer, long nowNanos) {
+        disconnected.add(peer);
+        eligibility.setLooking(peer, false);
         if (searching) {
             countVotes(nowNanos);
         }
     }
 
-    private void stand(long nowNanos) {
+    private void becomeCandidate(long nowNanos) {
         output.explain(Sentence.of(
                 "votes for itself: it may lead in the new configuration, and the others have shorter histories"));
         candidacy.begin(nowNanos);
@@ -239,42 +245,43 @@ public final class Election {
         countVotes(nowNanos);
     }
 
-    private void standBack(long nowNanos) {
+    private void withdrawCandidacy(long nowNanos) {
         output.explain(Sentence.of(
                 "no longer votes for itself: servers without the new configuration may elect another leader"));
         candidacy.end(nowNanos);
-        initial = new Vote(NOBODY, initial.zxid(), round, initial.peerEpoch());
-        beginRound(nowNanos);
+        initial = new Vote(NO_CANDIDATE, initial.zxid(), round, initial.peerEpoch());
+        startNewRound(nowNanos);
     }
 
-    private void beginRound(long nowNanos) {
-        enter(round + 1);
+    private void startNewRound(long nowNanos) {
+        enterRound(round + 1);
         propose(initial);
         countVotes(nowNanos);
     }
 
-    public void received(ServerId from, ElectionNotification notification, long nowNanos) {
-        lost.remove(from);
+    public void onNotification(ServerId from, ElectionNotification notification, long nowNanos) {
+        disconnected.remove(from);
         if (!configurations.isVoter(from)) {
             if (notification.state() == ServerState.LOOKING && (!searching || mayAnswer(from, nowNanos))) {
-                output.tell(from, speak(state, withRound(currentVote, round)));
+                output.send(from, notification(state, withRound(currentVote, round)));
             }
             return;
         }
         if (!from.equals(self)) {
-            heardAtNanos = nowNanos;
+            lastContactNanos = nowNanos;
         }
-        eligibility.heard(from, notification.state() == ServerState.LOOKING);
+        eligibility.setLooking(from, notification.state() == ServerState.LOOKING);
         if (!searching) {
             if (notification.state() == ServerState.LOOKING) {
-                output.tell(from, speak(state, currentVote));
+                output.send(from, notification(state, currentVote));
             }
             return;
         }
         if (!configurations.isVoter(notification.vote().leader())) {
-            if (notification.vote().leader().equals(NOBODY) && proposal.leader().equals(from)) {
+            if (notification.vote().leader().equals(NO_CANDIDATE)
+                    && proposal.leader().equals(from)) {
                 output.explain(Sentence.of("%s is no longer a candidate: starts a new round", from));
-                beginRound(nowNanos);
+                startNewRound(nowNanos);
             } else {
                 countVotes(nowNanos);
             }
@@ -283,8 +290,8 @@ public final class Election {
         ReceivedVote ballot =
                 new ReceivedVote(from, notification.state(), notification.vote(), notification.formatVersion());
         switch (notification.state()) {
-            case LOOKING -> receivedFromLooking(ballot, nowNanos);
-            case FOLLOWING, LEADING -> receivedFromSettled(ballot);
+            case LOOKING -> onLookingVote(ballot, nowNanos);
+            case FOLLOWING, LEADING -> onFollowingOrLeadingVote(ballot);
             case OBSERVING -> {
                 // Observers do not vote.
             }
@@ -293,44 +300,44 @@ public final class Election {
 
     /// Limits the rate of replies to a non-voter. Two looking servers that regard each other as non-voters would
     /// otherwise reply to each other forever.
-    private boolean mayAnswer(ServerId stranger, long nowNanos) {
-        Long answeredAtNanos = strangers.get(stranger);
-        if (answeredAtNanos != null && nowNanos - answeredAtNanos < repeats.first() / 2) {
+    private boolean mayAnswer(ServerId nonVoter, long nowNanos) {
+        Long answeredAtNanos = nonVoterReplyNanos.get(nonVoter);
+        if (answeredAtNanos != null && nowNanos - answeredAtNanos < backoff.first() / 2) {
             return false;
         }
-        if (strangers.size() >= MOST_STRANGERS) {
-            strangers.clear();
+        if (nonVoterReplyNanos.size() >= MAX_NON_VOTERS) {
+            nonVoterReplyNanos.clear();
         }
-        strangers.put(stranger, nowNanos);
+        nonVoterReplyNanos.put(nonVoter, nowNanos);
         return true;
     }
 
-    private void receivedFromLooking(ReceivedVote ballot, long nowNanos) {
+    private void onLookingVote(ReceivedVote ballot, long nowNanos) {
         Vote vote = ballot.vote();
         if (vote.leader().equals(self) && !initial.leader().equals(self)) {
             return; // this server is not a candidate, so it cannot be elected
         }
-        if (vote.round() < round && !takesLowerRound(ballot.from(), nowNanos)) {
+        if (vote.round() < round && !joinsLowerRound(ballot.from(), nowNanos)) {
             return;
         }
         if (!mayVote() || vote.zxid().equals(Zxid.UNKNOWN)) {
             return;
         }
-        if (vote.leader().equals(self) && !holds(vote)) {
+        if (vote.leader().equals(self) && !hasHistoryOf(vote)) {
             // The vote has a zxid from before this server's log was truncated. It must not be elected with that zxid.
             output.explain(
                     Sentence.of("received a vote for itself with a zxid that it no longer has: starts a new round"));
-            enter(Math.max(round, vote.round()) + 1);
+            enterRound(Math.max(round, vote.round()) + 1);
             propose(initial);
             countVotes(nowNanos);
             return;
         }
         boolean joins = vote.round() != round;
         if (joins) {
-            enter(vote.round());
+            enterRound(vote.round());
         }
-        thisRound.cast(ballot);
-        if (joins || (eligibility.isOverruled(proposal) && !proposal.equals(initial))) {
+        thisRound.add(ballot);
+        if (joins || (eligibility.isIneligible(proposal) && !proposal.equals(initial))) {
             finalizeAtNanos = Long.MAX_VALUE;
             propose(isBetter(vote, initial) ? switchTo(ballot, initial) : initial);
         } else if (isBetter(vote, proposal)) {
@@ -340,8 +347,8 @@ public final class Election {
         countVotes(nowNanos);
     }
 
-    private void enter(long other) {
-        round = other;
+    private void enterRound(long newRound) {
+        round = newRound;
         thisRound.clear();
         finalizeAtNanos = Long.MAX_VALUE;
         initial = withRound(initial, round);
@@ -350,45 +357,45 @@ public final class Election {
     /// Whether to join the lower round of `from`. A candidate does not; it replies with its own round instead. A
     /// server that votes for no candidate does, because the others ignore its round. This is rate-limited, so
     /// that two senders in different rounds cannot keep it busy.
-    private boolean takesLowerRound(ServerId from, long nowNanos) {
-        if (!initial.leader().equals(NOBODY)) {
-            output.tell(from, speak(ServerState.LOOKING, proposal));
+    private boolean joinsLowerRound(ServerId from, long nowNanos) {
+        if (!initial.leader().equals(NO_CANDIDATE)) {
+            output.send(from, notification(ServerState.LOOKING, proposal));
             return false;
         }
         if (nowNanos < lowerRoundAtNanos) {
             return false;
         }
-        lowerRoundAtNanos = nowNanos + repeats.first();
+        lowerRoundAtNanos = nowNanos + backoff.first();
         return true;
     }
 
     private boolean isBetter(Vote vote, Vote than) {
-        return !eligibility.isOverruled(vote)
+        return !eligibility.isIneligible(vote)
                 && (order.beats(vote, than)
-                        || (than.leader().equals(NOBODY) && eligibility.isOnlyChoice(vote, initial)));
+                        || (than.leader().equals(NO_CANDIDATE) && eligibility.isOnlyChoice(vote, initial)));
     }
 
-    private void receivedFromSettled(ReceivedVote ballot) {
+    private void onFollowingOrLeadingVote(ReceivedVote ballot) {
         Vote vote = ballot.vote();
-        if (vote.leader().equals(self) && !holds(vote)) {
+        if (vote.leader().equals(self) && !hasHistoryOf(vote)) {
             return; // its disk may have been replaced; the followers will time out and look again
         }
         if (vote.round() == round) {
-            thisRound.cast(ballot.ofThisRound());
-            if (vote.leader().equals(self) ? thisRound.isQuorumFor(ballot) : thisRound.isLedAsIn(ballot)) {
+            thisRound.add(ballot.ofThisRound());
+            if (vote.leader().equals(self) ? thisRound.isQuorumFor(ballot) : thisRound.confirmsLeaderOf(ballot)) {
                 decide(vote);
                 return;
             }
         }
-        settled.cast(ballot);
-        if (settled.isLedAsIn(ballot)) {
+        outOfElection.add(ballot);
+        if (outOfElection.confirmsLeaderOf(ballot)) {
             round = vote.round();
             decide(vote);
         }
     }
 
     /// Whether this server is a candidate and its history is at least as recent as `vote` claims.
-    private boolean holds(Vote vote) {
+    private boolean hasHistoryOf(Vote vote) {
         return mayVote() && initial.leader().equals(self) && !order.beats(vote, initial);
     }
 
@@ -405,10 +412,10 @@ public final class Election {
     }
 
     private void sendToVoters(Vote vote) {
-        ElectionNotification notification = speak(ServerState.LOOKING, vote);
+        ElectionNotification notification = notification(ServerState.LOOKING, vote);
         configurations.voterIds().stream()
                 .filter(voter -> !voter.equals(self))
-                .forEach(voter -> output.tell(voter, notification));
+                .forEach(voter -> output.send(voter, notification));
     }
 
     /// Adds this server's own vote, if it is a voter, and checks for a quorum.
@@ -418,19 +425,20 @@ public final class Election {
         }
         ReceivedVote own = ownBallot();
         if (configurations.isVoter(self)) {
-            thisRound.cast(own);
+            thisRound.add(own);
         }
         if (!thisRound.isQuorumFor(own)) {
-            explainCount(Sentence.of("%s, %s: stays LOOKING", thisRound.share(own), thisRound.needed()));
-            if (eligibility.isMissed(proposal)) {
+            explainCount(Sentence.of(
+                    "%s, %s: stays LOOKING", thisRound.describeCount(own), thisRound.describeRequiredQuorum()));
+            if (eligibility.mustBecomeCandidate(proposal)) {
                 long begin = Math.max(nowNanos, candidacy.notBeforeNanos());
                 finalizeAtNanos = Math.min(finalizeAtNanos, begin + FINALIZE_WAIT_NANOS);
             }
-        } else if (thisRound.isUnanimousFor(own, lost)) {
+        } else if (thisRound.isUnanimousFor(own, disconnected)) {
             decide(proposal);
         } else if (finalizeAtNanos == Long.MAX_VALUE) {
-            explainCount(
-                    Sentence.of("%s: a %s; waits briefly for a better vote", thisRound.share(own), thisRound.enough()));
+            explainCount(Sentence.of(
+                    "%s: a %s; waits briefly for a better vote", thisRound.describeCount(own), thisRound.quorumName()));
             finalizeAtNanos = nowNanos + FINALIZE_WAIT_NANOS;
         }
     }
@@ -441,7 +449,7 @@ public final class Election {
 
     /// Logs the vote count only when it has changed, because notifications are resent.
     private void explainCount(Sentence sentence) {
-        if (!sentence.equals(lastCount) && !proposal.leader().equals(NOBODY)) {
+        if (!sentence.equals(lastCount) && !proposal.leader().equals(NO_CANDIDATE)) {
             lastCount = sentence;
             output.explain(sentence);
         }
@@ -471,9 +479,9 @@ public final class Election {
         return !initial.zxid().equals(Zxid.UNKNOWN);
     }
 
-    private ElectionNotification speak(ServerState as, Vote vote) {
+    private ElectionNotification notification(ServerState senderState, Vote vote) {
         return new ElectionNotification(
-                as, vote, FORMAT_WITH_CONFIG, configurations.current().text(), maxTxnBytes);
+                senderState, vote, FORMAT_WITH_CONFIG, configurations.current().text(), maxTxnBytes);
     }
 
     private static Vote withRound(Vote vote, long round) {

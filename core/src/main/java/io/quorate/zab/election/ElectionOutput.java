@@ -6,7 +6,7 @@ import io.quorate.protocol.peer.ElectionNotification;
 
 /// The output of an election: notifications for other servers, and explanations for operators.
 public interface ElectionOutput {
-    void tell(ServerId server, ElectionNotification notification);
+    void send(ServerId server, ElectionNotification notification);
 
     void explain(Sentence sentence);
 }

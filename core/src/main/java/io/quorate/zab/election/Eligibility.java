@@ -13,7 +13,7 @@ import java.util.TreeSet;
 /// Without a pending reconfiguration, the better vote simply wins.
 final class Eligibility {
     /// The leader id in the vote of a server that is not a candidate.
-    static final ServerId NOBODY = new ServerId(Long.MIN_VALUE);
+    static final ServerId NO_CANDIDATE = new ServerId(Long.MIN_VALUE);
 
     private final ServerId self;
 
@@ -31,15 +31,15 @@ final class Eligibility {
         this.votes = votes;
     }
 
-    void configured(Configurations others) {
-        configurations = others;
+    void setConfigurations(Configurations updated) {
+        configurations = updated;
     }
 
-    void newSearch() {
+    void reset() {
         looking.clear();
     }
 
-    void heard(ServerId voter, boolean isLooking) {
+    void setLooking(ServerId voter, boolean isLooking) {
         if (isLooking) {
             looking.add(voter);
         } else {
@@ -50,13 +50,13 @@ final class Eligibility {
     /// A server that is not a voter in the active configuration votes for no candidate, encoded as in ZooKeeper
     /// so that every other vote is better. This includes a server that is a voter only in the proposed
     /// configuration.
-    Vote firstVote(Zxid lastZxid, long round, long currentEpoch) {
+    Vote initialVote(Zxid lastZxid, long round, long currentEpoch) {
         if (configurations.current().isVoter(self)) {
             return new Vote(self, lastZxid, round, currentEpoch);
         }
         return configurations.current().isObserver(self)
-                ? new Vote(NOBODY, new Zxid(Long.MIN_VALUE), round, Long.MIN_VALUE)
-                : new Vote(NOBODY, lastZxid, round, currentEpoch);
+                ? new Vote(NO_CANDIDATE, new Zxid(Long.MIN_VALUE), round, Long.MIN_VALUE)
+                : new Vote(NO_CANDIDATE, lastZxid, round, currentEpoch);
     }
 
     /// Whether a non-candidate must support `vote` even if its own history is longer. Its additional txns cannot
@@ -64,30 +64,30 @@ final class Eligibility {
     ///
     /// @param initial this server's initial vote
     boolean isOnlyChoice(Vote vote, Vote initial) {
-        return initial.leader().equals(NOBODY)
-                && (configurations.isIndispensable(vote.leader()) || votes.isChangeGivenUp());
+        return initial.leader().equals(NO_CANDIDATE)
+                && (configurations.isIndispensable(vote.leader()) || votes.isChangeAbandoned());
     }
 
     /// Whether the candidate may lead only in a proposed configuration that cannot have been committed.
-    boolean isOverruled(Vote vote) {
-        return votes.isChangeGivenUp() && !configurations.current().mayLead(vote.leader());
+    boolean isIneligible(Vote vote) {
+        return votes.isChangeAbandoned() && !configurations.current().mayLead(vote.leader());
     }
 
     /// Whether this server must become a candidate although it is a voter only in the proposed configuration. If
     /// a quorum is looking and all its members have shorter histories, no other server may lead: this server's
     /// additional txns may have been committed in the new configuration.
-    boolean isMissed(Vote proposal) {
-        return proposal.leader().equals(NOBODY)
+    boolean mustBecomeCandidate(Vote proposal) {
+        return proposal.leader().equals(NO_CANDIDATE)
                 && !configurations.current().isObserver(self)
                 && configurations.lastSeen().mayLead(self)
-                && isQuorumHere()
-                && !votes.isChangeGivenUp();
+                && isQuorumLooking()
+                && !votes.isChangeAbandoned();
     }
 
     /// Whether the looking servers form a quorum.
-    private boolean isQuorumHere() {
-        List<ServerId> here = new ArrayList<>(looking);
-        here.add(self);
-        return configurations.isQuorum(here);
+    private boolean isQuorumLooking() {
+        List<ServerId> servers = new ArrayList<>(looking);
+        servers.add(self);
+        return configurations.isQuorum(servers);
     }
 }

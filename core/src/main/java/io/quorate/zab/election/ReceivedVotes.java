@@ -27,8 +27,8 @@ final class ReceivedVotes {
         this.configurations = configurations;
     }
 
-    void configured(Configurations others) {
-        configurations = others;
+    void setConfigurations(Configurations updated) {
+        configurations = updated;
     }
 
     void clear() {
@@ -36,11 +36,11 @@ final class ReceivedVotes {
         withoutChange.clear();
     }
 
-    void cast(ReceivedVote ballot) {
+    void add(ReceivedVote ballot) {
         ballots.put(ballot.from(), ballot);
-        boolean tellsWhatItHolds =
+        boolean revealsOwnZxid =
                 ballot.state() == ServerState.LOOKING && ballot.vote().leader().equals(ballot.from());
-        if (tellsWhatItHolds
+        if (revealsOwnZxid
                 && configurations.lastSeen().version() > ballot.vote().zxid().value()) {
             withoutChange.add(ballot.from());
         }
@@ -52,7 +52,7 @@ final class ReceivedVotes {
     }
 
     /// Whether the proposed reconfiguration cannot have been committed.
-    boolean isChangeGivenUp() {
+    boolean isChangeAbandoned() {
         return configurations.isGivenUpWithout(withoutChange);
     }
 
@@ -60,7 +60,7 @@ final class ReceivedVotes {
     boolean isQuorumFor(ReceivedVote ballot) {
         List<ServerId> supporters = supporters(ballot);
         return configurations.isQuorum(supporters)
-                || (isChangeGivenUp() && configurations.current().isQuorum(supporters));
+                || (isChangeAbandoned() && configurations.current().isQuorum(supporters));
     }
 
     /// Whether all voters except the `absent` ones agree with `ballot`.
@@ -74,10 +74,10 @@ final class ReceivedVotes {
     /// avoids following a dead leader. During a reconfiguration, a quorum of either configuration is enough: the
     /// leader already had its quorum, and this server cannot know whether the change was abandoned or the old
     /// members have left.
-    boolean isLedAsIn(ReceivedVote ballot) {
-        ReceivedVote leaders = ballots.get(ballot.vote().leader());
-        return leaders != null
-                && leaders.state() == ServerState.LEADING
+    boolean confirmsLeaderOf(ReceivedVote ballot) {
+        ReceivedVote leaderVote = ballots.get(ballot.vote().leader());
+        return leaderVote != null
+                && leaderVote.state() == ServerState.LEADING
                 && configurations.isQuorumOfEither(supporters(ballot));
     }
 
@@ -91,7 +91,7 @@ final class ReceivedVotes {
     // ---- texts for operators
 
     /// Describes how many of the voters agree with `ballot`.
-    Sentence share(ReceivedVote ballot) {
+    Sentence describeCount(ReceivedVote ballot) {
         return Sentence.of(
                 "%d of %d votes for %s",
                 supporters(ballot).size(),
@@ -100,19 +100,19 @@ final class ReceivedVotes {
     }
 
     /// Describes the required quorum.
-    Sentence needed() {
-        return isPlain()
+    Sentence describeRequiredQuorum() {
+        return isSimpleMajority()
                 ? Sentence.of("%d are needed", configurations.current().majority())
                 : configurations.isChanging()
                         ? Sentence.of("the old configuration and the new one must both agree")
                         : Sentence.of("more than half of the groups are needed");
     }
 
-    Sentence enough() {
-        return isPlain() ? Sentence.of("majority") : Sentence.of("quorum");
+    Sentence quorumName() {
+        return isSimpleMajority() ? Sentence.of("majority") : Sentence.of("quorum");
     }
 
-    private boolean isPlain() {
+    private boolean isSimpleMajority() {
         return !configurations.isChanging() && configurations.current().groups() == null;
     }
 }

@@ -12,8 +12,8 @@ import io.quorate.zab.quorum.Configurations;
 /// vote, and only while its history is longer than the others'.
 record VoteOrder(Configurations configurations) {
     boolean beats(Vote challenger, Vote current) {
-        int standing = standing(challenger.leader());
-        if (standing == 0) {
+        int rank = rank(challenger.leader());
+        if (rank == 0) {
             return false;
         }
         if (challenger.peerEpoch() != current.peerEpoch()) {
@@ -22,11 +22,11 @@ record VoteOrder(Configurations configurations) {
         if (!challenger.zxid().equals(current.zxid())) {
             return challenger.zxid().isAfter(current.zxid());
         }
-        int held = standing(current.leader());
-        return standing == held ? challenger.leader().compareTo(current.leader()) > 0 : standing > held;
+        int currentRank = rank(current.leader());
+        return rank == currentRank ? challenger.leader().compareTo(current.leader()) > 0 : rank > currentRank;
     }
 
-    private int standing(ServerId candidate) {
+    private int rank(ServerId candidate) {
         if (configurations.current().mayLead(candidate)) {
             return 2;
         }
@@ -42,7 +42,7 @@ record VoteOrder(Configurations configurations) {
         if (!winner.zxid().equals(loser.zxid())) {
             return Sentence.of("its history is larger (zxid %s against %s)", winner.zxid(), loser.zxid());
         }
-        return standing(winner.leader()) == standing(loser.leader())
+        return rank(winner.leader()) == rank(loser.leader())
                 ? Sentence.of("the histories are equal and its id is larger than %s", loser.leader())
                 : Sentence.of("the histories are equal and it can lead");
     }

@@ -51,12 +51,12 @@ public final class ConfigLines {
     public static EnsembleConfig of(Map<String, String> entries) throws MalformedConfigException {
         ConfigLines lines = new ConfigLines();
         for (Map.Entry<String, String> entry : entries.entrySet()) {
-            lines.take(entry.getKey(), entry.getValue());
+            lines.parseEntry(entry.getKey(), entry.getValue());
         }
         return new EnsembleConfig(lines.members, lines.groups(), lines.version);
     }
 
-    private void take(String key, String value) throws MalformedConfigException {
+    private void parseEntry(String key, String value) throws MalformedConfigException {
         if (key.startsWith("server.")) {
             Member member = ServerLine.parse(key, value);
             if (members.put(member.server(), member) != null) {
@@ -91,14 +91,14 @@ public final class ConfigLines {
         if (!grouped) {
             return null;
         }
-        WeightedGroups made = new WeightedGroups(groups, weights);
+        WeightedGroups weightedGroups = new WeightedGroups(groups, weights);
         for (Member member : members.values()) {
-            if (member.votes() && !made.contains(member.server())) {
+            if (member.votes() && !weightedGroups.contains(member.server())) {
                 throw new MalformedConfigException("Server " + member.server()
                         + " is not in a group: if groups are defined, every participant must be in one");
             }
         }
-        return made;
+        return weightedGroups;
     }
 
     private static long suffix(String key) throws MalformedConfigException {

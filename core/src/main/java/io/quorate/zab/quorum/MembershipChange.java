@@ -21,8 +21,8 @@ public final class MembershipChange {
 
         private final ErrorCode error;
 
-        public Refused(ErrorCode error, String why) {
-            super(why);
+        public Refused(ErrorCode error, String reason) {
+            super(reason);
             this.error = error;
         }
 
@@ -33,13 +33,13 @@ public final class MembershipChange {
 
     /// @param lines configuration lines, separated by commas or newlines
     /// @param aloneIsStandalone whether a single participant would run standalone
-    public static EnsembleConfig whole(String lines, boolean aloneIsStandalone)
+    public static EnsembleConfig fromMemberList(String lines, boolean aloneIsStandalone)
             throws MalformedConfigException, Refused {
         EnsembleConfig config = ConfigLines.parse(lines.replace(',', '\n'));
-        String objection = config.objection(aloneIsStandalone);
-        if (objection != null) {
+        String problem = config.objection(aloneIsStandalone);
+        if (problem != null) {
             // ZooKeeper returns this error code here.
-            throw new Refused(ErrorCode.MARSHALLING_ERROR, objection);
+            throw new Refused(ErrorCode.MARSHALLING_ERROR, problem);
         }
         return config;
     }
@@ -58,7 +58,7 @@ public final class MembershipChange {
             members.remove(new ServerId(number(id)));
         }
         for (String joiner : parts(joining)) {
-            Member member = joiner(joiner);
+            Member member = parseJoiningServer(joiner);
             members.remove(member.server());
             checkAddresses(member, members);
             members.put(member.server(), member);
@@ -76,7 +76,7 @@ public final class MembershipChange {
         return parts;
     }
 
-    private static Member joiner(String line) throws MalformedConfigException, Refused {
+    private static Member parseJoiningServer(String line) throws MalformedConfigException, Refused {
         int equals = line.indexOf('=');
         if (equals < 0) {
             throw new MalformedConfigException("'" + line + "' names no server: expected server.<id>=<address>");
@@ -103,33 +103,33 @@ public final class MembershipChange {
 
     private static void checkAddresses(Member joiner, SortedMap<ServerId, Member> others)
             throws MalformedConfigException {
-        List<String> wanted = places(joiner);
+        List<String> requested = endpoints(joiner);
         for (Member other : others.values()) {
-            for (String place : places(other)) {
-                if (wanted.contains(place)) {
-                    throw new MalformedConfigException(place + " is taken by server " + other.server() + ", so server "
-                            + joiner.server() + " cannot have it");
+            for (String endpoint : endpoints(other)) {
+                if (requested.contains(endpoint)) {
+                    throw new MalformedConfigException(endpoint + " is taken by server " + other.server()
+                            + ", so server " + joiner.server() + " cannot have it");
                 }
             }
         }
     }
 
     /// The member's `host:port` endpoints, except loopback and wildcard addresses, which differ between machines.
-    private static List<String> places(Member member) {
-        List<String> places = new ArrayList<>();
+    private static List<String> endpoints(Member member) {
+        List<String> endpoints = new ArrayList<>();
         for (PeerAddress address : member.addresses()) {
-            if (!isEverywhere(address.host())) {
-                places.add(address.host() + ":" + address.quorumPort());
-                places.add(address.host() + ":" + address.electionPort());
+            if (!isLoopbackOrWildcard(address.host())) {
+                endpoints.add(address.host() + ":" + address.quorumPort());
+                endpoints.add(address.host() + ":" + address.electionPort());
             }
         }
         Stream.of(member.clientAddress(), member.secureClientAddress())
-                .filter(client -> client != null && !isEverywhere(client.substring(0, client.lastIndexOf(':'))))
-                .forEach(places::add);
-        return places;
+                .filter(client -> client != null && !isLoopbackOrWildcard(client.substring(0, client.lastIndexOf(':'))))
+                .forEach(endpoints::add);
+        return endpoints;
     }
 
-    private static boolean isEverywhere(String host) {
+    private static boolean isLoopbackOrWildcard(String host) {
         String bare = host.toLowerCase(Locale.ROOT).replace("[", "").replace("]", "");
         return bare.equals("localhost")
                 || bare.startsWith("127.")

@@ -14,11 +14,11 @@ public final class ServerLine {
     private static final String FORM =
             "host:port:port or host:port:port:type, optionally followed by ;clientPort or ;clientPort;secureClientPort";
     private static final int MAX_PORT = 65_535;
-    private static final int MOST_PARTS = 4;
-    private static final int MOST_SECTIONS = 3;
+    private static final int MAX_PARTS = 4;
+    private static final int MAX_SECTIONS = 3;
 
     /// Configuration templates often leave trailing separators. They are ignored, as in ZooKeeper.
-    private static final Pattern ENDS = Pattern.compile("[;|\\s]+$");
+    private static final Pattern TRAILING_SEPARATORS = Pattern.compile("[;|\\s]+$");
 
     private final String key;
     private final String value;
@@ -34,25 +34,26 @@ public final class ServerLine {
 
     private Member member() throws MalformedConfigException {
         ServerId id = id();
-        String[] sections = ENDS.matcher(value).replaceAll("").split(";", -1);
-        if (sections.length > MOST_SECTIONS) {
+        String[] sections = TRAILING_SEPARATORS.matcher(value).replaceAll("").split(";", -1);
+        if (sections.length > MAX_SECTIONS) {
             throw badForm();
         }
         List<PeerAddress> addresses = new ArrayList<>();
         Member.@Nullable Role role = null;
-        for (String text : ENDS.matcher(sections[0]).replaceAll("").split("\\|", -1)) {
+        for (String text :
+                TRAILING_SEPARATORS.matcher(sections[0]).replaceAll("").split("\\|", -1)) {
             List<String> parts = split(text.trim());
-            if (parts.size() == MOST_PARTS && parts.getLast().isEmpty()) {
+            if (parts.size() == MAX_PARTS && parts.getLast().isEmpty()) {
                 parts.removeLast();
             }
             addresses.add(address(id, parts));
-            if (parts.size() == MOST_PARTS) {
-                Member.Role said = role(parts.get(MOST_PARTS - 1));
-                if (role != null && role != said) {
+            if (parts.size() == MAX_PARTS) {
+                Member.Role declared = role(parts.get(MAX_PARTS - 1));
+                if (role != null && role != declared) {
                     throw new MalformedConfigException(
                             "Multiple addresses of server " + id + " name different roles: " + key + "=" + value);
                 }
-                role = said;
+                role = declared;
             }
         }
         return new Member(
@@ -64,7 +65,7 @@ public final class ServerLine {
     }
 
     private PeerAddress address(ServerId id, List<String> parts) throws MalformedConfigException {
-        if (parts.size() != MOST_PARTS && parts.size() != MOST_PARTS - 1) {
+        if (parts.size() != MAX_PARTS && parts.size() != MAX_PARTS - 1) {
             throw badForm();
         }
         int quorumPort = port(parts.get(1));

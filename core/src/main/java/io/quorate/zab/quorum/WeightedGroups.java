@@ -39,11 +39,11 @@ public record WeightedGroups(SortedMap<Long, SortedSet<ServerId>> groups, Sorted
                 continue;
             }
             counted++;
-            long here = group.stream()
+            long agreeingWeight = group.stream()
                     .filter(servers::contains)
                     .mapToLong(this::weight)
                     .sum();
-            if (here > total / 2) {
+            if (agreeingWeight > total / 2) {
                 agreeing++;
             }
         }

@@ -18,27 +18,27 @@ import org.jspecify.annotations.Nullable;
 /// they would dominate the garbage collection cost of a write. Large txns keep their original array to avoid a
 /// copy.
 public final class RecentTxns {
-    private static final int PIECE_BYTES = 1 << 16;
+    private static final int CHUNK_BYTES = 1 << 16;
 
     /// A larger txn is not copied and becomes a chunk by itself.
-    private static final int MOST_COPIED_BYTES = 1 << 11;
+    private static final int MAX_COPIED_BYTES = 1 << 11;
 
     private final int minCount;
     private final long maxBytes;
     private final long limitBytes;
 
-    private final ArrayDeque<Piece> pieces = new ArrayDeque<>();
+    private final ArrayDeque<Chunk> chunks = new ArrayDeque<>();
 
     /// The last evicted chunk, kept for reuse. A new chunk would live just long enough to be copied by the
     /// garbage collector.
-    private @Nullable Piece spare;
+    private @Nullable Chunk spare;
 
     private int count;
     private long bytes;
     private Zxid last = Zxid.UNKNOWN;
 
     /// Length-prefixed txns between the position and the limit of `bytes`; or, if `single`, one txn without a prefix.
-    private record Piece(ByteBuffer bytes, boolean alone) {
+    private record Chunk(ByteBuffer bytes, boolean single) {
         int first() {
             return bytes.position();
         }
@@ -47,30 +47,30 @@ public final class RecentTxns {
             return bytes.limit();
         }
 
-        private int headBytes() {
-            return alone ? 0 : Integer.BYTES;
+        private int prefixBytes() {
+            return single ? 0 : Integer.BYTES;
         }
 
         private int lengthAt(int at) {
-            return alone ? end() : bytes.getInt(at);
+            return single ? end() : bytes.getInt(at);
         }
 
         int next(int at) {
-            return at + headBytes() + lengthAt(at);
+            return at + prefixBytes() + lengthAt(at);
         }
 
         Zxid zxidAt(int at) {
-            return new Zxid(bytes.getLong(at + headBytes() + TxnCodec.ZXID_AT));
+            return new Zxid(bytes.getLong(at + prefixBytes() + TxnCodec.ZXID_OFFSET));
         }
 
         byte[] encodedAt(int at) {
             byte[] encoded = new byte[lengthAt(at)];
-            bytes.get(at + headBytes(), encoded);
+            bytes.get(at + prefixBytes(), encoded);
             return encoded;
         }
 
         boolean hasRoomFor(int length) {
-            return !alone && bytes.capacity() - bytes.limit() >= length;
+            return !single && bytes.capacity() - bytes.limit() >= length;
         }
 
         void add(byte[] encoded) {
@@ -89,55 +89,55 @@ public final class RecentTxns {
 
     public void add(LoggedTxn txn) {
         if (!isEmpty() && !txn.zxid().follows(last)) {
-            throw Invariant.broken("txn %s leaves a gap in the history that ends at %s", txn, last);
+            throw Invariant.violation("txn %s leaves a gap in the history that ends at %s", txn, last);
         }
         byte[] encoded = txn.encoded();
-        if (encoded.length > MOST_COPIED_BYTES) {
-            pieces.addLast(new Piece(ByteBuffer.wrap(encoded), true));
+        if (encoded.length > MAX_COPIED_BYTES) {
+            chunks.addLast(new Chunk(ByteBuffer.wrap(encoded), true));
         } else {
-            pieceFor(Integer.BYTES + encoded.length).add(encoded);
+            chunkFor(Integer.BYTES + encoded.length).add(encoded);
         }
         last = txn.zxid();
         count++;
         bytes += encoded.length;
         while ((count > minCount && bytes > maxBytes) || (count > 1 && bytes > limitBytes)) {
-            forgetOldest();
+            evictOldest();
         }
     }
 
-    private Piece pieceFor(int length) {
-        Piece piece = pieces.peekLast();
-        if (piece == null || !piece.hasRoomFor(length)) {
-            piece = emptyPiece();
-            pieces.addLast(piece);
+    private Chunk chunkFor(int length) {
+        Chunk chunk = chunks.peekLast();
+        if (chunk == null || !chunk.hasRoomFor(length)) {
+            chunk = emptyChunk();
+            chunks.addLast(chunk);
         }
-        return piece;
+        return chunk;
     }
 
-    private Piece emptyPiece() {
-        Piece known = spare;
-        if (known == null) {
-            return new Piece(ByteBuffer.allocate(PIECE_BYTES).limit(0), false);
+    private Chunk emptyChunk() {
+        Chunk reused = spare;
+        if (reused == null) {
+            return new Chunk(ByteBuffer.allocate(CHUNK_BYTES).limit(0), false);
         }
         spare = null;
-        known.bytes().position(0).limit(0);
-        return known;
+        reused.bytes().position(0).limit(0);
+        return reused;
     }
 
-    private void forgetOldest() {
-        Piece piece = pieces.getFirst();
-        int next = piece.next(piece.first());
-        bytes -= piece.lengthAt(piece.first());
+    private void evictOldest() {
+        Chunk chunk = chunks.getFirst();
+        int next = chunk.next(chunk.first());
+        bytes -= chunk.lengthAt(chunk.first());
         count--;
-        piece.bytes().position(next);
-        if (next == piece.end()) {
-            pieces.removeFirst();
-            spare = piece.alone() ? spare : piece;
+        chunk.bytes().position(next);
+        if (next == chunk.end()) {
+            chunks.removeFirst();
+            spare = chunk.single() ? spare : chunk;
         }
     }
 
     public void clear() {
-        pieces.clear();
+        chunks.clear();
         count = 0;
         bytes = 0;
     }
@@ -148,20 +148,20 @@ public final class RecentTxns {
 
     /// @throws java.util.NoSuchElementException if the cache is empty
     public Zxid first() {
-        Piece piece = pieces.getFirst();
-        return piece.zxidAt(piece.first());
+        Chunk chunk = chunks.getFirst();
+        return chunk.zxidAt(chunk.first());
     }
 
     /// The last cached zxid that is not after `zxid`; {@link Zxid#ZERO} if there is none.
     public Zxid lastUpTo(Zxid zxid) {
         Zxid found = Zxid.ZERO;
-        for (Piece piece : pieces) {
-            for (int at = piece.first(); at < piece.end(); at = piece.next(at)) {
-                Zxid one = piece.zxidAt(at);
-                if (one.isAfter(zxid)) {
+        for (Chunk chunk : chunks) {
+            for (int at = chunk.first(); at < chunk.end(); at = chunk.next(at)) {
+                Zxid current = chunk.zxidAt(at);
+                if (current.isAfter(zxid)) {
                     return found;
                 }
-                found = one;
+                found = current;
             }
         }
         return found;
@@ -170,10 +170,10 @@ public final class RecentTxns {
     /// The cached txns after `zxid`, oldest first.
     public List<LoggedTxn> after(Zxid zxid) {
         List<LoggedTxn> txns = new ArrayList<>();
-        for (Piece piece : pieces) {
-            for (int at = piece.first(); at < piece.end(); at = piece.next(at)) {
-                if (piece.zxidAt(at).isAfter(zxid)) {
-                    txns.add(TxnCodec.decode(piece.encodedAt(at)));
+        for (Chunk chunk : chunks) {
+            for (int at = chunk.first(); at < chunk.end(); at = chunk.next(at)) {
+                if (chunk.zxidAt(at).isAfter(zxid)) {
+                    txns.add(TxnCodec.decode(chunk.encodedAt(at)));
                 }
             }
         }

@@ -14,12 +14,12 @@ public sealed interface SyncPlan {
     record Trunc(Zxid to, List<LoggedTxn> missing) implements SyncPlan {}
 
     /// The learner's last zxid is older than the txn cache: search the log files for it.
-    record Survey() implements SyncPlan {}
+    record SearchLog() implements SyncPlan {}
 
     /// The log files contain the missing txns: send those after `from`.
     ///
     /// @param truncates whether the learner has uncommitted txns after `from`, which it must truncate first
-    record Replay(Zxid from, boolean cuts) implements SyncPlan {}
+    record Replay(Zxid from, boolean truncates) implements SyncPlan {}
 
     /// The learner's last zxid cannot be matched to the leader's history: send a snapshot.
     record Snap() implements SyncPlan {}
@@ -31,7 +31,7 @@ public sealed interface SyncPlan {
     /// @param pending the txns that the leader has logged after `last`. A learner must keep those that it has:
     /// while the leader's disk lags, they may have been committed by a minimal quorum that includes this learner
     /// @param truncatesExactly whether the learner either truncates exactly at the given zxid or refuses
-    static SyncPlan choose(Zxid peer, RecentTxns recent, Zxid last, List<LoggedTxn> pending, boolean cutsExactly) {
+    static SyncPlan choose(Zxid peer, RecentTxns recent, Zxid last, List<LoggedTxn> pending, boolean truncatesExactly) {
         if (peer.equals(last)) {
             return new Diff(peer, List.of());
         }
@@ -44,12 +44,12 @@ public sealed interface SyncPlan {
         }
         if (recent.isEmpty() || recent.first().isAfter(peer)) {
             // A learner that reports an empty history gets a snapshot.
-            return peer.isAtMost(Zxid.ZERO) ? new Snap() : new Survey();
+            return peer.isAtMost(Zxid.ZERO) ? new Snap() : new SearchLog();
         }
         List<LoggedTxn> missing = recent.after(peer);
         Zxid before = recent.lastUpTo(peer);
-        return switch (placed(peer, before, missing.getFirst().zxid(), cutsExactly)) {
-            case Replay(Zxid from, boolean cuts) -> cuts ? new Trunc(from, missing) : new Diff(last, missing);
+        return switch (chooseBetween(peer, before, missing.getFirst().zxid(), truncatesExactly)) {
+            case Replay(Zxid from, boolean truncates) -> truncates ? new Trunc(from, missing) : new Diff(last, missing);
             case SyncPlan other -> other;
         };
     }
@@ -58,16 +58,16 @@ public sealed interface SyncPlan {
     ///
     /// @param before the leader's last txn that is not after `peer`
     /// @param next the leader's txn that follows `before`
-    static SyncPlan placed(Zxid peer, Zxid before, Zxid next, boolean cutsExactly) {
+    static SyncPlan chooseBetween(Zxid peer, Zxid before, Zxid next, boolean truncatesExactly) {
         if (peer.isEpochStart() || before.equals(peer)) {
             return new Replay(before, false);
         }
         // The learner's last txn was never committed. If `before` is in the same epoch, the learner has all txns
         // up to it. If `before` is in an older epoch, the learner may have missed some of them.
-        boolean holdsBefore = before.epoch() == peer.epoch();
+        boolean hasBefore = before.epoch() == peer.epoch();
         // A ZooKeeper learner may keep a snapshot with the uncommitted txn. ZooKeeper's leader sends no TRUNC
         // here either.
-        boolean mayCut = cutsExactly || next.epoch() == peer.epoch();
-        return holdsBefore && mayCut ? new Replay(before, true) : new Snap();
+        boolean mayTruncate = truncatesExactly || next.epoch() == peer.epoch();
+        return hasBefore && mayTruncate ? new Replay(before, true) : new Snap();
     }
 }

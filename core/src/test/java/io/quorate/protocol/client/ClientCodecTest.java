@@ -27,7 +27,7 @@ class ClientCodecTest {
 
         assertThat(request.hasReadOnlyFlag()).isFalse();
         assertThat(request.readOnly()).isFalse();
-        ServerMessage answer = new ServerMessage.Handshake(ConnectResponse.refused(request.hasReadOnlyFlag(), false));
+        ServerMessage answer = new ServerMessage.Handshake(ConnectResponse.rejected(request.hasReadOnlyFlag(), false));
         assertThat(written(out -> ClientCodec.writeMessage(answer, out))).hasSize(36);
     }
 
@@ -40,7 +40,7 @@ class ClientCodecTest {
                 .isEqualTo(new ConnectRequest(0, new Zxid(5), 30000, SessionId.NONE, new byte[16], true, true));
         assertThat(written(out -> ClientCodec.writeConnectRequest(request, out)))
                 .isEqualTo(hex(HANDSHAKE + "01"));
-        ServerMessage answer = new ServerMessage.Handshake(ConnectResponse.refused(true, false));
+        ServerMessage answer = new ServerMessage.Handshake(ConnectResponse.rejected(true, false));
         assertThat(written(out -> ClientCodec.writeMessage(answer, out))).hasSize(37);
     }
 
@@ -66,7 +66,7 @@ class ClientCodecTest {
 
     /// kazoo sends a null for an empty id.
     @Test
-    void anAclEntryForWhoeverAsksNeedsNoId() {
+    void anAuthAclEntryNeedsNoId() {
         byte[] auth = hex("00000007 00000007 00000002 2f61 00000001 0000001f 00000004 61757468 ffffffff 00000000");
         byte[] other = hex("00000007 00000007 00000002 2f61 00000001 0000001f 00000002 6970 ffffffff 00000000");
 
@@ -102,7 +102,7 @@ class ClientCodecTest {
 
     /// Otherwise a client could create arbitrary sessions, or delete znodes without an ACL check.
     @Test
-    void whatOnlyServersMayAskForIsUnknownFromAClient() {
+    void internalOperationsFromAClientAreUnknown() {
         for (int type : new int[] {0, -1, -10, 13, 20, 23, 99, 108}) {
             byte[] frame = written(out -> {
                 out.writeInt(1);
@@ -115,7 +115,7 @@ class ClientCodecTest {
     }
 
     @Test
-    void anEmptyMultiIsOnlyItsEnd() {
+    void anEmptyMultiHasOnlyTheFinalHeader() {
         byte[] frame = hex("00000001 0000000e ffffffff 01 ffffffff");
 
         ClientCodec.RequestFrame request = ClientCodec.readRequest(frame);
@@ -144,7 +144,7 @@ class ClientCodecTest {
     }
 
     @Test
-    void anUnknownCreateFlagSpoilsAMulti() {
+    void anUnknownCreateFlagMakesAMultiMalformed() {
         String create = "00000001 00 ffffffff 00000002 2f61 ffffffff ffffffff 00000007";
 
         assertThat(multi(OpCode.MULTI, create + "ffffffff 01 ffffffff")).isInstanceOf(Request.Malformed.class);
@@ -170,7 +170,7 @@ class ClientCodecTest {
     }
 
     @Test
-    void aNotificationBearsTheZxidOfItsTxn() {
+    void aNotificationCarriesTheZxidOfItsTxn() {
         ServerMessage event = new ServerMessage.Notification(EventType.DATA_CHANGED, "/a", new Zxid(0x100000002L));
 
         byte[] frame = written(out -> ClientCodec.writeMessage(event, out));

@@ -66,7 +66,7 @@ class ExtensionCodecTest {
 
     @ParameterizedTest
     @MethodSource("requests")
-    void aFieldThatIsMissingSpoilsTheRequest(String bytes, Request request) {
+    void aTruncatedRequestIsMalformed(String bytes, Request request) {
         byte[] frame = hex("00000007" + bytes);
         byte[] cut = java.util.Arrays.copyOf(frame, frame.length - 1);
         assertThat(ClientCodec.readRequest(cut).request())
@@ -76,7 +76,7 @@ class ExtensionCodecTest {
     }
 
     @Test
-    void whatCanBeTakenBackMayBeInAMulti() {
+    void writesAndChecksAreAllowedInAMultiButListsAreNot() {
         Request multi = new Request.Multi(
                 OpCode.MULTI,
                 List.of(
@@ -114,7 +114,7 @@ class ExtensionCodecTest {
 
     @ParameterizedTest
     @MethodSource("responses")
-    void eachAnswerHasItsFieldsInOrder(OpCode op, String bytes, Response response) {
+    void eachReplyHasItsFieldsInOrder(OpCode op, String bytes, Response response) {
         assertThat(written(out -> ResponseCodec.write(response, out))).isEqualTo(hex(bytes));
         assertThat(ResponseCodec.read(op, new JuteReader(hex(bytes)))).isEqualTo(response);
     }
@@ -137,7 +137,7 @@ class ExtensionCodecTest {
 
     /// Each result header has the type of the requested operation.
     @Test
-    void aMultiSaysWhichOperationAPartBelongsTo() {
+    void eachMultiResultHasTheTypeOfItsOperation() {
         Response multi = new Response.Multi(List.of(
                 new Response.Result(OpCode.REMOVE_RECURSIVE, ErrorCode.OK, new Response.Empty()),
                 new Response.Result(OpCode.CREATE_IF_NOT_EXISTS, ErrorCode.OK, new Response.Path("/a"))));
@@ -161,7 +161,7 @@ class ExtensionCodecTest {
     }
 
     @Test
-    void noAnswerSpeaksBothWays() {
+    void aReplyThatMixesErrorFormatsIsMalformed() {
         byte[] bytes = hex("00000004 00 ffffff9b  ffffffff 00 ffffff9b ffffff9b  ffffffff 01 ffffffff");
         assertThatThrownBy(() -> ResponseCodec.read(OpCode.MULTI_READ, new JuteReader(bytes)))
                 .isInstanceOf(MalformedException.class);

@@ -11,7 +11,7 @@ import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.model.Stat;
 import io.quorate.model.Zxid;
-import io.quorate.protocol.Stock;
+import io.quorate.protocol.ZooKeeperJute;
 import java.util.Arrays;
 import java.util.List;
 import org.apache.jute.Record;
@@ -71,13 +71,13 @@ class StockClientTest {
     private static final List<Acl> ACL =
             List.of(new Acl(Acl.ALL, Identity.ANYONE), new Acl(Acl.READ, new Identity("digest", "j\u00fcrgen:x=")));
     private static final Stat STAT = new Stat(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11);
-    private static final org.apache.zookeeper.data.Stat STOCK_STAT = Stock.stat(STAT);
+    private static final org.apache.zookeeper.data.Stat STOCK_STAT = ZooKeeperJute.stat(STAT);
 
     static List<Arguments> requests() {
         return List.of(
                 Arguments.of(
                         new Request.Create(OpCode.CREATE, "/\u4e2d", DATA, List.copyOf(ACL), 1, 0),
-                        new CreateRequest("/\u4e2d", DATA, Stock.acl(ACL), 1)),
+                        new CreateRequest("/\u4e2d", DATA, ZooKeeperJute.acl(ACL), 1)),
                 Arguments.of(
                         new Request.Create(OpCode.CREATE2, null, null, null, 0, 0),
                         new CreateRequest(null, null, null, 0)),
@@ -86,7 +86,7 @@ class StockClientTest {
                         new CreateRequest("/c", new byte[0], List.of(), 4)),
                 Arguments.of(
                         new Request.Create(OpCode.CREATE_TTL, "/t", DATA, List.copyOf(ACL), 5, 60000),
-                        new CreateTTLRequest("/t", DATA, Stock.acl(ACL), 5, 60000)),
+                        new CreateTTLRequest("/t", DATA, ZooKeeperJute.acl(ACL), 5, 60000)),
                 Arguments.of(new Request.Delete("/a", 7), new DeleteRequest("/a", 7)),
                 Arguments.of(new Request.Watchable(OpCode.EXISTS, "/a", true), new ExistsRequest("/a", true)),
                 Arguments.of(new Request.Watchable(OpCode.GET_DATA, "/a", false), new GetDataRequest("/a", false)),
@@ -101,7 +101,9 @@ class StockClientTest {
                 Arguments.of(
                         new Request.PathOnly(OpCode.GET_ALL_CHILDREN_NUMBER, "/"),
                         new GetAllChildrenNumberRequest("/")),
-                Arguments.of(new Request.SetAcl("/a", List.copyOf(ACL), 3), new SetACLRequest("/a", Stock.acl(ACL), 3)),
+                Arguments.of(
+                        new Request.SetAcl("/a", List.copyOf(ACL), 3),
+                        new SetACLRequest("/a", ZooKeeperJute.acl(ACL), 3)),
                 Arguments.of(new Request.Auth(0, "digest", DATA), new AuthPacket(0, "digest", DATA)),
                 Arguments.of(new Request.Sasl(DATA), new GetSASLRequest(DATA)),
                 Arguments.of(
@@ -143,9 +145,14 @@ class StockClientTest {
                                         new Request.SetData("/b", null, 2),
                                         new Request.Check("/c", 3))),
                         new MultiOperationRecord(List.of(
-                                Op.create("/a", DATA, Stock.acl(ACL), CreateMode.EPHEMERAL_SEQUENTIAL),
-                                Op.create("/c", DATA, Stock.acl(ACL), CreateMode.CONTAINER),
-                                Op.create("/t", DATA, Stock.acl(ACL), CreateMode.PERSISTENT_SEQUENTIAL_WITH_TTL, 1000),
+                                Op.create("/a", DATA, ZooKeeperJute.acl(ACL), CreateMode.EPHEMERAL_SEQUENTIAL),
+                                Op.create("/c", DATA, ZooKeeperJute.acl(ACL), CreateMode.CONTAINER),
+                                Op.create(
+                                        "/t",
+                                        DATA,
+                                        ZooKeeperJute.acl(ACL),
+                                        CreateMode.PERSISTENT_SEQUENTIAL_WITH_TTL,
+                                        1000),
                                 Op.delete("/a", 1),
                                 Op.setData("/b", null, 2),
                                 Op.check("/c", 3)))),
@@ -180,7 +187,7 @@ class StockClientTest {
                 Arguments.of(
                         OpCode.GET_ACL,
                         new Response.AclAndStat(ACL, STAT),
-                        new GetACLResponse(Stock.acl(ACL), STOCK_STAT)),
+                        new GetACLResponse(ZooKeeperJute.acl(ACL), STOCK_STAT)),
                 Arguments.of(
                         OpCode.GET_CHILDREN,
                         new Response.Names(List.of("x", "\u00fc")),
@@ -216,8 +223,8 @@ class StockClientTest {
 
     @ParameterizedTest
     @MethodSource("requests")
-    void aRequestIsWhatTheStockClientSends(Request request, Record stock) {
-        byte[] frame = Stock.bytes(new RequestHeader(42, request.op().code()), stock);
+    void requestsMatchZooKeeper(Request request, Record stock) {
+        byte[] frame = ZooKeeperJute.bytes(new RequestHeader(42, request.op().code()), stock);
 
         assertThat(written(out -> ClientCodec.writeRequest(42, request, out))).isEqualTo(frame);
         assertThat(ClientCodec.readRequest(frame).request())
@@ -227,8 +234,8 @@ class StockClientTest {
 
     @ParameterizedTest
     @MethodSource("responses")
-    void anAnswerIsWhatTheStockServerSends(OpCode op, Response response, Record stock) {
-        byte[] frame = Stock.bytes(new ReplyHeader(42, 0x100000002L, 0), stock);
+    void repliesMatchZooKeeper(OpCode op, Response response, Record stock) {
+        byte[] frame = ZooKeeperJute.bytes(new ReplyHeader(42, 0x100000002L, 0), stock);
         ServerMessage reply = new ServerMessage.Reply(42, new Zxid(0x100000002L), ErrorCode.OK, response);
 
         assertThat(written(out -> ClientCodec.writeMessage(reply, out))).isEqualTo(frame);
@@ -243,7 +250,7 @@ class StockClientTest {
     }
 
     @Test
-    void noOperationWithABodyIsForgottenHere() {
+    void everyOperationWithABodyIsCovered() {
         assertThat(requests())
                 .map(arguments -> ((Request) arguments.get()[0]).op())
                 .contains(Arrays.stream(OpCode.values())
@@ -253,11 +260,12 @@ class StockClientTest {
     }
 
     @Test
-    void theHandshakeIsTheStockOne() {
+    void theHandshakeMatchesZooKeeper() {
         ConnectRequest request = new ConnectRequest(0, new Zxid(5), 30000, new SessionId(77), new byte[16], true, true);
-        byte[] frame = Stock.bytes(new org.apache.zookeeper.proto.ConnectRequest(0, 5, 30000, 77, new byte[16], true));
+        byte[] frame =
+                ZooKeeperJute.bytes(new org.apache.zookeeper.proto.ConnectRequest(0, 5, 30000, 77, new byte[16], true));
         ConnectResponse response = new ConnectResponse(20000, new SessionId(77), DATA, true, false);
-        byte[] answer = Stock.bytes(new org.apache.zookeeper.proto.ConnectResponse(0, 20000, 77, DATA, false));
+        byte[] answer = ZooKeeperJute.bytes(new org.apache.zookeeper.proto.ConnectResponse(0, 20000, 77, DATA, false));
 
         assertThat(written(out -> ClientCodec.writeConnectRequest(request, out)))
                 .isEqualTo(frame);
@@ -272,9 +280,9 @@ class StockClientTest {
     }
 
     @Test
-    void eventsAreTheStockOnes() {
+    void eventsMatchZooKeeper() {
         for (EventType type : EventType.values()) {
-            byte[] frame = Stock.bytes(new ReplyHeader(-1, 9, 0), new WatcherEvent(type.code(), 3, "/a"));
+            byte[] frame = ZooKeeperJute.bytes(new ReplyHeader(-1, 9, 0), new WatcherEvent(type.code(), 3, "/a"));
 
             assertThat(written(out ->
                             ClientCodec.writeMessage(new ServerMessage.Notification(type, "/a", new Zxid(9)), out)))

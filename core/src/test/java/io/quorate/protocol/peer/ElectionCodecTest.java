@@ -18,7 +18,7 @@ class ElectionCodecTest {
     private static final String VOTE = "0000000000000003 0000000200000005 0000000000000001 0000000000000002";
 
     @Test
-    void aNotificationIsAsTheStockServerSendsIt() {
+    void aNotificationMatchesZooKeeper() {
         ElectionNotification notification = new ElectionNotification(
                 ServerState.LOOKING, new Vote(new ServerId(3), new Zxid(0x200000005L), 1, 2), 2, "version=0");
         byte[] body = hex("00000000" + VOTE + "00000002 00000009 76657273696f6e3d30");
@@ -35,7 +35,7 @@ class ElectionCodecTest {
     }
 
     @Test
-    void theVersionWordOfAShortNotificationIsNotLookedAt() {
+    void theVersionOfAShortNotificationIsIgnored() {
         assertThat(ElectionCodec.read(hex("00000003" + VOTE + "00000001")).formatVersion())
                 .isZero();
     }
@@ -60,7 +60,7 @@ class ElectionCodecTest {
                 "00000004 0000000000000003 0000000200000005 0000000000000001 0000000000000002 00000001",
                 "ffffffff 0000000000000003 0000000200000005 0000000000000001 0000000000000002 00000001"
             })
-    void whatIsNoNotificationIsMalformed(String body) {
+    void invalidNotificationsAreMalformed(String body) {
         assertThatThrownBy(() -> ElectionCodec.read(hex(body))).isInstanceOf(MalformedException.class);
     }
 
@@ -85,7 +85,7 @@ class ElectionCodecTest {
     }
 
     @Test
-    void aVeryOldServerSaysOnlyItsId() {
+    void aVeryOldServerSendsOnlyItsId() {
         assertThat(ElectionCodec.sizeOfHello(hex("0000000000000005 0000"), 0, 10))
                 .isEqualTo(8);
         assertThat(ElectionCodec.readHello(hex("0000000000000005")))
@@ -127,7 +127,7 @@ class ElectionCodecTest {
                 "ffffffffffff0000 0000000000000003 00000801",
                 "ffffffffffff0000 0000000000000003 7fffffff"
             })
-    void whatIsNoHelloIsMalformed(String text) {
+    void invalidHellosAreMalformed(String text) {
         byte[] bytes = hex(text);
 
         assertThatThrownBy(() -> ElectionCodec.sizeOfHello(bytes, 0, bytes.length))
@@ -135,14 +135,14 @@ class ElectionCodecTest {
     }
 
     @Test
-    void noServerHasANegativeId() {
+    void aNegativeServerIdIsMalformed() {
         assertThatThrownBy(() -> ElectionCodec.readHello(hex("ffffffffffff0000 9200000000000003 00000003 613a31")))
                 .isInstanceOf(MalformedException.class)
                 .hasMessageContaining("hello of server");
     }
 
     @Test
-    void halfAHelloIsMalformedWhenItShouldBeWhole() {
+    void aTruncatedHelloIsMalformed() {
         assertThatThrownBy(() -> ElectionCodec.readHello(hex("ffffffffffff0000 0000000000000003 00000004 61")))
                 .isInstanceOf(MalformedException.class);
     }

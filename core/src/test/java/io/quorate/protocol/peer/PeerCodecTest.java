@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PeerCodecTest {
     private static final SessionId SESSION = new SessionId(0x1000011f7cc0000L);
     private static final SessionId OTHER_SESSION = new SessionId(0x20000131b670000L);
-    private static final LoggedTxn TXN = TxnCodec.seal(
+    private static final LoggedTxn TXN = TxnCodec.toLogged(
             new TxnHeader(SESSION, 0, new Zxid(0x100000005L), 0x1a203ebefbfL),
             new Txn.CreateSession(8000),
             new TxnDigest(2, 0x1e1709df8L));
@@ -41,7 +41,7 @@ class PeerCodecTest {
     /// The format of a proposed change to ZooKeeper. A leader that has not switched to long counters sends only
     /// the version.
     @Test
-    void longCountersAreNotTakenForExtensions() {
+    void longCountersAreNotMistakenForExtensions() {
         assertThat(PeerCodec.readFromLeader(
                         new JuteReader(hex("00000011 0000000700000000 0000000c 00011000 0000000000000006 ffffffff"))))
                 .isEqualTo(new PeerMessage.LeaderInfo(7, 0x11000, false, true));
@@ -88,7 +88,7 @@ class PeerCodecTest {
                 Arguments.of(
                         "00000013 0000000100000005 00000038 0000000000000003" + TXN_BYTES + "ffffffff",
                         new PeerMessage.InformAndActivate(TXN, new ServerId(3))),
-                Arguments.of("00000014 ffffffffffffffff ffffffff ffffffff", new PeerMessage.Unrecognised(20)));
+                Arguments.of("00000014 ffffffffffffffff ffffffff ffffffff", new PeerMessage.Unrecognized(20)));
     }
 
     static List<Arguments> fromLearner() {
@@ -129,12 +129,12 @@ class PeerCodecTest {
                                 10,
                                 new Request.PathOnly(OpCode.SYNC, "/"),
                                 List.of(new Identity("ip", "127.0.0.1")))),
-                Arguments.of("00000014 ffffffffffffffff ffffffff ffffffff", new PeerMessage.Unrecognised(20)));
+                Arguments.of("00000014 ffffffffffffffff ffffffff ffffffff", new PeerMessage.Unrecognized(20)));
     }
 
     @ParameterizedTest
     @MethodSource("fromLeader")
-    void whatALeaderSaysIsAsTheStockLeaderSaysIt(String bytes, PeerMessage.FromLeader message) {
+    void leaderPacketsMatchZooKeeper(String bytes, PeerMessage.FromLeader message) {
         assertThat(written(out -> PeerCodec.write(message, out))).isEqualTo(hex(bytes));
         assertThat(PeerCodec.readFromLeader(new JuteReader(hex(bytes))))
                 .usingRecursiveComparison()
@@ -143,7 +143,7 @@ class PeerCodecTest {
 
     @ParameterizedTest
     @MethodSource("fromLearner")
-    void whatALearnerSaysIsAsTheStockLearnerSaysIt(String bytes, PeerMessage.FromLearner message) {
+    void learnerPacketsMatchZooKeeper(String bytes, PeerMessage.FromLearner message) {
         assertThat(written(out -> PeerCodec.write(message, out))).isEqualTo(hex(bytes));
         assertThat(PeerCodec.readFromLearner(new JuteReader(hex(bytes)))).isEqualTo(message);
     }
@@ -181,7 +181,7 @@ class PeerCodecTest {
     }
 
     @Test
-    void aProposalHoldsTheTxnThatItsPacketNames() {
+    void aProposalWithMismatchedZxidsIsMalformed() {
         byte[] packet = hex("00000002 0000000100000006 00000030" + TXN_BYTES + "ffffffff");
 
         assertThatThrownBy(() -> PeerCodec.readFromLeader(new JuteReader(packet)))
@@ -191,7 +191,7 @@ class PeerCodecTest {
     }
 
     @Test
-    void aForwardedRequestThatCannotBeDecodedIsTheClientsMistakeNotTheLearners() {
+    void aMalformedForwardedRequestDoesNotFailThePacket() {
         byte[] malformed = hex("00000001 ffffffffffffffff 00000011 01000011f7cc0000 0000000a 00000001 00 ffffffff");
         byte[] unknown = hex("00000001 ffffffffffffffff 00000010 01000011f7cc0000 0000000a 000003e7 ffffffff");
 
@@ -201,7 +201,7 @@ class PeerCodecTest {
 
     /// ZooKeeper followers before 3.9.6 forward deleteContainer, which would bypass all ACLs.
     @Test
-    void whatOnlyLeadersDoByThemselvesIsUnknownFromALearner() {
+    void aForwardedDeleteContainerIsUnknown() {
         PeerMessage forward =
                 new PeerMessage.Forward(SESSION, 10, new Request.DeleteContainer("/container"), List.of());
 
@@ -222,7 +222,7 @@ class PeerCodecTest {
     }
 
     @Test
-    void olderLearnersSayLessOfThemselves() {
+    void olderLearnersSendFewerFields() {
         assertThat(PeerCodec.readFromLearner(
                         new JuteReader(hex("0000000b 0000000200000000 0000000c 0000000000000001 00010000 ffffffff"))))
                 .isEqualTo(new PeerMessage.LearnerInfo(false, 2, new ServerId(1), 0x10000, 0));

@@ -10,7 +10,7 @@ import io.quorate.model.ServerId;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.JuteReader;
-import io.quorate.protocol.Stock;
+import io.quorate.protocol.ZooKeeperJute;
 import io.quorate.protocol.client.Request;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
@@ -31,15 +31,15 @@ class StockPeersTest {
         Request create = new Request.Create(OpCode.CREATE, "/a", new byte[] {1}, List.copyOf(Acl.OPEN), 1, 0);
         PeerMessage forward = new PeerMessage.Forward(
                 new SessionId(77), 5, create, List.of(new Identity("ip", "::1"), new Identity("digest", "a:b")));
-        byte[] body = Stock.bytes(new CreateRequest("/a", new byte[] {1}, Stock.acl(Acl.OPEN), 1));
+        byte[] body = ZooKeeperJute.bytes(new CreateRequest("/a", new byte[] {1}, ZooKeeperJute.acl(Acl.OPEN), 1));
         byte[] data = ByteBuffer.allocate(16 + body.length)
                 .putLong(77)
                 .putInt(5)
                 .putInt(1)
                 .put(body)
                 .array();
-        byte[] packet =
-                Stock.bytes(new QuorumPacket(1, -1, data, List.of(new Id("ip", "::1"), new Id("digest", "a:b"))));
+        byte[] packet = ZooKeeperJute.bytes(
+                new QuorumPacket(1, -1, data, List.of(new Id("ip", "::1"), new Id("digest", "a:b"))));
 
         assertThat(written(out -> PeerCodec.write(forward, out))).isEqualTo(packet);
         assertThat(PeerCodec.sizeOfPacket(packet, 0, packet.length)).isEqualTo(packet.length);
@@ -51,8 +51,8 @@ class StockPeersTest {
     @Test
     void theFirstPacketIsThatOfAStockLearner() {
         PeerMessage info = new PeerMessage.LearnerInfo(false, 3, new ServerId(7), 0x10000, 0x200000001L);
-        byte[] packet = Stock.bytes(
-                new QuorumPacket(11, 0x300000000L, Stock.bytes(new LearnerInfo(7, 0x10000, 0x200000001L)), null));
+        byte[] packet = ZooKeeperJute.bytes(new QuorumPacket(
+                11, 0x300000000L, ZooKeeperJute.bytes(new LearnerInfo(7, 0x10000, 0x200000001L)), null));
 
         assertThat(written(out -> PeerCodec.write(info, out))).isEqualTo(packet);
         assertThat(PeerCodec.readFromLearner(new JuteReader(packet))).isEqualTo(info);
@@ -60,7 +60,7 @@ class StockPeersTest {
 
     @Test
     void aStockServerReadsEveryPacket() {
-        QuorumPacket read = Stock.read(
+        QuorumPacket read = ZooKeeperJute.read(
                 written(out -> PeerCodec.write(new PeerMessage.Trunc(new Zxid(0x100000005L)), out)),
                 new QuorumPacket());
 

@@ -29,12 +29,12 @@ class SnapshotCodecTest {
     private static final int LAST_ZXID_SECTION = 8;
 
     @Test
-    void aStreamIsAsTheStockLeaderSendsIt() {
-        Recording snapshot = new Recording();
+    void aStreamMatchesZooKeeper() {
+        InMemorySnapshot snapshot = new InMemorySnapshot();
         snapshot.znode(new ZnodeImage("", new byte[0], Acl.OPEN, STAT));
         snapshot.znode(new ZnodeImage("/a", null, null, StoredStat.ZERO));
 
-        assertThat(Bytes.hex(encoded(SnapshotEncoder.stream(snapshot))))
+        assertThat(Bytes.hex(encoded(SnapshotEncoder.forStream(snapshot))))
                 .isEqualTo(Bytes.hex(hex("00000000 00000001"
                         + "| 0000000000000001 00000001 0000001f 00000005 776f726c64 00000006 616e796f6e65"
                         + "| 00000000 00000000 0000000000000001"
@@ -45,55 +45,55 @@ class SnapshotCodecTest {
     }
 
     @Test
-    void aFileComesBackAsItWasWritten() {
-        Recording snapshot = sample(2000);
-        byte[] bytes = encoded(SnapshotEncoder.file(snapshot));
-        Recording read = new Recording();
-        SnapshotDecoder decoder = SnapshotDecoder.file(read);
+    void aFileRoundTrips() {
+        InMemorySnapshot snapshot = sample(2000);
+        byte[] bytes = encoded(SnapshotEncoder.forFile(snapshot));
+        InMemorySnapshot read = new InMemorySnapshot();
+        SnapshotDecoder decoder = SnapshotDecoder.forFile(read);
 
         assertThat(decoder.feed(bytes, 0, bytes.length)).isEqualTo(bytes.length);
 
-        assertThat(decoder.finished()).isTrue();
+        assertThat(decoder.isComplete()).isTrue();
         assertThat(decoder.lastZxid()).isEqualTo(snapshot.zxid);
         assertSame(read, snapshot);
     }
 
     @Test
-    void piecesMayBeCutAnywhere() {
-        Recording snapshot = sample(300);
-        byte[] bytes = encoded(SnapshotEncoder.file(snapshot));
+    void inputMayBeSplitAnywhere() {
+        InMemorySnapshot snapshot = sample(300);
+        byte[] bytes = encoded(SnapshotEncoder.forFile(snapshot));
         Random random = new Random(7);
         for (int round = 0; round < 200; round++) {
-            int most = 1 + random.nextInt(round < 100 ? 7 : 5000);
-            Recording read = new Recording();
-            SnapshotDecoder decoder = SnapshotDecoder.file(read);
+            int maxChunk = 1 + random.nextInt(round < 100 ? 7 : 5000);
+            InMemorySnapshot read = new InMemorySnapshot();
+            SnapshotDecoder decoder = SnapshotDecoder.forFile(read);
             for (int position = 0; position < bytes.length; ) {
-                int length = Math.min(1 + random.nextInt(most), bytes.length - position);
+                int length = Math.min(1 + random.nextInt(maxChunk), bytes.length - position);
                 // The decoder must not keep a reference to the input.
                 byte[] piece = Arrays.copyOfRange(bytes, position, position + length);
                 assertThat(decoder.feed(piece, 0, length)).isEqualTo(length);
                 Arrays.fill(piece, (byte) 0x55);
                 position += length;
             }
-            assertThat(decoder.finished()).isTrue();
+            assertThat(decoder.isComplete()).isTrue();
             assertSame(read, snapshot);
         }
     }
 
     @Test
-    void whatFollowsAStreamIsLeftToTheCaller() {
-        Recording snapshot = sample(10);
-        byte[] stream = encoded(SnapshotEncoder.stream(snapshot));
+    void bytesAfterAStreamAreNotConsumed() {
+        InMemorySnapshot snapshot = sample(10);
+        byte[] stream = encoded(SnapshotEncoder.forStream(snapshot));
         byte[] more = Arrays.copyOf(stream, stream.length + 20);
         for (int cut = 0; cut < stream.length; cut++) {
-            Recording read = new Recording();
-            SnapshotDecoder decoder = SnapshotDecoder.stream(read);
+            InMemorySnapshot read = new InMemorySnapshot();
+            SnapshotDecoder decoder = SnapshotDecoder.forStream(read);
 
             assertThat(decoder.feed(more, 0, cut)).isEqualTo(cut);
-            assertThat(decoder.finished()).isFalse();
+            assertThat(decoder.isComplete()).isFalse();
             assertThat(decoder.feed(more, cut, more.length - cut)).isEqualTo(stream.length - cut);
 
-            assertThat(decoder.finished()).isTrue();
+            assertThat(decoder.isComplete()).isTrue();
             assertThat(decoder.feed(more, 0, more.length)).isZero();
             assertThat(read.znodes).hasSize(11);
             assertThat(read.digest).isNull();
@@ -102,17 +102,17 @@ class SnapshotCodecTest {
 
     @Test
     void filesOfOlderReleasesEndEarlier() {
-        Recording snapshot = sample(3);
-        byte[] whole = encoded(SnapshotEncoder.file(snapshot));
+        InMemorySnapshot snapshot = sample(3);
+        byte[] whole = encoded(SnapshotEncoder.forFile(snapshot));
         byte[] before39 = Arrays.copyOf(whole, whole.length - LAST_ZXID_SECTION - ONE_SEAL);
         byte[] before36 = Arrays.copyOf(before39, before39.length - DIGEST_SECTION - ONE_SEAL);
 
         for (byte[] bytes : List.of(before39, before36)) {
-            Recording read = new Recording();
-            SnapshotDecoder decoder = SnapshotDecoder.file(read);
+            InMemorySnapshot read = new InMemorySnapshot();
+            SnapshotDecoder decoder = SnapshotDecoder.forFile(read);
             decoder.feed(bytes, 0, bytes.length);
 
-            assertThat(decoder.finished()).isTrue();
+            assertThat(decoder.isComplete()).isTrue();
             assertThat(decoder.lastZxid()).isNull();
             assertThat(read.znodes).hasSize(4);
             assertThat(read.digest).isEqualTo(bytes.length == before39.length ? snapshot.digest : null);
@@ -123,44 +123,44 @@ class SnapshotCodecTest {
     /// settings.
     @Test
     void theDigestMayBeMissingBeforeTheLastZxid() {
-        byte[] whole = encoded(SnapshotEncoder.file(sample(3)));
+        byte[] whole = encoded(SnapshotEncoder.forFile(sample(3)));
         int trailer = DIGEST_SECTION + ONE_SEAL + LAST_ZXID_SECTION + ONE_SEAL;
-        byte[] bytes = sealedAgain(Arrays.copyOf(whole, whole.length - trailer), hex("0000000500000007"));
-        Recording read = new Recording();
-        SnapshotDecoder decoder = SnapshotDecoder.file(read);
+        byte[] bytes = appendSection(Arrays.copyOf(whole, whole.length - trailer), hex("0000000500000007"));
+        InMemorySnapshot read = new InMemorySnapshot();
+        SnapshotDecoder decoder = SnapshotDecoder.forFile(read);
 
         decoder.feed(bytes, 0, bytes.length);
 
-        assertThat(decoder.finished()).isTrue();
+        assertThat(decoder.isComplete()).isTrue();
         assertThat(decoder.lastZxid()).isEqualTo(new Zxid(0x500000007L));
         assertThat(read.digest).isNull();
     }
 
     @Test
-    void aDigestOfTheFirstSchemeIsPassedOver() {
-        byte[] whole = encoded(SnapshotEncoder.file(sample(3)));
+    void aVersion1DigestIsSkipped() {
+        byte[] whole = encoded(SnapshotEncoder.forFile(sample(3)));
         int trailer = DIGEST_SECTION + ONE_SEAL + LAST_ZXID_SECTION + ONE_SEAL;
-        byte[] bytes = sealedAgain(
+        byte[] bytes = appendSection(
                 Arrays.copyOf(whole, whole.length - trailer), hex("0000000500000007 00000001 00000002 6162"));
-        Recording read = new Recording();
-        SnapshotDecoder decoder = SnapshotDecoder.file(read);
+        InMemorySnapshot read = new InMemorySnapshot();
+        SnapshotDecoder decoder = SnapshotDecoder.forFile(read);
 
         for (byte piece : bytes) {
             decoder.feed(new byte[] {piece}, 0, 1);
         }
 
-        assertThat(decoder.finished()).isTrue();
+        assertThat(decoder.isComplete()).isTrue();
         assertThat(read.digest).isNull();
     }
 
     /// ZooKeeper writes this if no txn has had a digest yet, as seen in a real file.
     @Test
-    void aDigestOfZxidZeroIsNone() {
-        Recording snapshot = sample(0);
+    void aDigestWithZxidZeroIsIgnored() {
+        InMemorySnapshot snapshot = sample(0);
         snapshot.zxid = Zxid.ZERO;
-        byte[] bytes = encoded(SnapshotEncoder.file(snapshot));
-        Recording read = new Recording();
-        SnapshotDecoder decoder = SnapshotDecoder.file(read);
+        byte[] bytes = encoded(SnapshotEncoder.forFile(snapshot));
+        InMemorySnapshot read = new InMemorySnapshot();
+        SnapshotDecoder decoder = SnapshotDecoder.forFile(read);
 
         decoder.feed(bytes, 0, bytes.length);
 
@@ -169,29 +169,29 @@ class SnapshotCodecTest {
     }
 
     @Test
-    void aFileThatIsCutIsNotFinished() {
-        byte[] bytes = encoded(SnapshotEncoder.file(sample(3)));
+    void aTruncatedFileIsIncomplete() {
+        byte[] bytes = encoded(SnapshotEncoder.forFile(sample(3)));
         int lastZxid = bytes.length - LAST_ZXID_SECTION - ONE_SEAL;
         int digest = lastZxid - DIGEST_SECTION - ONE_SEAL;
         for (int length = 0; length < bytes.length; length++) {
-            SnapshotDecoder decoder = SnapshotDecoder.file(new Recording());
+            SnapshotDecoder decoder = SnapshotDecoder.forFile(new InMemorySnapshot());
             decoder.feed(bytes, 0, length);
 
-            assertThat(decoder.finished()).as("cut at %s", length).isEqualTo(length == lastZxid || length == digest);
+            assertThat(decoder.isComplete()).as("cut at %s", length).isEqualTo(length == lastZxid || length == digest);
         }
     }
 
     @Test
-    void aFlippedBitBreaksASeal() {
-        byte[] bytes = encoded(SnapshotEncoder.file(sample(3)));
+    void everyFlippedBitIsDetected() {
+        byte[] bytes = encoded(SnapshotEncoder.forFile(sample(3)));
         // The checksums also cover the version and database fields of the header.
         for (int bit = 0; bit < 8 * bytes.length; bit++) {
             byte[] damaged = bytes.clone();
             damaged[bit / 8] ^= (byte) (1 << (bit % 8));
-            SnapshotDecoder decoder = SnapshotDecoder.file(new Recording());
+            SnapshotDecoder decoder = SnapshotDecoder.forFile(new InMemorySnapshot());
             try {
                 decoder.feed(damaged, 0, damaged.length);
-                assertThat(decoder.finished()).as("bit %s", bit).isFalse();
+                assertThat(decoder.isComplete()).as("bit %s", bit).isFalse();
             } catch (MalformedException e) {
                 assertThat(e.getMessage()).isNotEmpty();
             }
@@ -207,31 +207,31 @@ class SnapshotCodecTest {
             out.writeString("/");
             out.writeString("BenWasHere");
         });
-        Recording read = new Recording();
+        InMemorySnapshot read = new InMemorySnapshot();
 
-        SnapshotDecoder.stream(read).feed(bytes, 0, bytes.length);
+        SnapshotDecoder.forStream(read).feed(bytes, 0, bytes.length);
 
         assertThat(read.znodes.getFirst().acl()).isEqualTo(Acl.OPEN);
     }
 
     @Test
     void equalAclsAreWrittenOnce() {
-        Recording snapshot = new Recording();
+        InMemorySnapshot snapshot = new InMemorySnapshot();
         snapshot.znode(new ZnodeImage("", null, OTHER_ACL, STAT));
         snapshot.znode(new ZnodeImage("/a", null, Acl.OPEN, STAT));
         snapshot.znode(new ZnodeImage("/b", null, List.copyOf(List.of(OTHER_ACL.getFirst())), STAT));
 
-        byte[] bytes = encoded(SnapshotEncoder.stream(snapshot));
+        byte[] bytes = encoded(SnapshotEncoder.forStream(snapshot));
 
         assertThat(Bytes.hex(bytes)).startsWith("00000000" + "00000002" + "0000000000000001");
-        Recording read = new Recording();
-        SnapshotDecoder.stream(read).feed(bytes, 0, bytes.length);
+        InMemorySnapshot read = new InMemorySnapshot();
+        SnapshotDecoder.forStream(read).feed(bytes, 0, bytes.length);
         assertSame(read, snapshot);
     }
 
     @Test
     void chunksAreNeitherSmallNorHuge() {
-        SnapshotEncoder encoder = SnapshotEncoder.file(sample(5000));
+        SnapshotEncoder encoder = SnapshotEncoder.forFile(sample(5000));
         while (encoder.hasNext()) {
             byte[] chunk = encoder.next();
             assertThat(chunk.length).isLessThan(68 * 1024);
@@ -248,25 +248,27 @@ class SnapshotCodecTest {
         byte[] acl = hex("00000000 00000001 0000000000000001 7fffffff");
         byte[] sessions = hex("80000000");
         for (byte[] bytes : List.of(path, data, acl, sessions)) {
-            assertThatThrownBy(() -> SnapshotDecoder.stream(new Recording()).feed(bytes, 0, bytes.length))
+            assertThatThrownBy(() ->
+                            SnapshotDecoder.forStream(new InMemorySnapshot()).feed(bytes, 0, bytes.length))
                     .isInstanceOf(MalformedException.class);
         }
     }
 
     @Test
     void aWrongMagicOrSignatureIsMalformed() {
-        assertThatThrownBy(() ->
-                        SnapshotDecoder.file(new Recording()).feed(hex("5a4b4c47 00000002 0000000000000000"), 0, 16))
+        assertThatThrownBy(() -> SnapshotDecoder.forFile(new InMemorySnapshot())
+                        .feed(hex("5a4b4c47 00000002 0000000000000000"), 0, 16))
                 .isInstanceOf(MalformedException.class)
                 .hasMessage("snapshot begins with 5a4b4c47; expected 5a4b534e");
         byte[] unsigned = hex("00000000 00000000 00000001 2f 0000000a 42656e57617348657266");
-        assertThatThrownBy(() -> SnapshotDecoder.stream(new Recording()).feed(unsigned, 0, unsigned.length))
+        assertThatThrownBy(
+                        () -> SnapshotDecoder.forStream(new InMemorySnapshot()).feed(unsigned, 0, unsigned.length))
                 .isInstanceOf(MalformedException.class);
     }
 
-    static Recording sample(int znodes) {
+    static InMemorySnapshot sample(int znodes) {
         Random random = new Random(znodes);
-        Recording snapshot = new Recording();
+        InMemorySnapshot snapshot = new InMemorySnapshot();
         snapshot.session(new SessionId(0x1000011f7cc0000L), 8000);
         snapshot.session(new SessionId(-2), 30000);
         snapshot.znode(new ZnodeImage("", new byte[0], null, StoredStat.ZERO));
@@ -289,7 +291,7 @@ class SnapshotCodecTest {
         return bytes.toByteArray();
     }
 
-    private static byte[] sealedAgain(byte[] sealed, byte[] section) {
+    private static byte[] appendSection(byte[] sealed, byte[] section) {
         Adler32 checksum = new Adler32();
         checksum.update(sealed);
         checksum.update(section);
@@ -308,7 +310,7 @@ class SnapshotCodecTest {
         StoredStatCodec.write(STAT, out);
     }
 
-    private static void assertSame(Recording read, Recording written) {
+    private static void assertSame(InMemorySnapshot read, InMemorySnapshot written) {
         assertThat(read.sessions).isEqualTo(written.sessions);
         assertThat(read.znodes).hasSameSizeAs(written.znodes);
         for (int i = 0; i < read.znodes.size(); i++) {

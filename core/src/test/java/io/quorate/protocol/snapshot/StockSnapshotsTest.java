@@ -8,7 +8,7 @@ import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.model.StoredStat;
 import io.quorate.model.Zxid;
-import io.quorate.protocol.Stock;
+import io.quorate.protocol.ZooKeeperJute;
 import io.quorate.protocol.txn.TxnDigest;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -40,13 +40,13 @@ class StockSnapshotsTest {
     @Test
     void weReadTheFilesOfAStockServer() throws Exception {
         DataTree tree = stockTree();
-        Recording read = new Recording();
+        InMemorySnapshot read = new InMemorySnapshot();
         byte[] bytes = stockFile(tree);
-        SnapshotDecoder decoder = SnapshotDecoder.file(read);
+        SnapshotDecoder decoder = SnapshotDecoder.forFile(read);
 
         decoder.feed(bytes, 0, bytes.length);
 
-        assertThat(decoder.finished()).isTrue();
+        assertThat(decoder.isComplete()).isTrue();
         assertThat(decoder.lastZxid()).isEqualTo(new Zxid(tree.lastProcessedZxid));
         assertThat(read.zxid).isEqualTo(new Zxid(tree.lastProcessedZxid));
         assertThat(read.digest).isEqualTo(new TxnDigest(2, tree.getTreeDigest()));
@@ -61,22 +61,22 @@ class StockSnapshotsTest {
         BinaryOutputArchive archive = BinaryOutputArchive.getArchive(bytes);
         SerializeUtils.serializeSnapshot(tree, archive, Map.of(77L, 8000));
         archive.writeString("BenWasHere", "signature");
-        Recording read = new Recording();
-        SnapshotDecoder decoder = SnapshotDecoder.stream(read);
+        InMemorySnapshot read = new InMemorySnapshot();
+        SnapshotDecoder decoder = SnapshotDecoder.forStream(read);
 
         assertThat(decoder.feed(bytes.toByteArray(), 0, bytes.size())).isEqualTo(bytes.size());
 
-        assertThat(decoder.finished()).isTrue();
+        assertThat(decoder.isComplete()).isTrue();
         assertIsTheTree(read, tree);
     }
 
     @Test
     void aStockServerReadsOurFiles() throws Exception {
-        Recording snapshot = ours();
+        InMemorySnapshot snapshot = ours();
         // The zxid in the name is lower than the digest's, so that ZooKeeper keeps the digest for a later
         // check.
         Path file = directory.resolve("snapshot.100000008");
-        Files.write(file, SnapshotCodecTest.encoded(SnapshotEncoder.file(snapshot)));
+        Files.write(file, SnapshotCodecTest.encoded(SnapshotEncoder.forFile(snapshot)));
         DataTree tree = new DataTree();
         Map<Long, Integer> sessions = new HashMap<>();
 
@@ -91,9 +91,9 @@ class StockSnapshotsTest {
 
     @Test
     void aStockLearnerReadsOurStream() throws Exception {
-        Recording snapshot = ours();
+        InMemorySnapshot snapshot = ours();
         BinaryInputArchive archive = BinaryInputArchive.getArchive(
-                new ByteArrayInputStream(SnapshotCodecTest.encoded(SnapshotEncoder.stream(snapshot))));
+                new ByteArrayInputStream(SnapshotCodecTest.encoded(SnapshotEncoder.forStream(snapshot))));
         DataTree tree = new DataTree();
         Map<Long, Integer> sessions = new HashMap<>();
 
@@ -116,13 +116,13 @@ class StockSnapshotsTest {
             List<Acl> acl = i % 2 == 0 ? Acl.OPEN : CREATOR_ONLY;
             TxnHeader header = new TxnHeader(77, i, 0x100000000L + i, 1000 + i, OpCode.CREATE.code());
             byte[] data = i % 5 == 0 ? null : new byte[i];
-            tree.processTxn(header, new CreateTxn("/\u00e9" + i, data, Stock.acl(acl), i % 3 == 0, i));
+            tree.processTxn(header, new CreateTxn("/\u00e9" + i, data, ZooKeeperJute.acl(acl), i % 3 == 0, i));
         }
         return tree;
     }
 
-    private static Recording ours() {
-        Recording snapshot = new Recording();
+    private static InMemorySnapshot ours() {
+        InMemorySnapshot snapshot = new InMemorySnapshot();
         snapshot.session(new SessionId(77), 8000);
         snapshot.znode(new ZnodeImage("", new byte[0], null, new StoredStat(0, 0, 0, 0, 0, 2, 0, 0, 5)));
         snapshot.znode(new ZnodeImage("/zookeeper", new byte[0], null, StoredStat.ZERO));
@@ -134,7 +134,7 @@ class StockSnapshotsTest {
         return snapshot;
     }
 
-    private static void assertIsTheTree(Recording snapshot, DataTree tree) {
+    private static void assertIsTheTree(InMemorySnapshot snapshot, DataTree tree) {
         // ZooKeeper counts the root twice.
         assertThat(snapshot.znodes).hasSize(tree.getNodeCount() - 1);
         List<String> seen = new ArrayList<>();
@@ -144,7 +144,7 @@ class StockSnapshotsTest {
             assertThat(stock.getData()).as(znode.path()).isEqualTo(znode.data());
             assertThat(tree.getACL(stock))
                     .as(znode.path())
-                    .isEqualTo(Stock.acl(znode.acl() == null ? Acl.OPEN : znode.acl()));
+                    .isEqualTo(ZooKeeperJute.acl(znode.acl() == null ? Acl.OPEN : znode.acl()));
             assertThat(storedStat(stock)).as(znode.path()).isEqualTo(znode.stat());
             seen.add(znode.path());
         }

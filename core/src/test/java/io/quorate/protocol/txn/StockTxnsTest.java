@@ -8,7 +8,7 @@ import io.quorate.model.Identity;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
-import io.quorate.protocol.Stock;
+import io.quorate.protocol.ZooKeeperJute;
 import java.io.IOException;
 import java.util.List;
 import org.apache.jute.Record;
@@ -41,7 +41,7 @@ class StockTxnsTest {
     private static final TxnDigest DIGEST = new TxnDigest(2, -5);
 
     static List<Arguments> txns() {
-        CreateTxn stockCreate = new CreateTxn("/\u4e2d", DATA, Stock.acl(ACL), true, 9);
+        CreateTxn stockCreate = new CreateTxn("/\u4e2d", DATA, ZooKeeperJute.acl(ACL), true, 9);
         Txn create = new Txn.Create(OpCode.CREATE, "/\u4e2d", DATA, ACL, true, 9, 0);
         return List.of(
                 Arguments.of(create, stockCreate),
@@ -50,17 +50,17 @@ class StockTxnsTest {
                         new CreateTxn("/a", null, List.of(), false, -1)),
                 Arguments.of(
                         new Txn.Create(OpCode.CREATE_TTL, "/t", DATA, ACL, false, 9, 60000),
-                        new CreateTTLTxn("/t", DATA, Stock.acl(ACL), 9, 60000)),
+                        new CreateTTLTxn("/t", DATA, ZooKeeperJute.acl(ACL), 9, 60000)),
                 Arguments.of(
                         new Txn.Create(OpCode.CREATE_CONTAINER, "/c", DATA, ACL, false, 9, 0),
-                        new CreateContainerTxn("/c", DATA, Stock.acl(ACL), 9)),
+                        new CreateContainerTxn("/c", DATA, ZooKeeperJute.acl(ACL), 9)),
                 Arguments.of(new Txn.Delete(OpCode.DELETE, "/a"), new DeleteTxn("/a")),
                 Arguments.of(new Txn.Delete(OpCode.DELETE_CONTAINER, "/a"), new DeleteTxn("/a")),
                 Arguments.of(new Txn.SetData(OpCode.SET_DATA, "/a", null, 3), new SetDataTxn("/a", null, 3)),
                 Arguments.of(
                         new Txn.SetData(OpCode.RECONFIG, "/zookeeper/config", DATA, -1),
                         new SetDataTxn("/zookeeper/config", DATA, -1)),
-                Arguments.of(new Txn.SetAcl("/a", ACL, 4), new SetACLTxn("/a", Stock.acl(ACL), 4)),
+                Arguments.of(new Txn.SetAcl("/a", ACL, 4), new SetACLTxn("/a", ZooKeeperJute.acl(ACL), 4)),
                 Arguments.of(new Txn.CreateSession(8000), new CreateSessionTxn(8000)),
                 Arguments.of(new Txn.CloseSession(List.of()), new CloseSessionTxn(List.of())),
                 Arguments.of(new Txn.CloseSession(List.of("/e", "/f")), new CloseSessionTxn(List.of("/e", "/f"))),
@@ -80,7 +80,7 @@ class StockTxnsTest {
 
     @ParameterizedTest
     @MethodSource("txns")
-    void aTxnIsWhatTheStockServerLogs(Txn txn, Record stock) throws IOException {
+    void txnsMatchZooKeeper(Txn txn, Record stock) throws IOException {
         org.apache.zookeeper.txn.TxnHeader header = new org.apache.zookeeper.txn.TxnHeader(
                 77, 5, 0x300000007L, 1234567890123L, txn.type().code());
         byte[] entry = Util.marshallTxnEntry(header, stock, new org.apache.zookeeper.txn.TxnDigest(2, -5));
@@ -125,7 +125,7 @@ class StockTxnsTest {
     void theOldestCreateIsUnderstood() throws IOException {
         org.apache.zookeeper.txn.TxnHeader header =
                 new org.apache.zookeeper.txn.TxnHeader(77, 5, 0x300000007L, 1234567890123L, OpCode.CREATE.code());
-        byte[] entry = Util.marshallTxnEntry(header, new CreateTxnV0("/a", DATA, Stock.acl(ACL), true), null);
+        byte[] entry = Util.marshallTxnEntry(header, new CreateTxnV0("/a", DATA, ZooKeeperJute.acl(ACL), true), null);
 
         assertThat(TxnCodec.decode(entry).txn())
                 .usingRecursiveComparison()
@@ -147,6 +147,6 @@ class StockTxnsTest {
     }
 
     private static org.apache.zookeeper.txn.Txn member(OpCode op, Record body) {
-        return new org.apache.zookeeper.txn.Txn(op.code(), Stock.bytes(body));
+        return new org.apache.zookeeper.txn.Txn(op.code(), ZooKeeperJute.bytes(body));
     }
 }

@@ -30,10 +30,10 @@ class TxnCodecTest {
     private static final SessionId SESSION = new SessionId(0x1000011f7cc0000L);
 
     @Test
-    void createSessionIsAsTheStockServerLogsIt() {
+    void createSessionMatchesZooKeeper() {
         TxnHeader header = new TxnHeader(SESSION, 0, new Zxid(0x100000005L), 0x1a203ebefbfL);
 
-        LoggedTxn txn = TxnCodec.seal(header, new Txn.CreateSession(8000), new TxnDigest(2, 0x1e1709df8L));
+        LoggedTxn txn = TxnCodec.toLogged(header, new Txn.CreateSession(8000), new TxnDigest(2, 0x1e1709df8L));
 
         assertThat(txn.encoded()).isEqualTo(hex(CREATE_SESSION));
         assertThat(TxnCodec.decode(hex(CREATE_SESSION)))
@@ -42,7 +42,7 @@ class TxnCodecTest {
     }
 
     @Test
-    void createIsAsTheStockServerLogsIt() {
+    void createMatchesZooKeeper() {
         TxnHeader header = new TxnHeader(SESSION, 1, new Zxid(0x100000006L), 0x1a203ebeff0L);
         Txn create = new Txn.Create(OpCode.CREATE, "/c", new byte[] {0x31}, Acl.OPEN, false, 3, 0);
 
@@ -58,7 +58,7 @@ class TxnCodecTest {
     void aFailedRequestCarriesNoDigest() {
         TxnHeader header = new TxnHeader(SESSION, 11, new Zxid(0x10000000fL), 0x1a203ebf0b5L);
 
-        LoggedTxn txn = TxnCodec.seal(header, new Txn.Failed(ErrorCode.NO_NODE), new TxnDigest(2, 1));
+        LoggedTxn txn = TxnCodec.toLogged(header, new Txn.Failed(ErrorCode.NO_NODE), new TxnDigest(2, 1));
 
         assertThat(txn.encoded()).isEqualTo(hex(FAILED));
         assertThat(txn.digest()).isNull();
@@ -82,7 +82,7 @@ class TxnCodecTest {
     }
 
     @Test
-    void closeSessionNamesTheEphemeralsThatGo() {
+    void closeSessionListsTheEphemeralsToDelete() {
         byte[] entry = hex(CLOSE_SESSION + "| 00000001 00000002 2f65 | 00000002 000000026c64850d");
 
         LoggedTxn decoded = TxnCodec.decode(entry);

@@ -8,17 +8,17 @@ import io.quorate.replica.LinkId;
 import org.junit.jupiter.api.Test;
 
 class LearnerTest {
-    private static PeerMessage.LeaderInfo invitation(int protocolVersion) {
+    private static PeerMessage.LeaderInfo leaderInfo(int protocolVersion) {
         Learner learner = new Learner(new LinkId(1), 0);
-        learner.introduced(new PeerMessage.LearnerInfo(false, 6, new ServerId(1), protocolVersion, 0));
-        return learner.invitation(7, true);
+        learner.onLearnerInfo(new PeerMessage.LearnerInfo(false, 6, new ServerId(1), protocolVersion, 0));
+        return learner.leaderInfo(7, true);
     }
 
     /// A server that supports 40-bit counters reads a number after the version as the first epoch with such
     /// counters, and saves it to disk.
     @Test
-    void extensionsAreOnlyAnnouncedToWhoDoesNotMisunderstandThem() {
-        assertThat(invitation(0x10000)).isEqualTo(new PeerMessage.LeaderInfo(7, 0x10000, true));
-        assertThat(invitation(0x11000)).isEqualTo(new PeerMessage.LeaderInfo(7, 0x10000, false));
+    void extensionsAreNotAnnouncedToLearnersWithLongCounters() {
+        assertThat(leaderInfo(0x10000)).isEqualTo(new PeerMessage.LeaderInfo(7, 0x10000, true));
+        assertThat(leaderInfo(0x11000)).isEqualTo(new PeerMessage.LeaderInfo(7, 0x10000, false));
     }
 }

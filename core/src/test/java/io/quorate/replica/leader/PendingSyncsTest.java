@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class PendingSyncsTest {
     private static final Zxid LAST = Zxid.of(1, 7);
 
-    private final PendingSyncs confirmations = new PendingSyncs(PendingSyncsTest::ensemble, new ServerId(3));
+    private final PendingSyncs syncs = new PendingSyncs(PendingSyncsTest::ensemble, new ServerId(3));
     private final List<Learner> learners = new ArrayList<>();
 
     private static Configurations ensemble() {
@@ -42,98 +42,99 @@ class PendingSyncsTest {
 
     private Learner learner(boolean observes, int server, int link) {
         Learner learner = new Learner(new LinkId(link), 0);
-        learner.introduced(new PeerMessage.LearnerInfo(observes, 0, new ServerId(server), Learner.PROTOCOL_VERSION, 0));
-        learner.reached(Learner.Stage.ACTIVE);
+        learner.onLearnerInfo(
+                new PeerMessage.LearnerInfo(observes, 0, new ServerId(server), Learner.PROTOCOL_VERSION, 0));
+        learner.setStage(Learner.Stage.ACTIVE);
         learners.add(learner);
         return learner;
     }
 
     private void ping() {
         Map<LinkId, Long> pings = new LinkedHashMap<>();
-        learners.forEach(learner -> pings.put(learner.link(), learner.pinged()));
-        confirmations.begun(pings);
-        confirmations.observe(learners);
+        learners.forEach(learner -> pings.put(learner.link(), learner.nextPingNumber()));
+        syncs.onRoundStarted(pings);
+        syncs.checkPingReplies(learners);
     }
 
     @Test
     void oneFollowerOfTwoIsEnough() {
         follower(1, 11);
         Learner second = follower(2, 12);
-        confirmations.add(null, LAST);
-        assertThat(confirmations.wantsRound()).isTrue();
+        syncs.add(null, LAST);
+        assertThat(syncs.needsPingRound()).isTrue();
         ping();
-        assertThat(confirmations.wantsRound()).isFalse();
-        assertThat(confirmations.ownDone(LAST)).isZero();
-        second.answeredPing();
-        confirmations.observe(learners);
-        assertThat(confirmations.ownDone(LAST)).isEqualTo(1);
+        assertThat(syncs.needsPingRound()).isFalse();
+        assertThat(syncs.completeLocal(LAST)).isZero();
+        second.onPingReply();
+        syncs.checkPingReplies(learners);
+        assertThat(syncs.completeLocal(LAST)).isEqualTo(1);
     }
 
     /// The links break while ping replies are outstanding, and a follower reconnects on a new link.
     @Test
-    void aRoundThatNobodyCanAnswerAnyMoreIsBegunAnew() {
+    void pingRoundRestartsAfterItsLinksAreLost() {
         follower(1, 11);
         follower(2, 12);
-        confirmations.add(null, LAST);
+        syncs.add(null, LAST);
         ping();
         learners.clear();
-        confirmations.observe(learners);
-        assertThat(confirmations.wantsRound()).as("without connected followers").isFalse();
+        syncs.checkPingReplies(learners);
+        assertThat(syncs.needsPingRound()).as("without connected followers").isFalse();
         Learner returned = follower(1, 13);
-        confirmations.observe(learners);
-        assertThat(confirmations.wantsRound()).isTrue();
+        syncs.checkPingReplies(learners);
+        assertThat(syncs.needsPingRound()).isTrue();
         ping();
-        assertThat(confirmations.wantsRound()).isFalse();
-        returned.answeredPing();
-        confirmations.observe(learners);
-        assertThat(confirmations.ownDone(LAST)).isEqualTo(1);
-        assertThat(confirmations.wantsRound()).isFalse();
+        assertThat(syncs.needsPingRound()).isFalse();
+        returned.onPingReply();
+        syncs.checkPingReplies(learners);
+        assertThat(syncs.completeLocal(LAST)).isEqualTo(1);
+        assertThat(syncs.needsPingRound()).isFalse();
     }
 
     /// A sync can arrive before any follower is up to date, and so before any follower is pinged.
     @Test
-    void aRoundWithoutFollowersIsBegunAnewOnceTheyAreThere() {
-        confirmations.add(null, LAST);
+    void pingRoundRestartsWhenFollowersConnect() {
+        syncs.add(null, LAST);
         ping();
-        assertThat(confirmations.wantsRound()).isFalse();
+        assertThat(syncs.needsPingRound()).isFalse();
         Learner first = follower(1, 11);
-        confirmations.observe(learners);
-        assertThat(confirmations.wantsRound()).isTrue();
+        syncs.checkPingReplies(learners);
+        assertThat(syncs.needsPingRound()).isTrue();
         ping();
-        first.answeredPing();
-        confirmations.observe(learners);
-        assertThat(confirmations.ownDone(LAST)).isEqualTo(1);
+        first.onPingReply();
+        syncs.checkPingReplies(learners);
+        assertThat(syncs.completeLocal(LAST)).isEqualTo(1);
     }
 
     /// The follower and the leader form a quorum, and the forwarded sync proves that the follower still follows.
     @Test
-    void aFollowersSyncNeedsNobodyElse() {
+    void followersSyncNeedsNoPing() {
         Learner follower = follower(1, 11);
         follower(2, 12);
-        confirmations.add(follower, LAST);
-        assertThat(confirmations.wantsRound()).isFalse();
-        assertThat(confirmations.othersDone(Zxid.of(1, 6)))
+        syncs.add(follower, LAST);
+        assertThat(syncs.needsPingRound()).isFalse();
+        assertThat(syncs.completeForwarded(Zxid.of(1, 6)))
                 .as("earlier proposals must be committed first")
                 .isEmpty();
-        assertThat(confirmations.othersDone(LAST)).containsExactly(new LinkId(11));
+        assertThat(syncs.completeForwarded(LAST)).containsExactly(new LinkId(11));
     }
 
     @Test
     void anObserversSyncNeedsAFollower() {
         Learner observer = observer(4, 14);
         Learner follower = follower(1, 11);
-        confirmations.add(observer, LAST);
-        confirmations.add(follower, LAST);
-        assertThat(confirmations.wantsRound()).isTrue();
-        assertThat(confirmations.othersDone(LAST))
+        syncs.add(observer, LAST);
+        syncs.add(follower, LAST);
+        assertThat(syncs.needsPingRound()).isTrue();
+        assertThat(syncs.completeForwarded(LAST))
                 .as("the follower's sync waits for the earlier one")
                 .isEmpty();
         ping();
-        observer.answeredPing();
-        confirmations.observe(learners);
-        assertThat(confirmations.othersDone(LAST)).isEmpty();
-        follower.answeredPing();
-        confirmations.observe(learners);
-        assertThat(confirmations.othersDone(LAST)).containsExactly(new LinkId(14), new LinkId(11));
+        observer.onPingReply();
+        syncs.checkPingReplies(learners);
+        assertThat(syncs.completeForwarded(LAST)).isEmpty();
+        follower.onPingReply();
+        syncs.checkPingReplies(learners);
+        assertThat(syncs.completeForwarded(LAST)).containsExactly(new LinkId(14), new LinkId(11));
     }
 }

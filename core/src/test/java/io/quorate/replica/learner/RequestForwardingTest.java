@@ -22,11 +22,11 @@ final class RequestForwardingTest {
     private final RequestForwarding forwarding = new RequestForwarding(toLeader::add);
 
     @Test
-    void whatASessionSaysWhereItWasIsNotDoneOnceItHasMoved() {
+    void requestsFromThePreviousObserverAreDroppedAfterAMove() {
         forwarding.forward(BEFORE, write(1));
         forwarding.revalidate(AFTER, MOVE);
         forwarding.forward(BEFORE, write(2));
-        assertThat(forwarding.revalidated(SESSION, true)).isEqualTo(AFTER);
+        assertThat(forwarding.onRevalidated(SESSION, true)).isEqualTo(AFTER);
         forwarding.forward(
                 BEFORE, new PeerMessage.Forward(SESSION, 3, new Request.Bare(OpCode.CLOSE_SESSION), List.of()));
         forwarding.forward(AFTER, write(4));
@@ -36,13 +36,13 @@ final class RequestForwardingTest {
 
     /// For example, a local session of the first observer.
     @Test
-    void whatItSaysWhereItWasIsAllDoneIfItMayNotMove() {
+    void heldRequestsAreForwardedIfTheMoveIsRejected() {
         forwarding.forward(BEFORE, write(1));
         forwarding.revalidate(AFTER, MOVE);
         forwarding.forward(BEFORE, write(2));
         forwarding.forward(BEFORE, write(3));
         assertThat(toLeader).doesNotContain(write(2));
-        assertThat(forwarding.revalidated(SESSION, false)).isEqualTo(AFTER);
+        assertThat(forwarding.onRevalidated(SESSION, false)).isEqualTo(AFTER);
         forwarding.forward(BEFORE, write(4));
 
         assertThat(toLeader).containsExactly(write(1), MOVE, write(2), write(3), write(4));

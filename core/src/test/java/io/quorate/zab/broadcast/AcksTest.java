@@ -14,32 +14,32 @@ class AcksTest {
     private final Acks acks = new Acks();
 
     @Test
-    void committedIsWhatAMajorityHolds() {
-        assertThat(acks.heldByQuorum(config())).isEqualTo(Zxid.UNKNOWN);
-        acks.acknowledged(new ServerId(1), Zxid.of(1, 5));
-        acks.acknowledged(new ServerId(2), Zxid.of(1, 9));
-        assertThat(acks.heldByQuorum(config())).as("two of five").isEqualTo(Zxid.UNKNOWN);
-        acks.acknowledged(new ServerId(3), Zxid.of(1, 3));
-        assertThat(acks.heldByQuorum(config())).isEqualTo(Zxid.of(1, 3));
-        acks.acknowledged(new ServerId(4), Zxid.of(1, 8));
-        assertThat(acks.heldByQuorum(config())).isEqualTo(Zxid.of(1, 5));
+    void quorumZxidIsTheHighestThatAMajorityAcknowledged() {
+        assertThat(acks.ackedByQuorum(config())).isEqualTo(Zxid.UNKNOWN);
+        acks.onAck(new ServerId(1), Zxid.of(1, 5));
+        acks.onAck(new ServerId(2), Zxid.of(1, 9));
+        assertThat(acks.ackedByQuorum(config())).as("two of five").isEqualTo(Zxid.UNKNOWN);
+        acks.onAck(new ServerId(3), Zxid.of(1, 3));
+        assertThat(acks.ackedByQuorum(config())).isEqualTo(Zxid.of(1, 3));
+        acks.onAck(new ServerId(4), Zxid.of(1, 8));
+        assertThat(acks.ackedByQuorum(config())).isEqualTo(Zxid.of(1, 5));
     }
 
     @Test
     void serversWithoutAVoteDoNotCount() {
-        acks.acknowledged(new ServerId(1), Zxid.of(1, 5));
-        acks.acknowledged(new ServerId(2), Zxid.of(1, 5));
-        acks.acknowledged(new ServerId(77), Zxid.of(1, 5));
-        assertThat(acks.heldByQuorum(config())).isEqualTo(Zxid.UNKNOWN);
+        acks.onAck(new ServerId(1), Zxid.of(1, 5));
+        acks.onAck(new ServerId(2), Zxid.of(1, 5));
+        acks.onAck(new ServerId(77), Zxid.of(1, 5));
+        assertThat(acks.ackedByQuorum(config())).isEqualTo(Zxid.UNKNOWN);
     }
 
     @Test
-    void whoIsGoneNoLongerCounts() {
+    void removedServerNoLongerCounts() {
         for (int i = 1; i <= 3; i++) {
-            acks.acknowledged(new ServerId(i), Zxid.of(1, 5));
+            acks.onAck(new ServerId(i), Zxid.of(1, 5));
         }
-        acks.forget(new ServerId(2));
-        assertThat(acks.heldByQuorum(config())).isEqualTo(Zxid.UNKNOWN);
+        acks.remove(new ServerId(2));
+        assertThat(acks.ackedByQuorum(config())).isEqualTo(Zxid.UNKNOWN);
     }
 
     private static EnsembleConfig config() {

@@ -15,46 +15,46 @@ class DiscoveryTest {
     private final Discovery discovery = new Discovery(config(), id(1), 4, 3, Zxid.of(3, 7));
 
     @Test
-    void theNewEpochIsHigherThanAnyThatAQuorumHasPromised() {
-        discovery.promised(id(2), false, 9);
-        assertThat(discovery.isSettled()).isTrue();
+    void newEpochExceedsTheAcceptedEpochsOfAQuorum() {
+        discovery.onLearnerInfo(id(2), false, 9);
+        assertThat(discovery.isEpochChosen()).isTrue();
         assertThat(discovery.epoch()).isEqualTo(10);
-        discovery.promised(id(3), false, 20);
+        discovery.onLearnerInfo(id(3), false, 20);
         assertThat(discovery.epoch()).as("final once a quorum has reported").isEqualTo(10);
     }
 
     @Test
-    void observersAndStrangersRaiseTheEpochButAreNoQuorum() {
-        discovery.promised(id(4), true, 30);
-        discovery.promised(id(9), false, 40);
-        assertThat(discovery.isSettled()).isFalse();
-        discovery.promised(id(3), false, 1);
+    void nonVotersRaiseTheEpochButDoNotCount() {
+        discovery.onLearnerInfo(id(4), true, 30);
+        discovery.onLearnerInfo(id(9), false, 40);
+        assertThat(discovery.isEpochChosen()).isFalse();
+        discovery.onLearnerInfo(id(3), false, 1);
         assertThat(discovery.epoch()).isEqualTo(41);
     }
 
     @Test
-    void aQuorumOfPromisesEndsDiscovery() {
-        discovery.promised(id(2), false, 1);
+    void quorumOfEpochAcksEndsDiscovery() {
+        discovery.onLearnerInfo(id(2), false, 1);
         assertThat(discovery.hasQuorum()).isFalse();
-        assertThat(discovery.acknowledged(id(2), false, Zxid.of(3, 7), OptionalLong.of(3)))
+        assertThat(discovery.onAckEpoch(id(2), false, Zxid.of(3, 7), OptionalLong.of(3)))
                 .isEqualTo(Discovery.Verdict.COUNTED);
         assertThat(discovery.hasQuorum()).isTrue();
     }
 
     @Test
-    void aLearnerWithAMoreRecentHistoryIsTurnedAway() {
-        assertThat(discovery.acknowledged(id(2), false, Zxid.of(3, 8), OptionalLong.of(3)))
+    void learnerWithAMoreRecentHistoryIsRejected() {
+        assertThat(discovery.onAckEpoch(id(2), false, Zxid.of(3, 8), OptionalLong.of(3)))
                 .isEqualTo(Discovery.Verdict.MORE_RECENT);
-        assertThat(discovery.acknowledged(id(3), false, Zxid.of(1, 1), OptionalLong.of(4)))
+        assertThat(discovery.onAckEpoch(id(3), false, Zxid.of(1, 1), OptionalLong.of(4)))
                 .isEqualTo(Discovery.Verdict.MORE_RECENT);
         assertThat(discovery.hasQuorum()).isFalse();
     }
 
     @Test
-    void whoHasPromisedThisEpochBeforeIsWelcomeButNotCounted() {
-        assertThat(discovery.acknowledged(id(2), false, Zxid.of(3, 7), OptionalLong.empty()))
+    void learnerThatAlreadyAcceptedTheEpochIsNotCounted() {
+        assertThat(discovery.onAckEpoch(id(2), false, Zxid.of(3, 7), OptionalLong.empty()))
                 .isEqualTo(Discovery.Verdict.NOT_COUNTED);
-        assertThat(discovery.acknowledged(id(3), false, Zxid.UNKNOWN, OptionalLong.of(1)))
+        assertThat(discovery.onAckEpoch(id(3), false, Zxid.UNKNOWN, OptionalLong.of(1)))
                 .isEqualTo(Discovery.Verdict.NOT_COUNTED);
         assertThat(discovery.hasQuorum()).isFalse();
     }

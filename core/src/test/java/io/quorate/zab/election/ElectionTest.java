@@ -28,12 +28,12 @@ import org.junit.jupiter.api.Test;
 class ElectionTest {
     private static final long SECOND = 1_000_000_000L;
 
-    private record Said(ServerId from, ServerId to, ElectionNotification notification) {}
+    private record Message(ServerId from, ServerId to, ElectionNotification notification) {}
 
-    private final ArrayDeque<Said> wire = new ArrayDeque<>();
+    private final ArrayDeque<Message> wire = new ArrayDeque<>();
     private final Map<Long, Election> servers = new TreeMap<>();
-    private final List<String> news = new ArrayList<>();
-    private Election.Repeats repeats = new Election.Repeats(200, 60_000);
+    private final List<String> explanations = new ArrayList<>();
+    private Election.ResendBackoff backoff = new Election.ResendBackoff(200, 60_000);
     private long now;
 
     @Test
@@ -48,7 +48,7 @@ class ElectionTest {
         pass(5);
         assertThat(state(1)).isEqualTo(ServerState.LOOKING);
         assertThat(state(2)).isEqualTo(ServerState.LOOKING);
-        assertThat(news).contains("1: 2 of 5 votes for 2, 3 are needed: stays LOOKING");
+        assertThat(explanations).contains("1: 2 of 5 votes for 2, 3 are needed: stays LOOKING");
 
         start(3, five, Zxid.ZERO, 0);
         pass(1);
@@ -74,7 +74,7 @@ class ElectionTest {
         start(3, three, Zxid.of(1, 8), 1);
         pass(1);
         assertThat(state(1)).isEqualTo(ServerState.LEADING);
-        assertThat(news).anyMatch(line -> line.contains("its history is larger (zxid 0x100000009 against"));
+        assertThat(explanations).anyMatch(line -> line.contains("its history is larger (zxid 0x100000009 against"));
     }
 
     @Test
@@ -101,7 +101,7 @@ class ElectionTest {
     }
 
     @Test
-    void aMajorityWaitsAMomentForABetterVoteUnlessEverybodyHasSpoken() {
+    void majorityWaitsForABetterVoteUnlessAllHaveVoted() {
         EnsembleConfig three = ensemble(3);
         start(1, three, Zxid.ZERO, 0);
         start(2, three, Zxid.ZERO, 0);
@@ -116,14 +116,14 @@ class ElectionTest {
 
     /// For example, after the leader has crashed.
     @Test
-    void nobodyWaitsForTheVoteOfWhoHasHungUp() {
+    void votesOfDisconnectedServersAreNotAwaited() {
         EnsembleConfig three = ensemble(3);
         start(1, three, Zxid.ZERO, 0);
         start(2, three, Zxid.ZERO, 0);
         deliver();
         assertThat(state(2)).isEqualTo(ServerState.LOOKING);
-        server(1).lost(new ServerId(3), now);
-        server(2).lost(new ServerId(3), now);
+        server(1).onPeerLost(new ServerId(3), now);
+        server(2).onPeerLost(new ServerId(3), now);
         assertThat(state(2)).isEqualTo(ServerState.LEADING);
         assertThat(state(1)).isEqualTo(ServerState.FOLLOWING);
     }
@@ -145,11 +145,11 @@ class ElectionTest {
 
     /// A short-lived leader has truncated this server's log. Other servers still vote for its former zxid.
     @Test
-    void whoIsVotedForWithAHistoryThatItHasNoLongerBeginsANewRound() {
+    void voteForATruncatedZxidStartsANewRound() {
         EnsembleConfig three = ensemble(3);
         Election two = start(2, three, Zxid.of(1, 35), 1);
         Vote before = new Vote(new ServerId(1), Zxid.of(1, 44), 1, 1);
-        two.received(new ServerId(1), notification(ServerState.LOOKING, before), now);
+        two.onNotification(new ServerId(1), notification(ServerState.LOOKING, before), now);
         start(1, three, Zxid.of(1, 40), 1);
         pass(5);
         assertThat(state(1)).isEqualTo(ServerState.LEADING);
@@ -159,38 +159,38 @@ class ElectionTest {
 
     /// The server's disk was replaced or its log truncated, while other servers still try to follow it.
     @Test
-    void whoIsStillFollowedForAHistoryThatItHasNoLongerDoesNotLead() {
+    void serverThatLostItsHistoryDoesNotLeadItsFormerFollowers() {
         Vote before = new Vote(new ServerId(1), Zxid.of(1, 44), 1, 1);
         for (Zxid left : List.of(Zxid.UNKNOWN, Zxid.ZERO, Zxid.of(1, 43))) {
             Election one = start(1, ensemble(3), left, left.epoch() == 1 ? 1 : 0);
-            one.received(new ServerId(2), notification(ServerState.FOLLOWING, before), now);
-            one.received(new ServerId(3), notification(ServerState.FOLLOWING, before), now);
+            one.onNotification(new ServerId(2), notification(ServerState.FOLLOWING, before), now);
+            one.onNotification(new ServerId(3), notification(ServerState.FOLLOWING, before), now);
             assertThat(one.state()).as("with %s", left).isEqualTo(ServerState.LOOKING);
         }
     }
 
     @Test
-    void whoStillHoldsWhatItIsFollowedForLeads() {
+    void serverThatKeptItsHistoryLeadsItsFollowers() {
         Election one = start(1, ensemble(3), Zxid.of(1, 44), 1);
-        one.received(new ServerId(2), notification(ServerState.FOLLOWING, one.vote()), now);
+        one.onNotification(new ServerId(2), notification(ServerState.FOLLOWING, one.vote()), now);
         assertThat(one.state()).isEqualTo(ServerState.LEADING);
     }
 
     @Test
-    void nobodyFollowsALeaderThatOnlyOthersNameAndThatHasGone() {
+    void leaderIsFollowedOnlyAfterItsOwnNotification() {
         EnsembleConfig three = ensemble(3);
         Election two = start(2, three, Zxid.ZERO, 0);
         Vote forOne = new Vote(new ServerId(1), Zxid.of(5, 5), 4, 5);
-        two.received(new ServerId(3), notification(ServerState.FOLLOWING, forOne), now);
-        two.received(new ServerId(3), notification(ServerState.FOLLOWING, forOne), now);
+        two.onNotification(new ServerId(3), notification(ServerState.FOLLOWING, forOne), now);
+        two.onNotification(new ServerId(3), notification(ServerState.FOLLOWING, forOne), now);
         assertThat(state(2)).isEqualTo(ServerState.LOOKING);
-        two.received(new ServerId(1), notification(ServerState.LEADING, forOne), now);
+        two.onNotification(new ServerId(1), notification(ServerState.LEADING, forOne), now);
         assertThat(state(2)).isEqualTo(ServerState.FOLLOWING);
         assertThat(two.vote().round()).as("it joins the round of that leader").isEqualTo(4);
     }
 
     @Test
-    void aServerOfAnEarlierRoundIsToldTheLaterOneAndCatchesUp() {
+    void serverInAnEarlierRoundJoinsTheLaterRound() {
         EnsembleConfig three = ensemble(3);
         Election one = start(1, three, Zxid.ZERO, 0);
         one.lookForLeader(Zxid.ZERO, 0, now);
@@ -203,10 +203,10 @@ class ElectionTest {
     }
 
     @Test
-    void aStrangerIsAnsweredWithTheCurrentVoteAndHasNoSay() {
+    void nonVoterGetsTheCurrentVoteAndDoesNotCount() {
         Election one = start(1, ensemble(3), Zxid.ZERO, 0);
         wire.clear();
-        one.received(
+        one.onNotification(
                 new ServerId(9),
                 notification(ServerState.LOOKING, new Vote(new ServerId(9), Zxid.of(9, 9), 1, 9)),
                 now);
@@ -218,14 +218,14 @@ class ElectionTest {
     /// This server cannot know whether the reconfiguration was abandoned, or committed and the old members have
     /// left. In both cases the leader had its quorum.
     @Test
-    void whoKnowsOfAChangeFollowsALeaderWithAQuorumOfEither() {
+    void duringAReconfigALeaderWithEitherQuorumIsFollowed() {
         for (long[] others : new long[][] {{1, 2}, {5, 4}}) {
             Election three =
                     start(3, new Configurations(ensemble(1, 3), ensemble(3, 3).withVersion(9)));
             Vote vote = new Vote(new ServerId(others[0]), Zxid.of(1, 1), 7, 2);
-            three.received(new ServerId(others[0]), notification(ServerState.LEADING, vote), now);
+            three.onNotification(new ServerId(others[0]), notification(ServerState.LEADING, vote), now);
             assertThat(state(3)).isEqualTo(ServerState.LOOKING);
-            three.received(new ServerId(others[1]), notification(ServerState.FOLLOWING, vote), now);
+            three.onNotification(new ServerId(others[1]), notification(ServerState.FOLLOWING, vote), now);
             assertThat(state(3)).isEqualTo(ServerState.FOLLOWING);
             assertThat(leader(3)).isEqualTo(new ServerId(others[0]));
         }
@@ -234,7 +234,7 @@ class ElectionTest {
     /// Server 3 gets a weight only in the proposed configuration, and both configurations need a quorum. It must
     /// not insist on its own candidacy because of its larger id.
     @Test
-    void whoCannotLeadVotesForWhoeverHoldsAsMuch() {
+    void serverThatCannotLeadVotesForAnEqualHistory() {
         var servers = new TreeSet<>(List.of(new ServerId(1), new ServerId(2), new ServerId(3)));
         var weights = new TreeMap<>(Map.of(new ServerId(1), 1L, new ServerId(2), 1L, new ServerId(3), 0L));
         var inForce = new EnsembleConfig(
@@ -251,7 +251,7 @@ class ElectionTest {
     /// The leader crashed while it activated a reconfiguration, and only the new voters have the last txn. The
     /// new configuration alone may have committed that txn.
     @Test
-    void whoGetsAVoteLeadsIfEverybodyElseHoldsLess() {
+    void newVoterLeadsIfAllOldVotersAreBehind() {
         var configurations = new Configurations(ensemble(3), ensemble(3, 3).withVersion(9));
         for (long id = 1; id <= 5; id++) {
             start(id, configurations, Zxid.of(1, id < 4 ? 1 : 2), 1);
@@ -264,7 +264,7 @@ class ElectionTest {
     /// Servers that initially vote for no candidate still count as present; the new configuration needs them for
     /// a quorum.
     @Test
-    void oneOfManyWhoGetAVoteLeadsIfTheOnlyOldMemberHoldsLess() {
+    void oneOfSeveralNewVotersLeadsIfTheOnlyOldVoterIsBehind() {
         var configurations = new Configurations(ensemble(1), ensemble(2, 4).withVersion(9));
         for (long id = 1; id <= 5; id++) {
             start(id, configurations, Zxid.of(1, id == 1 ? 10 : 11), 1);
@@ -276,7 +276,7 @@ class ElectionTest {
 
     /// Other servers may not know the reconfiguration, and would ignore the new voter.
     @Test
-    void whoGetsAVoteLeavesTheLeadToWhoeverHoldsAsMuch() {
+    void newVoterYieldsToAnOldVoterWithAnEqualHistory() {
         var configurations = new Configurations(ensemble(3), ensemble(3, 3).withVersion(9));
         for (long id = 1; id <= 5; id++) {
             start(id, configurations, Zxid.of(1, id == 1 || id > 3 ? 2 : 1), 1);
@@ -289,7 +289,7 @@ class ElectionTest {
     /// Server 1 does not know the reconfiguration and ignores votes for server 5, which has the longest history.
     /// The old configuration has no quorum without server 1, but both have a quorum without server 5.
     @Test
-    void whoStandsInVainLetsTheOthersElectSomebodyElse() {
+    void unsuccessfulCandidateWithdraws() {
         var configurations = new Configurations(ensemble(3), ensemble(3, 3).withVersion(9));
         start(1, ensemble(3), Zxid.of(1, 1), 1);
         start(3, configurations, Zxid.of(1, 1), 1);
@@ -307,7 +307,7 @@ class ElectionTest {
     /// The old configuration has no quorum without server 3, which never received the reconfiguration. The
     /// reconfiguration is therefore uncommitted, however long the histories of the new voters are.
     @Test
-    void whoGetsAVoteGivesWayWhereTheChangeCannotBeCommitted() {
+    void newVoterYieldsIfTheReconfigCannotBeCommitted() {
         Zxid change = Zxid.of(1, 5);
         EnsembleConfig old = ensemble(2, 2);
         Configurations both = new Configurations(old, ensemble(2, 4).withVersion(change.value()));
@@ -322,66 +322,66 @@ class ElectionTest {
             }
             pass(1);
         }
-        assertThat(state(2)).as(String.join("\n", news)).isEqualTo(ServerState.LEADING);
+        assertThat(state(2)).as(String.join("\n", explanations)).isEqualTo(ServerState.LEADING);
     }
 
     /// Server 3 may have voted for a shorter history than its own. The reconfiguration may therefore be
     /// committed, and both configurations need a quorum.
     @Test
-    void aVoteForSomebodyElseDoesNotProveThatTheChangeWasGivenUp() {
+    void voteForAnotherServerDoesNotProveThatTheReconfigWasAbandoned() {
         Configurations both = new Configurations(
                 ensemble(2, 2), ensemble(2, 4).withVersion(Zxid.of(1, 5).value()));
         Election two = start(2, both, Zxid.of(1, 5), 1);
         long round = two.vote().round();
         Vote less = new Vote(new ServerId(4), Zxid.of(1, 4), round, 1);
         Vote same = new Vote(new ServerId(2), Zxid.of(1, 5), round, 1);
-        two.received(new ServerId(3), notification(ServerState.LOOKING, less), now);
-        two.received(new ServerId(3), notification(ServerState.LOOKING, same), now);
+        two.onNotification(new ServerId(3), notification(ServerState.LOOKING, less), now);
+        two.onNotification(new ServerId(3), notification(ServerState.LOOKING, same), now);
         pass(1);
         assertThat(state(2)).isEqualTo(ServerState.LOOKING);
     }
 
     /// For example, after a reconfiguration that one of them has missed.
     @Test
-    void strangersDoNotAnswerEachOthersAnswersForEver() {
+    void nonVotersDoNotReplyToEachOtherForever() {
         for (int size : new int[] {1, 3}) {
             // In ensembles of one they lead immediately; in ensembles of three they keep looking.
             start(1, ensemble(1, size), Zxid.ZERO, 0);
             start(7, ensemble(7, size), Zxid.ZERO, 0);
             wire.clear();
-            wire.add(new Said(
+            wire.add(new Message(
                     new ServerId(7),
                     new ServerId(1),
                     notification(ServerState.LOOKING, new Vote(new ServerId(7), Zxid.ZERO, 1, 0))));
-            int heard = 0;
-            while (!wire.isEmpty() && heard < 100) {
-                Said said = wire.removeFirst();
-                server(said.to().value()).received(said.from(), said.notification(), now);
-                heard++;
+            int delivered = 0;
+            while (!wire.isEmpty() && delivered < 100) {
+                Message message = wire.removeFirst();
+                server(message.to().value()).onNotification(message.from(), message.notification(), now);
+                delivered++;
             }
-            assertThat(heard).as("%d servers in each ensemble", size).isBetween(2, 3);
+            assertThat(delivered).as("%d servers in each ensemble", size).isBetween(2, 3);
         }
     }
 
     @Test
-    void anUndecidedVoteIsToldAgainAtIntervalsThatDoubleUpToALimit() {
-        repeats = new Election.Repeats(500, 1500);
+    void voteIsResentWithExponentialBackoff() {
+        backoff = new Election.ResendBackoff(500, 1500);
         start(1, ensemble(3), Zxid.ZERO, 0);
-        List<Long> told = new ArrayList<>();
+        List<Long> sentAtMillis = new ArrayList<>();
         long began = now;
         for (int i = 0; i < 5_000; i++) {
             now += TimeUnit.MILLISECONDS.toNanos(1);
             wire.clear();
-            Objects.requireNonNull(servers.get(1L)).timePassed(now);
+            Objects.requireNonNull(servers.get(1L)).onTick(now);
             if (!wire.isEmpty()) {
-                told.add(TimeUnit.NANOSECONDS.toMillis(now - began));
+                sentAtMillis.add(TimeUnit.NANOSECONDS.toMillis(now - began));
             }
         }
-        assertThat(told).containsExactly(500L, 1500L, 3000L, 4500L);
+        assertThat(sentAtMillis).containsExactly(500L, 1500L, 3000L, 4500L);
     }
 
     @Test
-    void afterSynchronisationTheAdvertisedVoteCarriesTheEstablishedEpoch() {
+    void afterSynchronizationTheAdvertisedVoteCarriesTheEstablishedEpoch() {
         Election one = start(1, ensemble(3), Zxid.ZERO, 0);
         one.adoptEpoch(7);
         assertThat(one.vote().peerEpoch()).isEqualTo(7);
@@ -397,15 +397,15 @@ class ElectionTest {
 
     private Election start(long id, Configurations configurations, Zxid last, long epoch) {
         ServerId self = new ServerId(id);
-        Election election = new Election(self, configurations, repeats, 0, new ElectionOutput() {
+        Election election = new Election(self, configurations, backoff, 0, new ElectionOutput() {
             @Override
-            public void tell(ServerId to, ElectionNotification notification) {
-                wire.add(new Said(self, to, notification));
+            public void send(ServerId to, ElectionNotification notification) {
+                wire.add(new Message(self, to, notification));
             }
 
             @Override
             public void explain(Sentence sentence) {
-                news.add(id + ": " + sentence);
+                explanations.add(id + ": " + sentence);
             }
         });
         servers.put(id, election);
@@ -415,10 +415,10 @@ class ElectionTest {
 
     private void deliver() {
         while (!wire.isEmpty()) {
-            Said said = wire.removeFirst();
-            Election to = servers.get(said.to().value());
+            Message message = wire.removeFirst();
+            Election to = servers.get(message.to().value());
             if (to != null) {
-                to.received(said.from(), said.notification(), now);
+                to.onNotification(message.from(), message.notification(), now);
             }
         }
     }
@@ -434,7 +434,7 @@ class ElectionTest {
                             .mapToLong(Election::wakeAtNanos)
                             .min()
                             .orElse(end));
-            servers.values().forEach(server -> server.timePassed(now));
+            servers.values().forEach(server -> server.onTick(now));
             deliver();
         }
     }

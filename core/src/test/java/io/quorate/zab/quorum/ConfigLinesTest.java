@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class ConfigLinesTest {
     @Test
-    void aTextBecomesAConfigurationAndTheSameTextAgain() throws MalformedConfigException {
+    void parsingAndPrintingRoundTrips() throws MalformedConfigException {
         String text = """
                 server.1=127.0.0.1:42881:43881:participant;127.0.0.1:42181
                 server.3=[fe80::1]:42883:43883:participant;[::]:42183
@@ -47,15 +47,15 @@ class ConfigLinesTest {
                 server.4=h:7:8:participant
                 """);
         assertThat(ConfigLines.parse(config.text())).isEqualTo(config);
-        assertThat(complaint("server.1=h:1:2;2181;2281;2381")).contains(";clientPort;secureClientPort");
-        assertThat(complaint("server.1=h:1:2;2181;x")).contains("instead of 'x'");
+        assertThat(errorMessage("server.1=h:1:2;2181;2281;2381")).contains(";clientPort;secureClientPort");
+        assertThat(errorMessage("server.1=h:1:2;2181;x")).contains("instead of 'x'");
     }
 
     @Test
-    void severalAddressesOfOneServerAreShownByHost() throws MalformedConfigException {
+    void addressesOfAServerAreSortedByHost() throws MalformedConfigException {
         EnsembleConfig config = ConfigLines.parse("server.1=z:1:2|a:3:4:participant;5");
         assertThat(config.lines()).isEqualTo("server.1=a:3:4|z:1:2:participant;0.0.0.0:5\n");
-        assertThat(complaint("server.1=z:1:2:observer|a:3:4:participant")).contains("different roles");
+        assertThat(errorMessage("server.1=z:1:2:observer|a:3:4:participant")).contains("different roles");
     }
 
     @Test
@@ -73,16 +73,16 @@ class ConfigLinesTest {
 
     @Test
     void whereThereAreGroupsEachParticipantIsInOne() {
-        assertThat(complaint("server.1=h:1:2\nserver.2=h:3:4\ngroup.1=1")).contains("Server 2 is not in a group");
-        assertThat(complaint("server.1=h:1:2\ngroup.1=1\ngroup.2=1")).contains("Server 1 is in multiple groups");
-        assertThat(complaint("server.1=h:1:2\ngroup.1=1\nweight.1=much")).contains("weight.1 says 'much'");
+        assertThat(errorMessage("server.1=h:1:2\nserver.2=h:3:4\ngroup.1=1")).contains("Server 2 is not in a group");
+        assertThat(errorMessage("server.1=h:1:2\ngroup.1=1\ngroup.2=1")).contains("Server 1 is in multiple groups");
+        assertThat(errorMessage("server.1=h:1:2\ngroup.1=1\nweight.1=much")).contains("weight.1 says 'much'");
     }
 
     @Test
-    void nothingElseMayBeSaid() {
-        assertThat(complaint("server.1=h:1:2\ntickTime=2000")).startsWith("Unrecognised parameter: tickTime");
-        assertThat(complaint("server.1=h:1:2\nversion=xyz")).contains("xyz");
-        assertThat(complaint("nonsense")).startsWith("Unrecognised parameter: nonsense");
+    void otherKeysAreRejected() {
+        assertThat(errorMessage("server.1=h:1:2\ntickTime=2000")).startsWith("Unrecognised parameter: tickTime");
+        assertThat(errorMessage("server.1=h:1:2\nversion=xyz")).contains("xyz");
+        assertThat(errorMessage("nonsense")).startsWith("Unrecognised parameter: nonsense");
     }
 
     @Test
@@ -118,7 +118,7 @@ class ConfigLinesTest {
     }
 
     @Test
-    void aHeavyServerDecidesItsGroupAlone() throws MalformedConfigException {
+    void serverWithMostOfTheWeightIsAQuorumOfItsGroup() throws MalformedConfigException {
         EnsembleConfig config = ConfigLines.parse("server.1=h:1:2\nserver.2=h:3:4\ngroup.1=1:2\nweight.1=3");
         assertThat(config.isQuorum(ids(1))).isTrue();
         assertThat(config.isQuorum(ids(2))).isFalse();
@@ -126,7 +126,7 @@ class ConfigLinesTest {
 
     /// With any groups and weights, two quorums have at least one server in common.
     @Test
-    void anyTwoQuorumsMeet() throws MalformedConfigException {
+    void anyTwoQuorumsIntersect() throws MalformedConfigException {
         EnsembleConfig config = ConfigLines.parse("""
                 server.1=h:1:2
                 server.2=h:3:4
@@ -161,7 +161,7 @@ class ConfigLinesTest {
         return LongStream.of(ids).mapToObj(ServerId::new).toList();
     }
 
-    private static String complaint(String text) {
+    private static String errorMessage(String text) {
         StringBuilder message = new StringBuilder();
         assertThatExceptionOfType(MalformedConfigException.class)
                 .isThrownBy(() -> ConfigLines.parse(text))

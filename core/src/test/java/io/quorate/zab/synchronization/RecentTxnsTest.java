@@ -14,12 +14,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class RecentTxnsTest {
-    private static final int FEWEST = 10;
+    private static final int MIN_COUNT = 10;
 
     /// Several chunks are evicted and reused, and some txns need a chunk of their own.
     @Test
-    void theLastOnesAreAsTheyWereHoweverManyCameBefore() {
-        RecentTxns recent = new RecentTxns(FEWEST, 200_000, 1_000_000);
+    void cachedTxnsStayIntactAcrossEvictions() {
+        RecentTxns recent = new RecentTxns(MIN_COUNT, 200_000, 1_000_000);
         List<LoggedTxn> all = new ArrayList<>();
         for (int counter = 1; counter <= 5000; counter++) {
             LoggedTxn txn = txn(counter, counter % 1000 == 0 ? 150_000 : counter % 700);
@@ -27,7 +27,7 @@ final class RecentTxnsTest {
             all.add(txn);
             if (counter % 97 == 0) {
                 List<LoggedTxn> kept = recent.after(Zxid.ZERO);
-                assertThat(kept).hasSizeGreaterThanOrEqualTo(Math.min(counter, FEWEST));
+                assertThat(kept).hasSizeGreaterThanOrEqualTo(Math.min(counter, MIN_COUNT));
                 assertThat(kept)
                         .extracting(LoggedTxn::encoded)
                         .containsExactlyElementsOf(all.subList(all.size() - kept.size(), all.size()).stream()
@@ -38,19 +38,19 @@ final class RecentTxnsTest {
     }
 
     @Test
-    void largeOnesAreFewerAndTheLastOneIsAlwaysKept() {
-        RecentTxns recent = new RecentTxns(FEWEST, 200_000, 1_000_000);
-        for (int counter = 1; counter <= FEWEST; counter++) {
+    void hardLimitEvictsAllButTheLastTxn() {
+        RecentTxns recent = new RecentTxns(MIN_COUNT, 200_000, 1_000_000);
+        for (int counter = 1; counter <= MIN_COUNT; counter++) {
             recent.add(txn(counter, 300_000));
         }
-        assertThat(recent.first()).isEqualTo(Zxid.of(1, FEWEST - 2));
+        assertThat(recent.first()).isEqualTo(Zxid.of(1, MIN_COUNT - 2));
 
-        recent.add(txn(FEWEST + 1, 1_020_000));
-        assertThat(recent.first()).isEqualTo(Zxid.of(1, FEWEST + 1));
+        recent.add(txn(MIN_COUNT + 1, 1_020_000));
+        assertThat(recent.first()).isEqualTo(Zxid.of(1, MIN_COUNT + 1));
     }
 
     private static LoggedTxn txn(int counter, int bytes) {
         TxnHeader header = new TxnHeader(new SessionId(1), counter, Zxid.of(1, counter), counter);
-        return TxnCodec.seal(header, new Txn.SetData(OpCode.SET_DATA, "/a", new byte[bytes], counter), null);
+        return TxnCodec.toLogged(header, new Txn.SetData(OpCode.SET_DATA, "/a", new byte[bytes], counter), null);
     }
 }

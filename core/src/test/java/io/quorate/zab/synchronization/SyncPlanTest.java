@@ -24,18 +24,18 @@ class SyncPlanTest {
     }
 
     @Test
-    void aPrefixGetsWhatIsMissing() {
+    void prefixGetsADiff() {
         assertThat(zxids(choose(Zxid.of(1, 9), recent, last))).containsExactly(Zxid.of(1, 10), Zxid.of(1, 11));
     }
 
     @Test
-    void aLearnerAheadIsCutBack() {
+    void learnerAheadIsTruncated() {
         assertThat(choose(Zxid.of(1, 255), recent, last)).isEqualTo(new SyncPlan.Trunc(last, List.of()));
         assertThat(choose(Zxid.of(2, 5), recent, last)).isEqualTo(new SyncPlan.Trunc(last, List.of()));
     }
 
     @Test
-    void whatTheLeaderHasLoggedAndNotAppliedIsLeftToTheLearnerThatHoldsIt() {
+    void learnerKeepsTxnsThatTheLeaderHasLoggedButNotApplied() {
         List<LoggedTxn> pending = List.of(txn(Zxid.of(2, 1)), txn(Zxid.of(2, 2)));
         assertThat(SyncPlan.choose(Zxid.of(2, 1), recent, last, pending, true))
                 .isEqualTo(new SyncPlan.Diff(Zxid.of(2, 1), List.of()));
@@ -45,21 +45,21 @@ class SyncPlanTest {
     }
 
     @Test
-    void whatCannotBePlacedGetsASnapshot() {
+    void unmatchedZxidGetsASnapshot() {
         for (Zxid peer : List.of(Zxid.ZERO, Zxid.UNKNOWN, Zxid.of(2, 0))) {
             assertThat(choose(peer, recent, last)).as("peer %s", peer).isEqualTo(new SyncPlan.Snap());
         }
     }
 
     @Test
-    void whatMemoryDoesNotReachIsLookedForInTheLogFiles() {
+    void zxidBeforeTheCacheIsSearchedInTheLog() {
         for (Zxid peer : List.of(new Zxid(0x50), Zxid.of(1, 0), Zxid.of(1, 3))) {
-            assertThat(choose(peer, recent, last)).as("peer %s", peer).isEqualTo(new SyncPlan.Survey());
+            assertThat(choose(peer, recent, last)).as("peer %s", peer).isEqualTo(new SyncPlan.SearchLog());
         }
     }
 
     @Test
-    void anOrphanAtTheEndOfTheEpochBeforeIsCutOffWhereThatIsSafe() {
+    void uncommittedTxnOfThePreviousEpochIsTruncatedIfSafe() {
         add(recent, 2, 1, 3);
         Zxid orphan = Zxid.of(1, 12);
         assertThat(choose(orphan, recent, Zxid.of(2, 3))).isInstanceOfSatisfying(SyncPlan.Trunc.class, plan -> {
@@ -72,28 +72,28 @@ class SyncPlanTest {
     }
 
     @Test
-    void anOrphanOfAnEpochOfWhichNothingIsLeftGetsASnapshotSinceMoreMayBeMissing() {
+    void uncommittedTxnOfAnUnknownEpochGetsASnapshot() {
         add(recent, 2, 1, 3);
         add(recent, 4, 1, 1);
         assertThat(choose(Zxid.of(3, 1), recent, Zxid.of(4, 1))).isEqualTo(new SyncPlan.Snap());
     }
 
     @Test
-    void theStartOfAnEpochIsAPlaceBetweenTwoEpochs() {
+    void zxidAtTheStartOfAnEpochGetsADiff() {
         add(recent, 2, 1, 3);
         assertThat(zxids(choose(Zxid.of(2, 0), recent, Zxid.of(2, 3))))
                 .containsExactly(Zxid.of(2, 1), Zxid.of(2, 2), Zxid.of(2, 3));
     }
 
     @Test
-    void anEmptyMemoryServesOnlyAnEqualHistory() {
+    void emptyCacheServesOnlyAnEqualHistory() {
         RecentTxns none = new RecentTxns(500, 1 << 20, 1 << 20);
         assertThat(choose(last, none, last)).isEqualTo(new SyncPlan.Diff(last, List.of()));
-        assertThat(choose(Zxid.of(1, 10), none, last)).isEqualTo(new SyncPlan.Survey());
+        assertThat(choose(Zxid.of(1, 10), none, last)).isEqualTo(new SyncPlan.SearchLog());
     }
 
     @Test
-    void memoryIsBoundedByBytesButKeepsAMinimum() {
+    void cacheIsBoundedByBytesButKeepsAMinimumCount() {
         RecentTxns small = recent(3, 1, 1, 1, 20);
         assertThat(small.first()).isEqualTo(Zxid.of(1, 18));
         assertThat(small.after(Zxid.ZERO))
@@ -102,9 +102,9 @@ class SyncPlanTest {
     }
 
     @Test
-    void aHoleIsABrokenInvariant() {
-        assertThatThrownBy(() -> recent.add(txn(Zxid.of(1, 13)))).isInstanceOf(Invariant.Broken.class);
-        assertThatThrownBy(() -> recent.add(txn(Zxid.of(2, 2)))).isInstanceOf(Invariant.Broken.class);
+    void gapBreaksAnInvariant() {
+        assertThatThrownBy(() -> recent.add(txn(Zxid.of(1, 13)))).isInstanceOf(Invariant.ViolationException.class);
+        assertThatThrownBy(() -> recent.add(txn(Zxid.of(2, 2)))).isInstanceOf(Invariant.ViolationException.class);
     }
 
     /// The leader has applied all logged txns.
@@ -130,6 +130,6 @@ class SyncPlanTest {
     }
 
     private static LoggedTxn txn(Zxid zxid) {
-        return TxnCodec.seal(new TxnHeader(new SessionId(1), 0, zxid, 0), new Txn.CreateSession(4000), null);
+        return TxnCodec.toLogged(new TxnHeader(new SessionId(1), 0, zxid, 0), new Txn.CreateSession(4000), null);
     }
 }

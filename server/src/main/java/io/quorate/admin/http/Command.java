@@ -10,22 +10,19 @@ import java.util.function.Supplier;
 /// One command of the HTTP interface.
 ///
 /// @param names the primary name, followed by aliases
-/// @param answering maps the query parameters to the reply's fields; a field `error` reports a failure
+/// @param handler maps the query parameters to the reply's fields; a field `error` reports a failure
 /// @param isAlwaysAnswered whether the command also works while the server is not serving clients
 /// @param isChange whether the command changes something
 record Command(
-        List<String> names,
-        Function<Map<String, String>, Fields> answering,
-        boolean isAlwaysAnswered,
-        boolean isChange) {
+        List<String> names, Function<Map<String, String>, Fields> handler, boolean isAlwaysAnswered, boolean isChange) {
     /// @param names separated by spaces
-    static Command ask(String names, Supplier<Fields> answer) {
+    static Command query(String names, Supplier<Fields> answer) {
         return new Command(Arrays.asList(names.split(" ")), ignored -> answer.get(), false, false);
     }
 
     /// Creates a command that changes something and has an empty reply.
-    static Command tell(String names, Runnable change) {
-        return ask(names, () -> {
+    static Command action(String names, Runnable change) {
+        return query(names, () -> {
                     change.run();
                     return new Fields();
                 })
@@ -33,11 +30,11 @@ record Command(
     }
 
     Command always() {
-        return new Command(names, answering, true, isChange);
+        return new Command(names, handler, true, isChange);
     }
 
     Command changing() {
-        return new Command(names, answering, isAlwaysAnswered, true);
+        return new Command(names, handler, isAlwaysAnswered, true);
     }
 
     String name() {

@@ -37,36 +37,37 @@ public final class Commands {
         this.stats = stats;
         ServerFields server = new ServerFields(stats);
         EnsembleFields ensemble = new EnsembleFields(stats);
-        SurveyFields survey = new SurveyFields(stats);
+        SessionAndWatchFields sessions = new SessionAndWatchFields(stats);
         // In alphabetical order, as the index lists them.
         all = List.of(
-                Command.ask("configuration conf config", server::configuration),
-                Command.tell("connection_stat_reset crst", stats::resetConnections),
-                Command.ask("connections cons", server::connections),
-                Command.ask("dirs", server::directories),
-                Command.ask("dump", survey::dump),
-                Command.ask("environment env envi", server::environment).always(),
-                Command.ask("get_trace_mask gtmk", server::traceMask).always(),
-                Command.ask("hash", server::digests),
-                Command.ask("hot_paths hotp", () -> HotPathList.fields(stats)).always(),
-                Command.ask("initial_configuration icfg", server::initialConfiguration),
-                Command.ask("is_read_only isro", server::readOnly),
-                Command.ask("last_snapshot lsnp", server::lastSnapshot),
-                Command.ask("leader lead", ensemble::leader),
-                Command.ask("monitor mntr", server::monitor).always(),
-                Command.tell("observer_connection_stat_reset orst", stats::resetObservers),
-                Command.ask("observers obsr", ensemble::observers),
-                Command.ask("ruok", Fields::new),
-                Command.ask("server_stats srvr", server::statistics),
+                Command.query("configuration conf config", server::configuration),
+                Command.action("connection_stat_reset crst", stats::resetConnections),
+                Command.query("connections cons", server::connections),
+                Command.query("dirs", server::directories),
+                Command.query("dump", sessions::dump),
+                Command.query("environment env envi", server::environment).always(),
+                Command.query("get_trace_mask gtmk", server::traceMask).always(),
+                Command.query("hash", server::digests),
+                Command.query("hot_paths hotp", () -> HotPathList.fields(stats)).always(),
+                Command.query("initial_configuration icfg", server::initialConfiguration),
+                Command.query("is_read_only isro", server::readOnly),
+                Command.query("last_snapshot lsnp", server::lastSnapshot),
+                Command.query("leader lead", ensemble::leader),
+                Command.query("monitor mntr", server::monitor).always(),
+                Command.action("observer_connection_stat_reset orst", stats::resetObservers),
+                Command.query("observers obsr", ensemble::observers),
+                Command.query("ruok", Fields::new),
+                Command.query("server_stats srvr", server::statistics),
                 new Command(List.of("set_trace_mask", "stmk"), server::setTraceMask, true, true),
-                Command.tell("stat_reset srst", stats::resetTotals),
-                Command.ask("stats stat", server::statisticsWithConnections),
-                Command.ask("system_properties sysp", server::systemProperties).always(),
-                Command.ask("voting_view", ensemble::votingView),
-                Command.ask("watch_summary wchs", server::watchSummary),
-                Command.ask("watches wchc", survey::watches),
-                Command.ask("watches_by_path wchp", survey::watchesByPath),
-                Command.ask("zabstate", ensemble::zabState).always());
+                Command.action("stat_reset srst", stats::resetTotals),
+                Command.query("stats stat", server::statisticsWithConnections),
+                Command.query("system_properties sysp", server::systemProperties)
+                        .always(),
+                Command.query("voting_view", ensemble::votingView),
+                Command.query("watch_summary wchs", server::watchSummary),
+                Command.query("watches wchc", sessions::watches),
+                Command.query("watches_by_path wchp", sessions::watchesByPath),
+                Command.query("zabstate", ensemble::zabState).always());
         all.forEach(command -> command.names().forEach(name -> byName.put(name, command)));
     }
 
@@ -109,6 +110,8 @@ public final class Commands {
 
     private Fields answer(Command command, Map<String, String> parameters) {
         boolean serves = stats.status().serving() || stats.status().readOnly();
-        return serves || command.isAlwaysAnswered() ? command.answering().apply(parameters) : SurveyFields.notServing();
+        return serves || command.isAlwaysAnswered()
+                ? command.handler().apply(parameters)
+                : SessionAndWatchFields.notServing();
     }
 }

@@ -11,7 +11,7 @@ import java.util.List;
 
 /// Liveness, readiness and a health report, for supervisors, load balancers and alerts.
 public final class Health {
-    private static final long LITTLE_BYTES = 1L << 30;
+    private static final long LOW_DISK_BYTES = 1L << 30;
     private static final long UNKNOWN = -1;
 
     private final ServerStats stats;
@@ -65,14 +65,15 @@ public final class Health {
         }
         if (status.state() == ServerState.LEADING && !status.standalone()) {
             int others = status.voters() - 1;
-            int inStep = status.learners().followers();
-            if (inStep < others) {
-                problems.add("Only " + inStep + " of " + others + " followers are synchronized with this leader.");
+            int synchronizedFollowers = status.learners().followers();
+            if (synchronizedFollowers < others) {
+                problems.add("Only " + synchronizedFollowers + " of " + others
+                        + " followers are synchronized with this leader.");
             }
         }
         problems.addAll(stats.diskCondition().failures());
         long free = freeLogBytes;
-        if (free != UNKNOWN && free < LITTLE_BYTES) {
+        if (free != UNKNOWN && free < LOW_DISK_BYTES) {
             problems.add("Only " + (free >> 20) + " MiB are free on the disk of the txn log.");
         }
         return problems;

@@ -62,7 +62,7 @@ final class ServerFields {
         Fields fields = new Fields();
         System.getProperties().stringPropertyNames().stream()
                 .sorted()
-                .forEach(name -> fields.with(name, Secrets.shown(name, System.getProperty(name, ""))));
+                .forEach(name -> fields.with(name, Secrets.redact(name, System.getProperty(name, ""))));
         return fields;
     }
 
@@ -127,20 +127,21 @@ final class ServerFields {
 
     Fields statisticsWithConnections() {
         Connections connections = stats.connections();
-        return with(connections, ServerFields::brief, statistics(connections));
+        return withConnections(connections, ServerFields::brief, statistics(connections));
     }
 
     /// Adds plain and TLS connections as separate lists, as ZooKeeper does.
-    private static Fields with(Connections connections, Function<Connections.Row, Fields> told, Fields fields) {
-        return fields.with("connections", told(connections, false, told))
-                .with("secure_connections", told(connections, true, told));
+    private static Fields withConnections(
+            Connections connections, Function<Connections.Row, Fields> describe, Fields fields) {
+        return fields.with("connections", describe(connections, false, describe))
+                .with("secure_connections", describe(connections, true, describe));
     }
 
-    private static List<Fields> told(
-            Connections connections, boolean encrypted, Function<Connections.Row, Fields> told) {
+    private static List<Fields> describe(
+            Connections connections, boolean encrypted, Function<Connections.Row, Fields> describe) {
         return connections.rows().stream()
                 .filter(row -> row.encrypted() == encrypted)
-                .map(told)
+                .map(describe)
                 .toList();
     }
 
@@ -188,7 +189,7 @@ final class ServerFields {
     // ---- connections
 
     Fields connections() {
-        return with(stats.connections(), ServerFields::full, new Fields());
+        return withConnections(stats.connections(), ServerFields::full, new Fields());
     }
 
     private static Fields brief(Connections.Row row) {
@@ -209,7 +210,7 @@ final class ServerFields {
                     .with("session_timeout", row.timeoutMillis())
                     .with("last_cxid", row.lastXid())
                     .with("last_zxid", row.lastZxid().value())
-                    .with("last_response_time", row.lastAnswerMillis())
+                    .with("last_response_time", row.lastResponseMillis())
                     .with("last_latency", row.lastLatencyMillis())
                     .with("min_latency", row.latency().minMillis())
                     .with("avg_latency", (long) row.latency().averageMillis())

@@ -25,12 +25,12 @@ final class Bean implements DynamicMBean {
             Boolean.class, boolean.class);
 
     private final String description;
-    private final Map<String, Shown> attributes = new LinkedHashMap<>();
+    private final Map<String, AttributeSource> attributes = new LinkedHashMap<>();
     private final Map<String, Supplier<Object>> operations = new LinkedHashMap<>();
 
     /// @param type null to use the class of the value
-    private record Shown(@Nullable Class<?> type, Supplier<Object> value) {
-        Class<?> known() {
+    private record AttributeSource(@Nullable Class<?> type, Supplier<Object> value) {
+        Class<?> resolvedType() {
             return type == null ? value.get().getClass() : type;
         }
     }
@@ -40,24 +40,24 @@ final class Bean implements DynamicMBean {
     }
 
     /// @param value supplies a string, number or boolean, always of the same class
-    Bean shows(String name, Supplier<Object> value) {
-        attributes.put(name, new Shown(null, value));
+    Bean attribute(String name, Supplier<Object> value) {
+        attributes.put(name, new AttributeSource(null, value));
         return this;
     }
 
     /// Adds an attribute with a declared type, so that listing the bean does not compute the value.
-    Bean shows(String name, Class<?> type, Supplier<Object> value) {
-        attributes.put(name, new Shown(type, value));
+    Bean attribute(String name, Class<?> type, Supplier<Object> value) {
+        attributes.put(name, new AttributeSource(type, value));
         return this;
     }
 
-    Bean does(String name, Supplier<Object> work) {
+    Bean operation(String name, Supplier<Object> work) {
         operations.put(name, work);
         return this;
     }
 
-    Bean does(String name, Runnable work) {
-        return does(name, () -> {
+    Bean operation(String name, Runnable work) {
+        return operation(name, () -> {
             work.run();
             return "done";
         });
@@ -65,7 +65,7 @@ final class Bean implements DynamicMBean {
 
     @Override
     public Object getAttribute(String name) throws AttributeNotFoundException {
-        Shown shown = attributes.get(name);
+        AttributeSource shown = attributes.get(name);
         if (shown == null) {
             throw new AttributeNotFoundException("Unknown attribute: " + name);
         }
@@ -76,7 +76,7 @@ final class Bean implements DynamicMBean {
     public AttributeList getAttributes(String[] names) {
         AttributeList list = new AttributeList();
         for (String name : names) {
-            Shown shown = attributes.get(name);
+            AttributeSource shown = attributes.get(name);
             if (shown != null) {
                 list.add(new Attribute(name, shown.value().get()));
             }
@@ -91,7 +91,7 @@ final class Bean implements DynamicMBean {
     }
 
     @Override
-    public AttributeList setAttributes(AttributeList wanted) {
+    public AttributeList setAttributes(AttributeList changes) {
         return new AttributeList();
     }
 
@@ -108,11 +108,11 @@ final class Bean implements DynamicMBean {
     public MBeanInfo getMBeanInfo() {
         List<MBeanAttributeInfo> shown = new ArrayList<>();
         attributes.forEach((name, attribute) -> {
-            Class<?> type = attribute.known();
+            Class<?> type = attribute.resolvedType();
             String typeName = PRIMITIVES.getOrDefault(type, type).getName();
             shown.add(new MBeanAttributeInfo(name, typeName, name, true, false, type == Boolean.class));
         });
-        List<MBeanOperationInfo> done = operations.keySet().stream()
+        List<MBeanOperationInfo> operationInfos = operations.keySet().stream()
                 .map(name ->
                         new MBeanOperationInfo(name, name, null, Object.class.getName(), MBeanOperationInfo.ACTION))
                 .toList();
@@ -121,7 +121,7 @@ final class Bean implements DynamicMBean {
                 description,
                 shown.toArray(MBeanAttributeInfo[]::new),
                 null,
-                done.toArray(MBeanOperationInfo[]::new),
+                operationInfos.toArray(MBeanOperationInfo[]::new),
                 null);
     }
 }

@@ -26,37 +26,38 @@ public final class Beans implements AutoCloseable {
 
     private final ServerStats stats;
     private final ConnectionBeans connections;
-    private final Supplier<MBeanServer> room;
-    private final Map<String, ObjectName> present = new HashMap<>();
-    private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(
+    private final Supplier<MBeanServer> beanServer;
+    private final Map<String, ObjectName> registered = new HashMap<>();
+    private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("beans").factory());
 
-    /// @param room called on a background thread, because the first call waits for the JVM to initialize JMX
-    public Beans(ServerStats stats, Supplier<MBeanServer> room) {
+    /// @param beanServer called on a background thread, because the first call waits for the JVM to initialize JMX
+    public Beans(ServerStats stats, Supplier<MBeanServer> beanServer) {
         this.stats = stats;
         this.connections = new ConnectionBeans(stats);
-        this.room = room;
+        this.beanServer = beanServer;
     }
 
     /// Starts to refresh the beans every second.
     public void start() {
-        var unused = clock.scheduleWithFixedDelay(this::refresh, 0, 1, TimeUnit.SECONDS);
+        var unused = scheduler.scheduleWithFixedDelay(this::refresh, 0, 1, TimeUnit.SECONDS);
     }
 
     synchronized void refresh() {
-        Map<String, Supplier<Bean>> wanted = wanted();
+        Map<String, Supplier<Bean>> expectedBeans = expectedBeans();
         try {
-            for (String gone : present.keySet().stream()
-                    .filter(name -> !wanted.containsKey(name))
+            for (String obsolete : registered.keySet().stream()
+                    .filter(name -> !expectedBeans.containsKey(name))
                     .toList()) {
-                remove(gone);
+                remove(obsolete);
             }
-            for (Map.Entry<String, Supplier<Bean>> bean : wanted.entrySet()) {
-                if (!present.containsKey(bean.getKey())) {
+            for (Map.Entry<String, Supplier<Bean>> bean : expectedBeans.entrySet()) {
+                if (!registered.containsKey(bean.getKey())) {
                     ObjectName name = new ObjectName(DOMAIN + bean.getKey());
-                    if (!room.get().isRegistered(name)) {
-                        var unused = room.get().registerMBean(bean.getValue().get(), name);
-                        present.put(bean.getKey(), name);
+                    if (!beanServer.get().isRegistered(name)) {
+                        var unused =
+                                beanServer.get().registerMBean(bean.getValue().get(), name);
+                        registered.put(bean.getKey(), name);
                     }
                 }
             }
@@ -66,24 +67,24 @@ public final class Beans implements AutoCloseable {
     }
 
     private void remove(String name) throws JMException {
-        ObjectName gone = present.remove(name);
+        ObjectName obsolete = registered.remove(name);
         try {
-            if (gone != null) {
-                room.get().unregisterMBean(gone);
+            if (obsolete != null) {
+                beanServer.get().unregisterMBean(obsolete);
             }
         } catch (InstanceNotFoundException ignored) {
             // Already unregistered by other code.
         }
     }
 
-    private Map<String, Supplier<Bean>> wanted() {
+    private Map<String, Supplier<Bean>> expectedBeans() {
         Map<String, Supplier<Bean>> beans = new LinkedHashMap<>();
         Status status = stats.status();
         if (status.standalone()) {
             String top = "name0=StandaloneServer_port" + stats.configured().clientPort();
             beans.put(top, this::server);
             beans.put(top + ",name1=InMemoryDataTree", this::tree);
-            beans.putAll(connections.below(top, 1));
+            beans.putAll(connections.refresh(top, 1));
             return beans;
         }
         long self = stats.configured().serverId();
@@ -96,7 +97,7 @@ public final class Beans implements AutoCloseable {
         beans.put(role, status.state() == ServerState.LEADING ? this::leader : this::server);
         if (status.serving()) {
             beans.put(role + ",name3=InMemoryDataTree", this::tree);
-            beans.putAll(connections.below(role, 3));
+            beans.putAll(connections.refresh(role, 3));
         }
         return beans;
     }
@@ -115,18 +116,19 @@ public final class Beans implements AutoCloseable {
 
     private Bean ensemble() {
         return new Bean("The ensemble")
-                .shows("Name", () -> "ReplicatedServer_id" + stats.configured().serverId())
-                .shows("QuorumSize", () -> stats.status().voters());
+                .attribute(
+                        "Name", () -> "ReplicatedServer_id" + stats.configured().serverId())
+                .attribute("QuorumSize", () -> stats.status().voters());
     }
 
     private Bean replica(ServerStats.Peer peer) {
         return new Bean("A server of the ensemble")
-                .shows("Name", () -> "replica." + peer.id())
-                .shows("QuorumAddress", () -> String.join("|", peer.quorumAddresses()))
-                .shows("ElectionAddress", () -> String.join("|", peer.electionAddresses()))
-                .shows("ClientAddress", peer::clientAddress)
-                .shows("LearnerType", () -> peer.votes() ? "PARTICIPANT" : "OBSERVER")
-                .shows("Leader", () -> isLeader(peer.id()));
+                .attribute("Name", () -> "replica." + peer.id())
+                .attribute("QuorumAddress", () -> String.join("|", peer.quorumAddresses()))
+                .attribute("ElectionAddress", () -> String.join("|", peer.electionAddresses()))
+                .attribute("ClientAddress", peer::clientAddress)
+                .attribute("LearnerType", () -> peer.votes() ? "PARTICIPANT" : "OBSERVER")
+                .attribute("Leader", () -> isLeader(peer.id()));
     }
 
     private boolean isLeader(long id) {
@@ -136,60 +138,64 @@ public final class Beans implements AutoCloseable {
 
     private Bean self(ServerStats.Peer peer) {
         return replica(peer)
-                .shows("StartTime", this::startTime)
-                .shows("State", () -> stats.status().state().name().toLowerCase(Locale.ROOT))
-                .shows("TickTime", () -> stats.configured().tickMillis())
-                .shows("MaxClientCnxnsPerHost", () -> stats.configured().maxPerAddress())
-                .shows("MinSessionTimeout", () -> stats.configured().minSessionTimeoutMillis())
-                .shows("MaxSessionTimeout", () -> stats.configured().maxSessionTimeoutMillis());
+                .attribute("StartTime", this::startTime)
+                .attribute("State", () -> stats.status().state().name().toLowerCase(Locale.ROOT))
+                .attribute("TickTime", () -> stats.configured().tickMillis())
+                .attribute("MaxClientCnxnsPerHost", () -> stats.configured().maxPerAddress())
+                .attribute("MinSessionTimeout", () -> stats.configured().minSessionTimeoutMillis())
+                .attribute("MaxSessionTimeout", () -> stats.configured().maxSessionTimeoutMillis());
     }
 
     private Bean server() {
         return new Bean("Client statistics and settings of this server")
-                .shows("Version", stats::version)
-                .shows("StartTime", this::startTime)
-                .shows("ClientPort", () -> String.valueOf(stats.configured().clientPort()))
-                .shows(
+                .attribute("Version", stats::version)
+                .attribute("StartTime", this::startTime)
+                .attribute("ClientPort", () -> String.valueOf(stats.configured().clientPort()))
+                .attribute(
                         "SecureClientPort",
                         () -> String.valueOf(stats.configured().secureClientPort()))
-                .shows("MinRequestLatency", () -> stats.connections().latency().minMillis())
-                .shows("AvgRequestLatency", () -> stats.connections().latency().averageMillis())
-                .shows("MaxRequestLatency", () -> stats.connections().latency().maxMillis())
-                .shows("PacketsReceived", () -> stats.connections().received())
-                .shows("PacketsSent", () -> stats.connections().sent())
-                .shows("OutstandingRequests", () -> (long) stats.connections().outstanding())
-                .shows("NumAliveConnections", () ->
+                .attribute(
+                        "MinRequestLatency", () -> stats.connections().latency().minMillis())
+                .attribute(
+                        "AvgRequestLatency", () -> stats.connections().latency().averageMillis())
+                .attribute(
+                        "MaxRequestLatency", () -> stats.connections().latency().maxMillis())
+                .attribute("PacketsReceived", () -> stats.connections().received())
+                .attribute("PacketsSent", () -> stats.connections().sent())
+                .attribute(
+                        "OutstandingRequests", () -> (long) stats.connections().outstanding())
+                .attribute("NumAliveConnections", () ->
                         (long) stats.connections().rows().size())
-                .shows("AuthFailedCount", counter("auth_failed_count"))
-                .shows("NonMTLSLocalConnCount", counter("non_mtls_local_conn_count"))
-                .shows("NonMTLSRemoteConnCount", counter("non_mtls_remote_conn_count"))
-                .shows(
+                .attribute("AuthFailedCount", counter("auth_failed_count"))
+                .attribute("NonMTLSLocalConnCount", counter("non_mtls_local_conn_count"))
+                .attribute("NonMTLSRemoteConnCount", counter("non_mtls_remote_conn_count"))
+                .attribute(
                         "FsyncThresholdExceedCount",
                         () -> stats.measurements().countOf(Metric.FSYNC_THRESHOLD_EXCEED_COUNT))
-                .shows("DataDirSize", stats::snapshotBytes)
-                .shows("LogDirSize", stats::logBytes)
-                .shows("TickTime", () -> stats.configured().tickMillis())
-                .shows("MaxClientCnxnsPerHost", () -> stats.configured().maxPerAddress())
-                .shows("MinSessionTimeout", () -> stats.configured().minSessionTimeoutMillis())
-                .shows("MaxSessionTimeout", () -> stats.configured().maxSessionTimeoutMillis())
-                .does("resetStatistics", stats::resetTotals)
-                .does("resetLatency", stats::resetTotals);
+                .attribute("DataDirSize", stats::snapshotBytes)
+                .attribute("LogDirSize", stats::logBytes)
+                .attribute("TickTime", () -> stats.configured().tickMillis())
+                .attribute("MaxClientCnxnsPerHost", () -> stats.configured().maxPerAddress())
+                .attribute("MinSessionTimeout", () -> stats.configured().minSessionTimeoutMillis())
+                .attribute("MaxSessionTimeout", () -> stats.configured().maxSessionTimeoutMillis())
+                .operation("resetStatistics", stats::resetTotals)
+                .operation("resetLatency", stats::resetTotals);
     }
 
     private Bean leader() {
-        return server().shows("CurrentZxid", this::zxid)
-                .shows("LastProposalSize", () -> (int) stats.proposalSizes().last())
-                .shows("MinProposalSize", () -> (int) stats.proposalSizes().min())
-                .shows("MaxProposalSize", () -> (int) stats.proposalSizes().max());
+        return server().attribute("CurrentZxid", this::zxid)
+                .attribute("LastProposalSize", () -> (int) stats.proposalSizes().last())
+                .attribute("MinProposalSize", () -> (int) stats.proposalSizes().min())
+                .attribute("MaxProposalSize", () -> (int) stats.proposalSizes().max());
     }
 
     private Bean tree() {
         return new Bean("The znodes")
-                .shows("NodeCount", () -> stats.status().counts().znodes())
-                .shows("WatchCount", () -> stats.status().counts().watches())
-                .shows("LastZxid", this::zxid)
-                .does("approximateDataSize", () -> stats.status().counts().approximateSizeBytes())
-                .does("countEphemerals", () -> stats.status().counts().ephemerals());
+                .attribute("NodeCount", () -> stats.status().counts().znodes())
+                .attribute("WatchCount", () -> stats.status().counts().watches())
+                .attribute("LastZxid", this::zxid)
+                .operation("approximateDataSize", () -> stats.status().counts().approximateSizeBytes())
+                .operation("countEphemerals", () -> stats.status().counts().ephemerals());
     }
 
     private String zxid() {
@@ -206,8 +212,8 @@ public final class Beans implements AutoCloseable {
 
     @Override
     public synchronized void close() {
-        clock.shutdownNow();
-        for (String name : present.keySet().toArray(String[]::new)) {
+        scheduler.shutdownNow();
+        for (String name : registered.keySet().toArray(String[]::new)) {
             try {
                 remove(name);
             } catch (JMException e) {

@@ -17,9 +17,9 @@ import java.util.function.Supplier;
 import javax.management.ObjectName;
 
 /// One bean per connected client. The beans are created by the periodic refresh, not on connect, and show the
-/// values of the last refresh. With more than {@link #MOST} clients, none are registered.
+/// values of the last refresh. With more than {@link #MAX_BEANS} clients, none are registered.
 final class ConnectionBeans {
-    static final int MOST = 1000;
+    static final int MAX_BEANS = 1000;
 
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("EEE MMM dd HH:mm:ss zzz yyyy", Locale.US);
@@ -37,9 +37,9 @@ final class ConnectionBeans {
     ///
     /// @param parent the name of the parent bean
     /// @param level the number of parts in that name
-    Map<String, Supplier<Bean>> below(String parent, int level) {
+    Map<String, Supplier<Bean>> refresh(String parent, int level) {
         Map<String, Connections.Row> now = new HashMap<>();
-        if (stats.status().counts().connections() <= MOST) {
+        if (stats.status().counts().connections() <= MAX_BEANS) {
             for (Connections.Row row : stats.connections().rows()) {
                 if (!row.session().equals(SessionId.NONE)) {
                     now.put(
@@ -63,40 +63,41 @@ final class ConnectionBeans {
     private Bean bean(String name, Connections.Row first) {
         Supplier<Connections.Row> row = () -> rows.getOrDefault(name, first);
         return new Bean("A client's connection")
-                .shows(
+                .attribute(
                         "SourceIP",
                         String.class,
                         () -> first.remote().getAddress().getHostAddress() + ":"
                                 + first.remote().getPort())
-                .shows("SessionId", String.class, () -> first.session().toString())
-                .shows("SessionTimeout", int.class, first::timeoutMillis)
-                .shows("StartedTime", String.class, () -> time(first.establishedMillis()))
-                .shows(
+                .attribute("SessionId", String.class, () -> first.session().toString())
+                .attribute("SessionTimeout", int.class, first::timeoutMillis)
+                .attribute("StartedTime", String.class, () -> time(first.establishedMillis()))
+                .attribute(
                         "EphemeralNodes",
                         String[].class,
                         () -> stats.ephemeralsOf(first.session()).toArray(String[]::new))
-                .shows("PacketsReceived", long.class, () -> row.get().received())
-                .shows("PacketsSent", long.class, () -> row.get().sent())
-                .shows("OutstandingRequests", long.class, () -> (long) row.get().outstanding())
-                .shows("MinLatency", long.class, () -> row.get().latency().minMillis())
-                .shows("AvgLatency", long.class, () ->
+                .attribute("PacketsReceived", long.class, () -> row.get().received())
+                .attribute("PacketsSent", long.class, () -> row.get().sent())
+                .attribute("OutstandingRequests", long.class, () ->
+                        (long) row.get().outstanding())
+                .attribute("MinLatency", long.class, () -> row.get().latency().minMillis())
+                .attribute("AvgLatency", long.class, () ->
                         (long) row.get().latency().averageMillis())
-                .shows("MaxLatency", long.class, () -> row.get().latency().maxMillis())
-                .shows("LastLatency", long.class, () -> row.get().lastLatencyMillis())
-                .shows(
+                .attribute("MaxLatency", long.class, () -> row.get().latency().maxMillis())
+                .attribute("LastLatency", long.class, () -> row.get().lastLatencyMillis())
+                .attribute(
                         "LastOperation",
                         String.class,
                         () -> ConnectionLine.shortName(row.get().lastOp()))
-                .shows("LastCxid", String.class, () -> Numbers.hex(row.get().lastXid()))
-                .shows("LastZxid", String.class, () -> row.get().lastZxid().toString())
-                .shows("LastResponseTime", String.class, () -> lastAnswer(row.get()))
-                .does("terminateSession", () -> stats.terminateSession(first.session()))
-                .does("terminateConnection", () -> stats.terminateConnection(first.remote()))
-                .does("resetCounters", () -> stats.resetConnection(first.remote()));
+                .attribute("LastCxid", String.class, () -> Numbers.hex(row.get().lastXid()))
+                .attribute("LastZxid", String.class, () -> row.get().lastZxid().toString())
+                .attribute("LastResponseTime", String.class, () -> lastResponseTime(row.get()))
+                .operation("terminateSession", () -> stats.terminateSession(first.session()))
+                .operation("terminateConnection", () -> stats.terminateConnection(first.remote()))
+                .operation("resetCounters", () -> stats.resetConnection(first.remote()));
     }
 
-    private static String lastAnswer(Connections.Row row) {
-        long agoMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime()) - row.lastAnswerMillis();
+    private static String lastResponseTime(Connections.Row row) {
+        long agoMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime()) - row.lastResponseMillis();
         return time(System.currentTimeMillis() - agoMillis);
     }
 

@@ -19,7 +19,7 @@ final class JvmCollector implements MultiCollector {
     private static final Pattern MEMORY = Pattern.compile("jvm_memory_(pool_)?(used|committed|max|init)_bytes");
 
     /// A lazy holder: registering the metrics is slow, so it waits for the first scrape.
-    private static final class Numbers {
+    private static final class LazyRegistry {
         static final PrometheusRegistry ALL = new PrometheusRegistry();
 
         static {
@@ -30,16 +30,16 @@ final class JvmCollector implements MultiCollector {
     @Override
     public MetricSnapshots collect() {
         MetricSnapshots.Builder all = MetricSnapshots.builder();
-        for (MetricSnapshot number : Numbers.ALL.scrape()) {
-            add(number, all);
+        for (MetricSnapshot metric : LazyRegistry.ALL.scrape()) {
+            add(metric, all);
         }
         return all.build();
     }
 
-    private static void add(MetricSnapshot number, MetricSnapshots.Builder all) {
-        String name = number.getMetadata().getName();
-        String help = number.getMetadata().getHelp();
-        switch (number) {
+    private static void add(MetricSnapshot metric, MetricSnapshots.Builder all) {
+        String name = metric.getMetadata().getName();
+        String help = metric.getMetadata().getHelp();
+        switch (metric) {
             // ZooKeeper has a gauge of this name and a counter `jvm_classes_loaded_total`. The Prometheus
             // client treats the two names as duplicates unless the counter is untyped.
             case CounterSnapshot loaded
@@ -59,14 +59,14 @@ final class JvmCollector implements MultiCollector {
             }
             case GaugeSnapshot gauge -> {
                 all.metricSnapshot(gauge);
-                String former = name.equals("jvm_classes_currently_loaded")
+                String legacyName = name.equals("jvm_classes_currently_loaded")
                         ? "jvm_classes_loaded"
                         : MEMORY.matcher(name).replaceFirst("jvm_memory_$1bytes_$2");
-                if (!former.equals(name)) {
-                    all.metricSnapshot(new GaugeSnapshot(new MetricMetadata(former, help), gauge.getDataPoints()));
+                if (!legacyName.equals(name)) {
+                    all.metricSnapshot(new GaugeSnapshot(new MetricMetadata(legacyName, help), gauge.getDataPoints()));
                 }
             }
-            default -> all.metricSnapshot(number);
+            default -> all.metricSnapshot(metric);
         }
     }
 }

@@ -27,11 +27,11 @@ public final class Monitor {
         Map<String, Object> lines = new LinkedHashMap<>();
         values(stats, connections).forEach((name, value) -> {
             if (value instanceof Summary summary) {
-                summary.tell(name, lines::put);
+                summary.emit(name, lines::put);
             } else if (value instanceof SummarySet set) {
-                set.members().forEach((key, summary) -> summary.tell(key + "_" + name, lines::put));
+                set.members().forEach((key, summary) -> summary.emit(key + "_" + name, lines::put));
                 if (set.alsoWithoutKey()) {
-                    set.total().tell(name, lines::put);
+                    set.total().emit(name, lines::put);
                 }
             } else if (value instanceof NumberSet(var members, var unused)) {
                 members.forEach((key, number) -> lines.put(key + "_" + name, number));
@@ -71,11 +71,11 @@ public final class Monitor {
             monitor.put("synced_observers", status.learners().observers());
         }
         monitor.measured(stats, connections);
-        QuotaMetrics.tell(stats.quotas(), monitor::put);
+        QuotaMetrics.emit(stats.quotas(), monitor::put);
         monitor.put(
                 "quota_exceeded_error_per_namespace",
-                new NumberSet(stats.measurements().quotaRefusals().now(), true));
-        UnsupportedMetrics.tell(monitor::put);
+                new NumberSet(stats.measurements().quotaRejections().now(), true));
+        UnsupportedMetrics.emit(monitor::put);
         return monitor.values;
     }
 
@@ -152,10 +152,8 @@ public final class Monitor {
     }
 
     private void learners(LearnerTimes times) {
-        put(
-                "learner_handler_qp_size",
-                SummarySet.ofSizes(times.packetsWaiting()).andWithoutKey());
-        put("learner_handler_qp_time_ms", SummarySet.of(times.waits(), Metric.Kind.TIMES_WITH_QUANTILES));
+        put("learner_handler_qp_size", SummarySet.ofSizes(times.queuedPackets()).andWithoutKey());
+        put("learner_handler_qp_time_ms", SummarySet.of(times.sendTimes(), Metric.Kind.TIMES_WITH_QUANTILES));
         put("ack_latency", SummarySet.of(times.acks(), Metric.Kind.TIMES_WITH_QUANTILES));
     }
 

@@ -13,11 +13,11 @@ final class QuotaMetrics {
 
     private QuotaMetrics() {}
 
-    static void tell(List<ServerStats.Quota> quotas, BiConsumer<String, Object> teller) {
-        teller.accept("quota_count_limit_per_namespace", sums(quotas, ServerStats.Quota::countLimit));
-        teller.accept("quota_bytes_limit_per_namespace", sums(quotas, ServerStats.Quota::bytesLimit));
-        teller.accept("quota_count_usage_per_namespace", sums(quotas, ServerStats.Quota::count));
-        teller.accept("quota_bytes_usage_per_namespace", sums(quotas, ServerStats.Quota::bytes));
+    static void emit(List<ServerStats.Quota> quotas, BiConsumer<String, Object> sink) {
+        sink.accept("quota_count_limit_per_namespace", sums(quotas, ServerStats.Quota::countLimit));
+        sink.accept("quota_bytes_limit_per_namespace", sums(quotas, ServerStats.Quota::bytesLimit));
+        sink.accept("quota_count_usage_per_namespace", sums(quotas, ServerStats.Quota::count));
+        sink.accept("quota_bytes_usage_per_namespace", sums(quotas, ServerStats.Quota::bytes));
     }
 
     /// A namespace without any limit has -1.

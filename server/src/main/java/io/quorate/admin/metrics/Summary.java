@@ -11,15 +11,15 @@ record Summary(Distribution distribution, Metric.Kind kind) {
     private static final Map<String, Double> QUANTILES = Map.of("p50", 0.5, "p95", 0.95, "p99", 0.99, "p999", 0.999);
 
     /// Emits the lines for `mntr`. All values except the average are integers.
-    void tell(String name, BiConsumer<String, Object> teller) {
-        teller.accept("avg_" + name, Numbers.rounded(distribution.average() / unit()));
-        teller.accept("min_" + name, distribution.min() / unit());
-        teller.accept("max_" + name, distribution.max() / unit());
-        teller.accept("cnt_" + name, distribution.count());
-        teller.accept("sum_" + name, distribution.sum() / unit());
+    void emit(String name, BiConsumer<String, Object> sink) {
+        sink.accept("avg_" + name, Numbers.rounded(distribution.average() / unit()));
+        sink.accept("min_" + name, distribution.min() / unit());
+        sink.accept("max_" + name, distribution.max() / unit());
+        sink.accept("cnt_" + name, distribution.count());
+        sink.accept("sum_" + name, distribution.sum() / unit());
         if (kind == Metric.Kind.TIMES_WITH_QUANTILES) {
             QUANTILES.forEach(
-                    (prefix, share) -> teller.accept(prefix + "_" + name, distribution.quantile(share) / unit()));
+                    (prefix, share) -> sink.accept(prefix + "_" + name, distribution.quantile(share) / unit()));
         }
     }
 

@@ -47,16 +47,16 @@ final class UnsupportedMetrics {
 
     private UnsupportedMetrics() {}
 
-    static void tell(BiConsumer<String, Object> teller) {
-        tell(COUNTERS, new Total(0), teller);
-        teller.accept("outstanding_tls_handshake", 0L);
-        tell(SUMMARIES, NOTHING, teller);
-        tell(WITH_QUANTILES, NOTHING_WITH_QUANTILES, teller);
+    static void emit(BiConsumer<String, Object> sink) {
+        emit(COUNTERS, new Total(0), sink);
+        sink.accept("outstanding_tls_handshake", 0L);
+        emit(SUMMARIES, NOTHING, sink);
+        emit(WITH_QUANTILES, NOTHING_WITH_QUANTILES, sink);
     }
 
-    private static void tell(String names, Object value, BiConsumer<String, Object> teller) {
+    private static void emit(String names, Object value, BiConsumer<String, Object> sink) {
         for (String name : names.strip().split("\\s+", -1)) {
-            teller.accept(name, value);
+            sink.accept(name, value);
         }
     }
 }

@@ -38,7 +38,7 @@ public final class ConnectionLine {
             line.append(",lcxid=").append(Numbers.hex(row.lastXid()));
         }
         line.append(",lzxid=").append(Numbers.hex(row.lastZxid().value()));
-        line.append(",lresp=").append(row.lastAnswerMillis());
+        line.append(",lresp=").append(row.lastResponseMillis());
         line.append(",llat=").append(row.lastLatencyMillis());
         line.append(",minlat=").append(row.latency().minMillis());
         // An integer, unlike the average in `srvr`: existing parsers require that.

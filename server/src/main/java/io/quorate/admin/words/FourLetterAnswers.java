@@ -8,8 +8,8 @@ import io.quorate.admin.ServerStats;
 import io.quorate.admin.metrics.Monitor;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.ServerState;
+import io.quorate.replica.SessionsAndWatches;
 import io.quorate.replica.Status;
-import io.quorate.replica.Survey;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -72,9 +72,9 @@ public final class FourLetterAnswers {
 
     /// Returns the text to send before the connection is closed; null for an unknown word.
     ///
-    /// @param said the word; `stmk` is followed by a space and the mask
-    public @Nullable String answer(String said, Connections connections) {
-        String word = said.startsWith(SET_TRACE_MASK + " ") ? SET_TRACE_MASK : said;
+    /// @param command the word; `stmk` is followed by a space and the mask
+    public @Nullable String answer(String command, Connections connections) {
+        String word = command.startsWith(SET_TRACE_MASK + " ") ? SET_TRACE_MASK : command;
         if (!KNOWN.contains(word)) {
             return null;
         }
@@ -90,7 +90,7 @@ public final class FourLetterAnswers {
             case "isro" -> status.readOnly() ? "ro" : status.serving() ? "rw" : "null";
             case "gtmk" -> Long.toString(stats.traceMask().get());
             case SET_TRACE_MASK -> {
-                long mask = Long.parseLong(said.substring(SET_TRACE_MASK.length() + 1));
+                long mask = Long.parseLong(command.substring(SET_TRACE_MASK.length() + 1));
                 stats.traceMask().set(mask);
                 yield Long.toString(mask);
             }
@@ -114,17 +114,17 @@ public final class FourLetterAnswers {
                 yield "Connection stats reset.\n";
             }
             case "dump" ->
-                surveyed(survey ->
-                        SessionDump.of(survey, connections, stats.configured().tickMillis()));
-            case "wchc" -> surveyed(survey -> WatchTable.text(WatchTable.bySession(survey.watches())));
-            case "wchp" -> surveyed(survey -> WatchTable.text(WatchTable.byPath(survey.watches())));
+                withSessionsAndWatches(listing ->
+                        SessionDump.of(listing, connections, stats.configured().tickMillis()));
+            case "wchc" -> withSessionsAndWatches(listing -> WatchTable.text(WatchTable.bySession(listing.watches())));
+            case "wchp" -> withSessionsAndWatches(listing -> WatchTable.text(WatchTable.byPath(listing.watches())));
             default -> throw new IllegalStateException(word + " is known, but has no answer");
         };
     }
 
-    private String surveyed(Function<Survey, String> answer) {
-        Survey survey = stats.survey();
-        return survey == null ? NOT_SERVING : answer.apply(survey);
+    private String withSessionsAndWatches(Function<SessionsAndWatches, String> answer) {
+        SessionsAndWatches listing = stats.sessionsAndWatches();
+        return listing == null ? NOT_SERVING : answer.apply(listing);
     }
 
     private String version() {

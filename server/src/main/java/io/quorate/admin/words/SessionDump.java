@@ -2,7 +2,7 @@ package io.quorate.admin.words;
 
 import io.quorate.admin.Connections;
 import io.quorate.model.SessionId;
-import io.quorate.replica.Survey;
+import io.quorate.replica.SessionsAndWatches;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -23,24 +23,24 @@ final class SessionDump {
 
     private SessionDump() {}
 
-    static String of(Survey survey, Connections connections, int tickMillis) {
+    static String of(SessionsAndWatches listing, Connections connections, int tickMillis) {
         SessionDump dump = new SessionDump();
-        dump.sessions(survey);
-        dump.ephemerals(survey.ephemerals());
+        dump.sessions(listing);
+        dump.ephemerals(listing.ephemerals());
         dump.connections(connections, tickMillis);
         return dump.text.toString();
     }
 
-    private void sessions(Survey survey) {
+    private void sessions(SessionsAndWatches listing) {
         line("SessionTracker dump:");
-        boolean hasLocal = survey.localExpiries() != null;
-        if (survey.localExpiries() != null) {
-            expiries("Local Session", survey.localExpiries());
+        boolean hasLocal = listing.localExpiries() != null;
+        if (listing.localExpiries() != null) {
+            expiries("Local Session", listing.localExpiries());
         }
-        if (survey.expiries() != null) {
-            expiries(hasLocal ? "Global Session" : "Session", survey.expiries());
+        if (listing.expiries() != null) {
+            expiries(hasLocal ? "Global Session" : "Session", listing.expiries());
         } else {
-            Map<SessionId, Integer> timeouts = survey.timeouts();
+            Map<SessionId, Integer> timeouts = listing.timeouts();
             line("Global Sessions(" + timeouts.size() + "):");
             timeouts.forEach((session, timeoutMillis) -> line(session + "\t" + timeoutMillis + "ms"));
         }
@@ -60,7 +60,8 @@ final class SessionDump {
         SortedMap<Long, List<String>> expiries = new TreeMap<>();
         for (Connections.Row row : connections.rows()) {
             if (!row.session().equals(SessionId.NONE)) {
-                expiries.computeIfAbsent((row.dueMillis() / tickMillis + 1) * tickMillis, ignored -> new ArrayList<>())
+                expiries.computeIfAbsent(
+                                (row.expiryMillis() / tickMillis + 1) * tickMillis, ignored -> new ArrayList<>())
                         .add("ip: " + ConnectionLine.address(row) + " sessionId: " + row.session());
             }
         }
@@ -68,13 +69,13 @@ final class SessionDump {
         expiries("Connections", expiries);
     }
 
-    private void expiries(String what, SortedMap<Long, ? extends List<?>> expiries) {
+    private void expiries(String title, SortedMap<Long, ? extends List<?>> expiries) {
         int all = expiries.values().stream().mapToInt(List::size).sum();
-        line(what + " Sets (" + expiries.size() + ")/(" + all + "):");
-        expiries.forEach((millis, those) -> {
-            line(those.size() + " expire at "
+        line(title + " Sets (" + expiries.size() + ")/(" + all + "):");
+        expiries.forEach((millis, entries) -> {
+            line(entries.size() + " expire at "
                     + INSTANT.format(Instant.ofEpochMilli(millis).atZone(ZoneId.systemDefault())) + ":");
-            those.forEach(one -> line("\t" + one));
+            entries.forEach(entry -> line("\t" + entry));
         });
     }
 

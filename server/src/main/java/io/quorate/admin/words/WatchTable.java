@@ -1,7 +1,7 @@
 package io.quorate.admin.words;
 
 import io.quorate.model.SessionId;
-import io.quorate.replica.Survey;
+import io.quorate.replica.SessionsAndWatches;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -13,16 +13,18 @@ import java.util.function.Function;
 public final class WatchTable {
     private WatchTable() {}
 
-    public static SortedMap<SessionId, SortedSet<String>> bySession(List<Survey.Watch> watches) {
-        return grouped(watches, Survey.Watch::session, Survey.Watch::path);
+    public static SortedMap<SessionId, SortedSet<String>> bySession(List<SessionsAndWatches.Watch> watches) {
+        return grouped(watches, SessionsAndWatches.Watch::session, SessionsAndWatches.Watch::path);
     }
 
-    public static SortedMap<String, SortedSet<SessionId>> byPath(List<Survey.Watch> watches) {
-        return grouped(watches, Survey.Watch::path, Survey.Watch::session);
+    public static SortedMap<String, SortedSet<SessionId>> byPath(List<SessionsAndWatches.Watch> watches) {
+        return grouped(watches, SessionsAndWatches.Watch::path, SessionsAndWatches.Watch::session);
     }
 
     private static <K extends Comparable<K>, V extends Comparable<V>> SortedMap<K, SortedSet<V>> grouped(
-            List<Survey.Watch> watches, Function<Survey.Watch, K> key, Function<Survey.Watch, V> value) {
+            List<SessionsAndWatches.Watch> watches,
+            Function<SessionsAndWatches.Watch, K> key,
+            Function<SessionsAndWatches.Watch, V> value) {
         SortedMap<K, SortedSet<V>> groups = new TreeMap<>();
         watches.forEach(watch -> groups.computeIfAbsent(key.apply(watch), ignored -> new TreeSet<>())
                 .add(value.apply(watch)));

@@ -19,11 +19,11 @@ import org.slf4j.LoggerFactory;
 /// The default audit log file. It has ZooKeeper's name and layout, rolls at 10 MB, and keeps ten old files. Not
 /// thread-safe.
 final class AuditFile {
-    private static final int KEPT = 10;
-    private static final long MOST_BYTES = 10 << 20;
+    private static final int KEPT_FILES = 10;
+    private static final long MAX_BYTES = 10 << 20;
 
     /// How often Logback checks the file size. Its default is a minute, but a busy server fills a file in 200 ms.
-    private static final Duration BETWEEN_LOOKS = Duration.buildByMilliseconds(100);
+    private static final Duration SIZE_CHECK_INTERVAL = Duration.buildByMilliseconds(100);
 
     private final RollingFileAppender<ILoggingEvent> appender;
 
@@ -57,12 +57,12 @@ final class AuditFile {
         names.setContext(context);
         names.setParent(appender);
         names.setFileNamePattern(file + ".%i");
-        names.setMaxIndex(KEPT);
+        names.setMaxIndex(KEPT_FILES);
         names.start();
         SizeBasedTriggeringPolicy<ILoggingEvent> size = new SizeBasedTriggeringPolicy<>();
         size.setContext(context);
-        size.setMaxFileSize(new FileSize(MOST_BYTES));
-        size.setCheckIncrement(BETWEEN_LOOKS);
+        size.setMaxFileSize(new FileSize(MAX_BYTES));
+        size.setCheckIncrement(SIZE_CHECK_INTERVAL);
         size.start();
 
         appender.setRollingPolicy(names);

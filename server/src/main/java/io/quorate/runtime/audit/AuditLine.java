@@ -5,9 +5,9 @@ import org.jspecify.annotations.Nullable;
 
 /// One line of the audit log: tab-separated fields in ZooKeeper's order. Fields without a value are omitted.
 final class AuditLine {
-    private static final int USUAL_LENGTH = 256;
+    private static final int INITIAL_CAPACITY = 256;
 
-    private final StringBuilder text = new StringBuilder(USUAL_LENGTH);
+    private final StringBuilder text = new StringBuilder(INITIAL_CAPACITY);
 
     AuditLine with(String field, @Nullable String value) {
         if (value != null && !value.isEmpty()) {

@@ -22,27 +22,27 @@ public final class AuditLog implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LOGGER);
     private static final String FAILURE = "failure";
-    private static final int MOST_WAITING = 10_000;
+    private static final int MAX_QUEUED = 10_000;
 
     /// A queued line keeps its request in memory, including the znode data.
-    private static final int MAX_WAITING_BYTES = 16 << 20;
+    private static final int MAX_QUEUED_BYTES = 16 << 20;
 
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
     /// How long the writer collects lines before it writes them. During this time the replica need not wake the
     /// writer, which would cost more than the rest of its work for a line.
-    private static final long GATHERING_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long LINGER_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
     /// The user in lines that no client causes: the process's user, or the server's SASL login name.
-    private volatile String server = System.getProperty("user.name", "");
+    private volatile String serverUser = System.getProperty("user.name", "");
 
-    private final BlockingQueue<Runnable> waiting = new ArrayBlockingQueue<>(MOST_WAITING);
-    private final Semaphore room = new Semaphore(MAX_WAITING_BYTES);
+    private final BlockingQueue<Runnable> queue = new ArrayBlockingQueue<>(MAX_QUEUED);
+    private final Semaphore freeBytes = new Semaphore(MAX_QUEUED_BYTES);
     private final Thread writer;
     private final @Nullable AuditFile file;
 
     /// Only the writer thread uses it.
-    private boolean over;
+    private boolean closed;
 
     private volatile boolean started;
 
@@ -50,7 +50,7 @@ public final class AuditLog implements AutoCloseable {
     ///
     /// @param thread creates the writer thread; a failure of that thread must stop the server
     public AuditLog(Function<Runnable, Thread> thread) {
-        file = ownFile();
+        file = openDefaultFile();
         writer = thread.apply(this::write);
         writer.setDaemon(true);
         writer.start();
@@ -59,14 +59,14 @@ public final class AuditLog implements AutoCloseable {
     /// Logs `serverStart`. Called just before the server serves clients.
     public void serverStarted() {
         started = true;
-        write(server, "serverStart", "success");
+        write(serverUser, "serverStart", "success");
     }
 
     public void serverLoggedInAs(String user) {
-        server = user;
+        serverUser = user;
     }
 
-    private static @Nullable AuditFile ownFile() {
+    private static @Nullable AuditFile openDefaultFile() {
         String directory = System.getProperty("zookeeper.log.dir");
         // Other logging back ends use only their own configuration.
         boolean logback = LoggerFactory.getILoggerFactory().getClass().getName().startsWith("ch.qos.logback.");
@@ -76,10 +76,10 @@ public final class AuditLog implements AutoCloseable {
     private void write() {
         var lines = new ArrayDeque<Runnable>();
         try {
-            while (!over) {
-                lines.add(waiting.take());
-                LockSupport.parkNanos(GATHERING_NANOS);
-                waiting.drainTo(lines);
+            while (!closed) {
+                lines.add(queue.take());
+                LockSupport.parkNanos(LINGER_NANOS);
+                queue.drainTo(lines);
                 while (!lines.isEmpty()) {
                     lines.remove().run();
                 }
@@ -95,11 +95,11 @@ public final class AuditLog implements AutoCloseable {
     /// Blocks while the queue is full.
     private void add(Runnable line) {
         // Try `offer` first: the ticket renewal thread may be interrupted, and `put` would then throw.
-        if (waiting.offer(line)) {
+        if (queue.offer(line)) {
             return;
         }
         try {
-            waiting.put(line);
+            queue.put(line);
         } catch (InterruptedException e) {
             throw new IllegalStateException("the threads of a server are never interrupted", e);
         }
@@ -107,18 +107,18 @@ public final class AuditLog implements AutoCloseable {
 
     /// Also blocks while the queued lines hold too much memory.
     private void add(long bytes, Runnable line) {
-        int taken = (int) Math.min(bytes, MAX_WAITING_BYTES);
-        room.acquireUninterruptibly(taken);
+        int permits = (int) Math.min(bytes, MAX_QUEUED_BYTES);
+        freeBytes.acquireUninterruptibly(permits);
         add(() -> {
             line.run();
-            room.release(taken);
+            freeBytes.release(permits);
         });
     }
 
-    public void write(Effect.Answered answered) {
-        add(RequestSize.bound(answered.request()), () -> {
-            for (String line : Account.of(answered)) {
-                if (Account.hasSucceeded(answered)) {
+    public void write(Effect.RequestCompleted answered) {
+        add(RequestSize.upperBound(answered.request()), () -> {
+            for (String line : AuditEntries.of(answered)) {
+                if (AuditEntries.hasSucceeded(answered)) {
                     LOG.info(line);
                 } else {
                     LOG.error(line);
@@ -127,14 +127,14 @@ public final class AuditLog implements AutoCloseable {
         });
     }
 
-    public void write(Effect.EphemeralsGone gone) {
+    public void write(Effect.EphemeralsDeleted gone) {
         long bytes = gone.paths().stream().mapToLong(String::length).sum();
         add(
                 bytes,
                 () -> gone.paths()
                         .forEach(path -> LOG.info(new AuditLine()
                                 .with("session", gone.session().toString())
-                                .with("user", server)
+                                .with("user", serverUser)
                                 .with("operation", "ephemeralZNodeDeletionOnSessionCloseOrExpire")
                                 .with("znode", path)
                                 .with("result", "success")
@@ -145,14 +145,14 @@ public final class AuditLog implements AutoCloseable {
     @Override
     public void close() {
         if (started) {
-            write(server, "serverStop", "invoked");
+            write(serverUser, "serverStop", "invoked");
         } else {
-            write(server, "serverStart", FAILURE);
+            write(serverUser, "serverStart", FAILURE);
         }
-        add(() -> over = true);
+        add(() -> closed = true);
         try {
-            if (!writer.join(PATIENCE)) {
-                LOG.warn("The last lines of the audit log could not be written within {} s", PATIENCE.toSeconds());
+            if (!writer.join(CLOSE_TIMEOUT)) {
+                LOG.warn("The last lines of the audit log could not be written within {} s", CLOSE_TIMEOUT.toSeconds());
             }
         } catch (InterruptedException ignored) {
             Thread.currentThread().interrupt();
@@ -165,7 +165,7 @@ public final class AuditLog implements AutoCloseable {
             case LOGIN -> "login";
             case TICKET_RENEWAL -> "ticketRenewal";
         };
-        write(user == null ? server : user, operation, successful ? "success" : FAILURE);
+        write(user == null ? serverUser : user, operation, successful ? "success" : FAILURE);
     }
 
     private void write(String user, String operation, String result) {

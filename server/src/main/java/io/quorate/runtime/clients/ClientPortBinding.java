@@ -13,30 +13,30 @@ public final class ClientPortBinding {
     private static final Logger LOG = LoggerFactory.getLogger(ClientPortBinding.class);
 
     private final ServerId self;
-    private final MovingPort usual;
-    private final @Nullable MovingPort secure;
-    private String refused = "";
+    private final RebindablePort plain;
+    private final @Nullable RebindablePort secure;
+    private String lastRejectedAddress = "";
 
     /// @param secure the TLS port; null if this server has no key store
-    ClientPortBinding(ServerId self, MovingPort usual, @Nullable MovingPort secure) {
+    ClientPortBinding(ServerId self, RebindablePort plain, @Nullable RebindablePort secure) {
         this.self = self;
-        this.usual = usual;
+        this.plain = plain;
         this.secure = secure;
     }
 
-    /// @param over whether the server is shutting down
-    public void configured(EnsembleConfig config, BooleanSupplier over) {
+    /// @param stopping whether the server is shutting down
+    public void onReconfigured(EnsembleConfig config, BooleanSupplier stopping) {
         Member own = config.member(self);
         if (own == null || !own.hasClientAddress()) {
             // The configuration has no client address for this server, so the ports stay unchanged.
             return;
         }
-        usual.want(own.clientAddress(), over);
+        plain.rebind(own.clientAddress(), stopping);
         String address = own.secureClientAddress();
         if (secure != null) {
-            secure.want(address, over);
-        } else if (address != null && !address.equals(refused)) {
-            refused = address;
+            secure.rebind(address, stopping);
+        } else if (address != null && !address.equals(lastRejectedAddress)) {
+            lastRejectedAddress = address;
             LOG.error(
                     "Cannot listen on the new TLS client address {}: this server has no certificate. Set"
                             + " ssl.keyStore.location in its zoo.cfg and restart it.",

@@ -1,7 +1,7 @@
 package io.quorate.runtime.clients;
 
 import io.quorate.admin.words.FourLetterAnswers;
-import io.quorate.runtime.backpressure.UnreadAnswers;
+import io.quorate.runtime.backpressure.ResponseMemoryLimit;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.configuration.TlsKeys;
 import io.quorate.runtime.lifecycle.ComponentStartException;
@@ -35,7 +35,7 @@ public final class ClientPorts {
     private final ShutdownSequence shutdown;
     private final FourLetterAnswers words;
     private final LiveServerStats stats;
-    private @Nullable ListeningPort secureDoor;
+    private @Nullable ListeningPort secureListener;
 
     /// @param shutdown receives everything that must be closed
     public ClientPorts(ServerConfig config, LiveServerStats stats, ShutdownSequence shutdown) {
@@ -46,9 +46,9 @@ public final class ClientPorts {
     }
 
     /// Applies the reloadable settings of `next`.
-    public void revise(ClientListener clients, ServerConfig next) {
+    public void reload(ClientListener clients, ServerConfig next) {
         words.allow(next.fourLetterWords());
-        clients.limit(transportSettings(next));
+        clients.setLimits(transportSettings(next));
     }
 
     public ClientListener open(SocketLoops loops, Inbox inbox) {
@@ -65,20 +65,20 @@ public final class ClientPorts {
         };
         ServerConfig.ClientTls tls = config.clientTls();
         Encryption secure = tls == null ? Encryption.NONE : encryption(tls);
-        Encryption usual = tls != null && tls.unified() ? secure.orPlain(false) : Encryption.NONE;
-        ClientListener clients = new ClientListener(loops, transportSettings(config), usual, inbox, answers);
+        Encryption plain = tls != null && tls.unified() ? secure.orPlain(false) : Encryption.NONE;
+        ClientListener clients = new ClientListener(loops, transportSettings(config), plain, inbox, answers);
         shutdown.add(clients::close);
-        if (config.membership().service().reads().room() instanceof UnreadAnswers unread) {
-            unread.are(UnreadOutput.of(clients));
+        if (config.membership().service().reads().room() instanceof ResponseMemoryLimit unread) {
+            unread.setUnreadBytes(UnreadOutput.of(clients));
         }
-        int port = listen(config.clients().host(), config.clients().port(), clients.usual());
+        int port = listen(config.clients().host(), config.clients().port(), clients.defaultPort());
         int securePort = NONE;
         if (tls != null && secure != Encryption.NONE) {
-            ListeningPort door = clients.port(secure);
-            securePort = listen(tls.host(), tls.port(), door);
-            secureDoor = door;
+            ListeningPort listener = clients.port(secure);
+            securePort = listen(tls.host(), tls.port(), listener);
+            secureListener = listener;
         }
-        stats.listens(clients, port, securePort);
+        stats.setClientListener(clients, port, securePort);
         return clients;
     }
 
@@ -104,25 +104,25 @@ public final class ClientPorts {
     /// Returns the binding through which reconfigurations move the open ports.
     public ClientPortBinding binding(ClientListener clients) {
         Member own = own();
-        ServerConfig.Clients usual = config.clients();
+        ServerConfig.Clients plain = config.clients();
         ServerConfig.ClientTls tls = config.clientTls();
-        ListeningPort secure = secureDoor;
+        ListeningPort secure = secureListener;
         return new ClientPortBinding(
                 config.membership().self(),
-                new MovingPort(
+                new RebindablePort(
                         "clients",
-                        clients.usual(),
-                        address(usual.host(), usual.port()),
+                        clients.defaultPort(),
+                        address(plain.host(), plain.port()),
                         own != null && own.clientAddress() != null,
-                        stats::listensAt),
+                        stats::setClientPort),
                 tls == null || secure == null
                         ? null
-                        : new MovingPort(
+                        : new RebindablePort(
                                 "TLS clients",
                                 secure,
                                 address(tls.host(), tls.port()),
                                 own != null && own.secureClientAddress() != null,
-                                stats::listensSecurelyAt));
+                                stats::setSecureClientPort));
     }
 
     /// Formats the address as in a `server.N` line.
@@ -135,7 +135,7 @@ public final class ClientPorts {
     }
 
     /// @param port {@link #NONE} to open no port
-    private static int listen(@Nullable String host, int port, ListeningPort door) {
+    private static int listen(@Nullable String host, int port, ListeningPort listener) {
         if (port < 0) {
             return NONE;
         }
@@ -143,7 +143,7 @@ public final class ClientPorts {
                 host == null ? new InetSocketAddress(port) : InetSocketAddress.createUnresolved(host, port);
         LOG.info("binding to port {}", address.getHostString() + ":" + port);
         try {
-            return door.open(address);
+            return listener.open(address);
         } catch (PortUnavailableException e) {
             throw new ComponentStartException(FailureKind.UNEXPECTED, e);
         }

@@ -3,7 +3,7 @@ package io.quorate.runtime.clients;
 import io.quorate.replica.ConnectionId;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
-import io.quorate.replica.Negotiation;
+import io.quorate.replica.SaslOutcome;
 import io.quorate.runtime.configuration.ServerConfig.ClientSasl;
 import io.quorate.sasl.Login;
 import io.quorate.sasl.ServerExchange;
@@ -40,16 +40,16 @@ public final class SaslExchanges {
         this.inbox = inbox;
     }
 
-    public void negotiate(Effect.Negotiate asked) {
-        Conversation conversation = conversations.computeIfAbsent(asked.connection(), ignored -> new Conversation());
-        threads.execute(() ->
-                inbox.accept(new Event.Negotiated(asked.connection(), asked.xid(), conversation.judge(asked.token()))));
+    public void negotiate(Effect.EvaluateSaslToken request) {
+        Conversation conversation = conversations.computeIfAbsent(request.connection(), ignored -> new Conversation());
+        threads.execute(() -> inbox.accept(
+                new Event.SaslEvaluated(request.connection(), request.xid(), conversation.evaluate(request.token()))));
     }
 
     public void end(ConnectionId connection) {
-        Conversation over = conversations.remove(connection);
-        if (over != null) {
-            threads.execute(over::end);
+        Conversation removed = conversations.remove(connection);
+        if (removed != null) {
+            threads.execute(removed::end);
         }
     }
 
@@ -60,22 +60,22 @@ public final class SaslExchanges {
 
         private @Nullable ServerExchange exchange;
 
-        private Negotiation judge(byte[] token) {
+        private SaslOutcome evaluate(byte[] token) {
             lock.lock();
             try {
-                ServerExchange known = exchange == null ? begin() : exchange;
-                exchange = known;
-                byte[] answer = known.answer(token);
-                if (!known.isComplete()) {
-                    return new Negotiation.Continued(answer);
+                ServerExchange current = exchange == null ? begin() : exchange;
+                exchange = current;
+                byte[] answer = current.evaluate(token);
+                if (!current.isComplete()) {
+                    return new SaslOutcome.Continued(answer);
                 }
-                Negotiation proved = new Negotiation.Proved(answer, known.name());
+                SaslOutcome authenticated = new SaslOutcome.Authenticated(answer, current.name());
                 // A further token starts a new exchange, which can add another identity.
                 end();
-                return proved;
+                return authenticated;
             } catch (SaslException e) {
                 end();
-                return new Negotiation.Failed("SASL: " + e.getMessage());
+                return new SaslOutcome.Failed("SASL: " + e.getMessage());
             } finally {
                 lock.unlock();
             }

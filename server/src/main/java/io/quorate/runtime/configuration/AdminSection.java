@@ -12,29 +12,29 @@ import org.jspecify.annotations.Nullable;
 /// Reads the keys of the admin server and of the metrics ports.
 final class AdminSection {
     /// By default, the admin server is not reachable from other machines.
-    private static final String USUAL_HOST = "127.0.0.1";
+    private static final String DEFAULT_HOST = "127.0.0.1";
 
     private static final String DEFAULT_PROVIDER = "org.apache.zookeeper.metrics.impl.DefaultMetricsProvider";
     private static final String NULL_PROVIDER = "org.apache.zookeeper.metrics.impl.NullMetricsProvider";
     private static final String PROMETHEUS_PROVIDER =
             "org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider";
 
-    private static final int USUAL_PORT = 8080;
-    private static final int USUAL_METRICS_PORT = 7000;
+    private static final int DEFAULT_PORT = 8080;
+    private static final int DEFAULT_METRICS_PORT = 7000;
     private static final int MAX_PORT = 65_535;
 
-    private final Values values;
+    private final ConfigValues values;
 
-    private AdminSection(Values values) {
+    private AdminSection(ConfigValues values) {
         this.values = values;
     }
 
-    static Admin read(Values values) throws InvalidConfigException {
+    static Admin read(ConfigValues values) throws InvalidConfigException {
         AdminSection section = new AdminSection(values);
         return new Admin(
                 section.enabled(),
-                values.property("admin.serverAddress", USUAL_HOST),
-                section.port("admin.serverPort", USUAL_PORT),
+                values.property("admin.serverAddress", DEFAULT_HOST),
+                section.port("admin.serverPort", DEFAULT_PORT),
                 section.commandsPath(),
                 values.propertyFlag("console.changes", false),
                 section.snapshots(),
@@ -49,21 +49,21 @@ final class AdminSection {
         String value = values.property(key, "true").toLowerCase(Locale.ROOT);
         boolean off = List.of("false", "no", "off", "0").contains(value);
         if (!off && !value.equals("true")) {
-            values.warn(Values.unused(key, value, "true or false") + ". Using true, as ZooKeeper does.");
+            values.warn(ConfigValues.invalidValue(key, value, "true or false") + ". Using true, as ZooKeeper does.");
         }
         return !off;
     }
 
     private SnapshotCommands snapshots() {
-        SnapshotCommands usual = SnapshotCommands.USUAL;
+        SnapshotCommands defaults = SnapshotCommands.USUAL;
         int intervalMillis = values.propertyAtLeast(
                 0,
                 "admin.rateLimiterIntervalInMS",
-                (int) usual.interval().toMillis(),
+                (int) defaults.interval().toMillis(),
                 "milliseconds between two calls, or 0 for no limit");
         return new SnapshotCommands(
-                values.propertyFlag("admin.snapshot.enabled", usual.mayTake()),
-                values.propertyFlag("admin.restore.enabled", usual.mayRestore()),
+                values.propertyFlag("admin.snapshot.enabled", defaults.mayTake()),
+                values.propertyFlag("admin.restore.enabled", defaults.mayRestore()),
                 Duration.ofMillis(intervalMillis));
     }
 
@@ -108,12 +108,12 @@ final class AdminSection {
         String plainKey = "metricsProvider.httpPort";
         String secureKey = "metricsProvider.httpsPort";
         if (isUnset(secureKey)) {
-            int port = isUnset(plainKey) ? USUAL_METRICS_PORT : port(plainKey, USUAL_METRICS_PORT);
+            int port = isUnset(plainKey) ? DEFAULT_METRICS_PORT : port(plainKey, DEFAULT_METRICS_PORT);
             return List.of(new MetricsPort(host, port, withJvm, null));
         }
-        int secure = port(secureKey, USUAL_METRICS_PORT);
+        int secure = port(secureKey, DEFAULT_METRICS_PORT);
         boolean hasPlain = !isUnset(plainKey);
-        int plain = hasPlain ? port(plainKey, USUAL_METRICS_PORT) : secure;
+        int plain = hasPlain ? port(plainKey, DEFAULT_METRICS_PORT) : secure;
         boolean unified = hasPlain && plain == secure;
         MetricsPort encrypted = new MetricsPort(host, secure, withJvm, TlsSection.ofMetrics(values, secure, unified));
         return plain == secure ? List.of(encrypted) : List.of(new MetricsPort(host, plain, withJvm, null), encrypted);
@@ -134,9 +134,9 @@ final class AdminSection {
         }
     }
 
-    private int port(String key, int usual) throws InvalidConfigException {
+    private int port(String key, int defaults) throws InvalidConfigException {
         String expected = "a port from 1 to 65535, or 0 for any free port";
-        int port = values.propertyNumber(key, usual, 0, expected);
+        int port = values.propertyNumber(key, defaults, 0, expected);
         if (port > MAX_PORT && enabled()) {
             throw InvalidConfigException.badValue(key, String.valueOf(port), expected);
         }

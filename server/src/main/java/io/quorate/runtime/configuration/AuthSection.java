@@ -2,9 +2,9 @@ package io.quorate.runtime.configuration;
 
 import io.quorate.auth.AuthSettings;
 import io.quorate.auth.CertificateScheme;
+import io.quorate.auth.CustomScheme;
 import io.quorate.auth.DigestScheme;
 import io.quorate.auth.EnsembleScheme;
-import io.quorate.auth.ForeignScheme;
 import io.quorate.auth.IpScheme;
 import io.quorate.auth.SaslScheme;
 import io.quorate.auth.Scheme;
@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
 /// Reads the authentication schemes, the schemes that clients must use, and whether ACLs are checked.
 final class AuthSection {
     /// A key prefix. The rest of the key is arbitrary.
-    static final String PROVIDER = "authProvider.";
+    static final String PROVIDER_PREFIX = "authProvider.";
 
     private static final String ALGORITHM = "DigestAuthenticationProvider.digestAlg";
-    private static final String SUPER = "DigestAuthenticationProvider.superDigest";
+    private static final String SUPER_DIGEST = "DigestAuthenticationProvider.superDigest";
     private static final String DIGEST_ENABLED = "DigestAuthenticationProvider.enabled";
     private static final String ENFORCED = "enforce.auth.enabled";
     private static final String SCHEMES = "enforce.auth.schemes";
@@ -30,19 +30,19 @@ final class AuthSection {
     private static final String SASL_REQUIRED = "sessionRequireClientSASLAuth";
     private static final String ENSEMBLE_NAMES = "ensembleAuthName";
 
-    private final Values values;
+    private final ConfigValues values;
     private final List<Scheme> schemes = new ArrayList<>(List.of(new IpScheme()));
     private boolean digest;
     private boolean ensemble;
     private boolean certificates;
     private boolean sasl;
 
-    private AuthSection(Values values) {
+    private AuthSection(ConfigValues values) {
         this.values = values;
     }
 
     /// @param secureClients whether any `server.N` line has a TLS client port
-    static AuthSettings read(Values values, boolean secureClients) throws InvalidConfigException {
+    static AuthSettings read(ConfigValues values, boolean secureClients) throws InvalidConfigException {
         return new AuthSection(values).read(secureClients);
     }
 
@@ -52,8 +52,9 @@ final class AuthSection {
             values.warn("skipACL=yes: every client may read and change every znode.");
         }
         digest = values.propertyFlag(DIGEST_ENABLED, true);
-        for (Map.Entry<String, String> provider : values.family(PROVIDER).entrySet()) {
-            add(provider.getKey(), provider.getValue());
+        for (Map.Entry<String, String> provider :
+                values.withPrefix(PROVIDER_PREFIX).entrySet()) {
+            addProvider(provider.getKey(), provider.getValue());
         }
         certificates |= secureClients
                 || values.text("secureClientPort") != null
@@ -70,7 +71,7 @@ final class AuthSection {
     }
 
     /// The class names of ZooKeeper's providers select the built-in schemes of this server.
-    private void add(String key, String name) {
+    private void addProvider(String key, String name) {
         switch (name) {
             case "org.apache.zookeeper.server.auth.IPAuthenticationProvider" -> {
                 // The `ip` scheme is always enabled.
@@ -81,7 +82,7 @@ final class AuthSection {
             case "org.apache.zookeeper.server.auth.X509AuthenticationProvider" -> certificates = true;
             default -> {
                 try {
-                    addForeign(key, name);
+                    addCustomScheme(key, name);
                 } catch (InvalidConfigException e) {
                     // As in ZooKeeper. This is safe: without the scheme, no client gains the identities of its ACLs.
                     values.warn(e.getMessage() + ". The server starts without this scheme.");
@@ -90,36 +91,37 @@ final class AuthSection {
         }
     }
 
-    private void addForeign(String key, String name) throws InvalidConfigException {
+    private void addCustomScheme(String key, String name) throws InvalidConfigException {
         Scheme scheme = SchemeLoader.load(key, name);
         if (schemes.stream().anyMatch(other -> other.word().equals(scheme.word()))) {
             throw InvalidConfigException.badValue(
                     key, name, "a unique scheme name instead of \"" + scheme.word() + "\"");
         }
-        schemes.add(new ForeignScheme(scheme));
+        schemes.add(new CustomScheme(scheme));
     }
 
     private void addBuiltIn() throws InvalidConfigException {
-        String superDigest = values.property(SUPER, "");
+        String superDigest = values.property(SUPER_DIGEST, "");
         String algorithm = values.property(ALGORITHM, "SHA1");
         if (digest) {
             try {
                 schemes.add(new DigestScheme(algorithm, superDigest));
             } catch (IllegalArgumentException e) {
                 // In ZooKeeper, every digest authentication fails in this case.
-                values.warn(Values.unused(ALGORITHM, algorithm, "a digest such as SHA1, SHA-256 or SHA3-256")
-                        + ". The server starts without the digest scheme.");
+                values.warn(
+                        ConfigValues.invalidValue(ALGORITHM, algorithm, "a digest such as SHA1, SHA-256 or SHA3-256")
+                                + ". The server starts without the digest scheme.");
             }
         } else if (!superDigest.isEmpty()) {
-            values.warn(SUPER + " has no effect with " + DIGEST_ENABLED + "=false.");
+            values.warn(SUPER_DIGEST + " has no effect with " + DIGEST_ENABLED + "=false.");
         }
-        if (certificates || TlsSection.mayComeForClients(values)) {
+        if (certificates || TlsSection.reconfigCanOpenTlsPort(values)) {
             schemes.add(new CertificateScheme(values.property("X509AuthenticationProvider.superUser", "")));
         }
         if (sasl) {
             schemes.add(SaslSection.scheme(values));
         }
-        Set<String> names = listed(ENSEMBLE_NAMES);
+        Set<String> names = commaSeparated(ENSEMBLE_NAMES);
         if (ensemble) {
             schemes.add(new EnsembleScheme(names));
         } else if (!names.isEmpty()) {
@@ -130,9 +132,9 @@ final class AuthSection {
 
     private Set<String> required(Schemes known) throws InvalidConfigException {
         if (values.propertyFlag(SASL_REQUIRED, false)) {
-            return Set.of(SaslScheme.WORD);
+            return Set.of(SaslScheme.NAME);
         }
-        Set<String> words = listed(SCHEMES);
+        Set<String> words = commaSeparated(SCHEMES);
         boolean hardened = values.propertyFlag(HARDENED, false);
         if (!values.propertyFlag(ENFORCED, hardened)) {
             if (!words.isEmpty()) {
@@ -141,7 +143,7 @@ final class AuthSection {
             return Set.of();
         }
         if (words.isEmpty() && hardened) {
-            return strongest();
+            return strongestSchemes();
         }
         if (words.isEmpty()) {
             throw new InvalidConfigException(ENFORCED + "=true requires clients to authenticate: set " + SCHEMES
@@ -161,13 +163,13 @@ final class AuthSection {
     }
 
     /// With `digest`, a client can choose any identity, so it is required only if no stronger scheme is enabled.
-    private Set<String> strongest() {
+    private Set<String> strongestSchemes() {
         Set<String> words = new LinkedHashSet<>();
         if (certificates) {
-            words.add(CertificateScheme.WORD);
+            words.add(CertificateScheme.NAME);
         }
         if (sasl) {
-            words.add(SaslScheme.WORD);
+            words.add(SaslScheme.NAME);
         }
         if (words.isEmpty() && !digest) {
             values.warn(HARDENED + "=true cannot require clients to authenticate: digest is disabled, and there is"
@@ -177,7 +179,7 @@ final class AuthSection {
         return words.isEmpty() && digest ? Set.of("digest") : words;
     }
 
-    private Set<String> listed(String key) {
+    private Set<String> commaSeparated(String key) {
         Set<String> words = new LinkedHashSet<>();
         for (String word : values.property(key, "").split(",", -1)) {
             if (!word.isBlank()) {

@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
 /// @param host null for all addresses
 /// @param port -1 for none
 record ClientAddress(@Nullable String host, int port) {
-    private static final String EVERYWHERE = "0.0.0.0";
+    private static final String WILDCARD_ADDRESS = "0.0.0.0";
 
     /// @param port the value of `clientPort`; null if it is not set
     /// @param own this server's `server.N` line; null if there is none
-    static ClientAddress read(Values values, @Nullable Integer port, @Nullable Member own)
+    static ClientAddress read(ConfigValues values, @Nullable Integer port, @Nullable Member own)
             throws InvalidConfigException {
         String host = host(values, "clientPort", port);
         String line = own == null ? null : own.clientAddress();
@@ -24,7 +24,7 @@ record ClientAddress(@Nullable String host, int port) {
         }
         String lineHost = hostOf(line);
         int linePort = portOf(line);
-        if (port != null && host != null && (port != linePort || !isSame(stripBrackets(host), lineHost))) {
+        if (port != null && host != null && (port != linePort || !isSameAddress(stripBrackets(host), lineHost))) {
             throw new InvalidConfigException("Client address in the line of server." + own.server() + " is " + line
                     + ", but clientPortAddress and clientPort are " + host + ":" + port
                     + ": expected the same, or no clientPortAddress");
@@ -33,13 +33,13 @@ record ClientAddress(@Nullable String host, int port) {
             values.warn("clientPort=" + port + " has no effect: the line of server." + own.server() + " has port "
                     + linePort + ".");
         }
-        return new ClientAddress(lineHost.equals(EVERYWHERE) ? null : lineHost, linePort);
+        return new ClientAddress(lineHost.equals(WILDCARD_ADDRESS) ? null : lineHost, linePort);
     }
 
     /// Reads the address for TLS clients. As in ZooKeeper, two different ports are an error here.
     ///
     /// @param port the value of `secureClientPort`
-    static ClientAddress readSecure(Values values, @Nullable Integer port, @Nullable Member own)
+    static ClientAddress readSecure(ConfigValues values, @Nullable Integer port, @Nullable Member own)
             throws InvalidConfigException {
         String host = host(values, "secureClientPort", port);
         String line = own == null ? null : own.secureClientAddress();
@@ -47,17 +47,17 @@ record ClientAddress(@Nullable String host, int port) {
             return of(host, port);
         }
         String lineHost = hostOf(line);
-        if (port != null && (port != portOf(line) || (host != null && !isSame(stripBrackets(host), lineHost)))) {
+        if (port != null && (port != portOf(line) || (host != null && !isSameAddress(stripBrackets(host), lineHost)))) {
             throw new InvalidConfigException(
                     "The line of server." + own.server() + " has the TLS client address " + line
                             + ", but its zoo.cfg has secureClientPort=" + port
                             + (host == null ? "" : " and secureClientPortAddress=" + host)
                             + ": expected the same, or none of these keys");
         }
-        return new ClientAddress(lineHost.equals(EVERYWHERE) ? null : lineHost, portOf(line));
+        return new ClientAddress(lineHost.equals(WILDCARD_ADDRESS) ? null : lineHost, portOf(line));
     }
 
-    private static @Nullable String host(Values values, String key, @Nullable Integer port)
+    private static @Nullable String host(ConfigValues values, String key, @Nullable Integer port)
             throws InvalidConfigException {
         String host = values.text(key + "Address");
         if (port == null && host != null) {
@@ -79,7 +79,7 @@ record ClientAddress(@Nullable String host, int port) {
     }
 
     /// As in ZooKeeper, resolved addresses are compared, and the wildcard address matches every address.
-    private static boolean isSame(String host, String lineHost) {
+    private static boolean isSameAddress(String host, String lineHost) {
         try {
             InetAddress address = InetAddress.getByName(host);
             return address.isAnyLocalAddress() || address.equals(InetAddress.getByName(lineHost));

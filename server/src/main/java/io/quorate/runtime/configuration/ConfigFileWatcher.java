@@ -16,19 +16,19 @@ import org.slf4j.LoggerFactory;
 /// Kubernetes swaps whole directories behind a symbolic link.
 public final class ConfigFileWatcher {
     private static final Logger LOG = LoggerFactory.getLogger(ConfigFileWatcher.class);
-    private static final int BETWEEN_LOOKS_SECONDS = 5;
+    private static final int POLL_INTERVAL_SECONDS = 5;
 
     private final Path file;
-    private final Consumer<Revision> revised;
+    private final Consumer<ConfigReload> onReload;
     private final String start;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("configuration").daemon().factory());
     private String last;
 
-    /// @param revised receives each valid change, on the watcher's thread
-    public ConfigFileWatcher(Path file, Consumer<Revision> revised) {
+    /// @param onReload receives each valid change, on the watcher's thread
+    public ConfigFileWatcher(Path file, Consumer<ConfigReload> onReload) {
         this.file = file;
-        this.revised = revised;
+        this.onReload = onReload;
         try {
             start = text();
         } catch (IOException e) {
@@ -39,19 +39,19 @@ public final class ConfigFileWatcher {
 
     public void watch() {
         var unused = thread.scheduleWithFixedDelay(
-                this::look, BETWEEN_LOOKS_SECONDS, BETWEEN_LOOKS_SECONDS, TimeUnit.SECONDS);
+                this::poll, POLL_INTERVAL_SECONDS, POLL_INTERVAL_SECONDS, TimeUnit.SECONDS);
     }
 
     private String text() throws IOException {
         return Files.readString(file, StandardCharsets.ISO_8859_1);
     }
 
-    void look() {
+    void poll() {
         try {
             String now = text();
             if (!now.equals(last)) {
                 last = now;
-                revise(Revision.of(file, start, now, System.getProperties()));
+                reload(ConfigReload.of(file, start, now, System.getProperties()));
             }
         } catch (InvalidConfigException e) {
             LOG.warn(
@@ -62,12 +62,12 @@ public final class ConfigFileWatcher {
         }
     }
 
-    private void revise(Revision revision) {
-        revised.accept(revision);
-        LOG.info("Reloaded {}; changed since the start: {}", file, revision.changed());
-        revision.warnings().forEach(LOG::warn);
-        if (!revision.later().isEmpty()) {
-            LOG.warn("Changed in {}, effective after a restart: {}", file, revision.later());
+    private void reload(ConfigReload result) {
+        onReload.accept(result);
+        LOG.info("Reloaded {}; changed since the start: {}", file, result.changed());
+        result.warnings().forEach(LOG::warn);
+        if (!result.needRestart().isEmpty()) {
+            LOG.warn("Changed in {}, effective after a restart: {}", file, result.needRestart());
         }
     }
 

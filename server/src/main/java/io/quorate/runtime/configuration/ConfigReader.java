@@ -23,22 +23,22 @@ public final class ConfigReader {
     private static final int MAX_PORT = 65_535;
     private static final int MIN_TIMEOUT_TICKS = 2;
     private static final int MAX_TIMEOUT_TICKS = 20;
-    private static final int LONE_INIT_LIMIT = 10;
-    private static final int LONE_SYNC_LIMIT = 5;
+    private static final int STANDALONE_INIT_LIMIT = 10;
+    private static final int STANDALONE_SYNC_LIMIT = 5;
 
     /// A frame or log record must fit into a byte array, together with its headers and trailers.
-    private static final int MOST_FRAME_BYTES = 1 << 30;
+    private static final int MAX_FRAME_BYTES = 1 << 30;
 
     private static final String MILLIS = "milliseconds, a whole number";
 
     private final SortedMap<String, String> entries;
     private final Properties system;
-    private final Values values;
+    private final ConfigValues values;
 
     private ConfigReader(SortedMap<String, String> entries, Properties system) {
         this.entries = entries;
         this.system = system;
-        this.values = new Values(entries, system);
+        this.values = new ConfigValues(entries, system);
     }
 
     /// @param arguments the one to four command-line arguments
@@ -77,8 +77,8 @@ public final class ConfigReader {
         return SaslSection.ofPeers(values(file));
     }
 
-    private static Values values(Path file) throws InvalidConfigException {
-        return new Values(ConfigText.read(file).entries(), System.getProperties());
+    private static ConfigValues values(Path file) throws InvalidConfigException {
+        return new ConfigValues(ConfigText.read(file).entries(), System.getProperties());
     }
 
     static CheckedConfig readFile(Path file, Properties system) throws InvalidConfigException {
@@ -89,7 +89,7 @@ public final class ConfigReader {
             reader.values.warn(key + " is in the file more than once; the last value"
                     + (KnownKeys.isSetting(key) ? ", " + text.entries().get(key) + "," : "") + " is used.");
         }
-        text.remarks().forEach(reader.values::warn);
+        text.warnings().forEach(reader.values::warn);
         ServerConfig config = reader.config(file, null);
         return new CheckedConfig(config, reader.values.warningKinds());
     }
@@ -134,7 +134,7 @@ public final class ConfigReader {
         ServerConfig.PeerTiming peers = PeerSection.read(values, timing);
         AuthSettings auth = AuthSection.read(values, section.hasSecureClients());
         ServerConfig.Znodes znodes = ZnodesSection.read(values, membership.self());
-        Remarks.make(values, entries, system);
+        ConfigWarnings.collect(values, entries, system);
         return new ServerConfig(
                 file,
                 membership,
@@ -162,13 +162,13 @@ public final class ConfigReader {
     }
 
     private Timing timing(boolean ensemble) throws InvalidConfigException {
-        String tickForm = MILLIS + ", such as 2000";
-        int tick = values.number("tickTime", 3000, 0, tickForm);
+        String expectedTick = MILLIS + ", such as 2000";
+        int tick = values.number("tickTime", 3000, 0, expectedTick);
         if (tick == 0) {
             throw new InvalidConfigException("tickTime is not set");
         }
         if (tick > Integer.MAX_VALUE / MAX_TIMEOUT_TICKS) {
-            throw InvalidConfigException.badValue("tickTime", String.valueOf(tick), tickForm);
+            throw InvalidConfigException.badValue("tickTime", String.valueOf(tick), expectedTick);
         }
         int min = values.number("minSessionTimeout", -1, Integer.MIN_VALUE, MILLIS + ", or -1 for two ticks");
         int max = values.number("maxSessionTimeout", -1, Integer.MIN_VALUE, MILLIS + ", or -1 for twenty ticks");
@@ -182,16 +182,16 @@ public final class ConfigReader {
                 tick,
                 min,
                 max,
-                limit("initLimit", tick, ensemble, LONE_INIT_LIMIT),
-                limit("syncLimit", tick, ensemble, LONE_SYNC_LIMIT));
-        new Units(values).remark(timing);
+                limit("initLimit", tick, ensemble, STANDALONE_INIT_LIMIT),
+                limit("syncLimit", tick, ensemble, STANDALONE_SYNC_LIMIT));
+        new UnitCheck(values).check(timing);
         return timing;
     }
 
     /// Reads `initLimit` or `syncLimit`, bounded so that deadlines in nanoseconds cannot overflow. A standalone
     /// server has no peers, but its replica still needs both limits.
-    private int limit(String key, int tick, boolean ensemble, int alone) throws InvalidConfigException {
-        String expected = "a number of ticks, such as " + alone;
+    private int limit(String key, int tick, boolean ensemble, int standaloneTicks) throws InvalidConfigException {
+        String expected = "a number of ticks, such as " + standaloneTicks;
         int ticks = values.number(key, 0, ensemble ? 0 : Integer.MIN_VALUE, expected);
         boolean usable = ticks > 0 && (long) ticks * tick <= Integer.MAX_VALUE;
         if (ensemble && ticks == 0) {
@@ -201,7 +201,7 @@ public final class ConfigReader {
             throw InvalidConfigException.badValue(
                     key, String.valueOf(ticks), expected + " (less than 25 days in total)");
         }
-        return usable ? ticks : alone;
+        return usable ? ticks : standaloneTicks;
     }
 
     private Clients clients(ClientAddress address, ClientAddress secure, ServiceSettings service)
@@ -219,7 +219,7 @@ public final class ConfigReader {
                 values.propertyAtLeast(0, "maxCnxns", 0, connections),
                 maxFrameBytes(),
                 values.propertyAtLeast(
-                        1, "globalOutstandingLimit", TransportSettings.USUAL_OUTSTANDING, "a number of requests"),
+                        1, "globalOutstandingLimit", TransportSettings.DEFAULT_OUTSTANDING, "a number of requests"),
                 values.propertyNumber("nio.sessionlessCnxnTimeout", 10_000, 1, MILLIS),
                 values.propertyAtLeast(0, "slowRequestMillis", 1000, "milliseconds, or 0 to log none"),
                 ThrottlingSection.read(values, service));
@@ -241,11 +241,11 @@ public final class ConfigReader {
     /// ZooKeeper accepts any number, and operators who want no limit write the largest int.
     private int maxFrameBytes() {
         String key = "jute.maxbuffer";
-        String expected = "a number of bytes from 1 to " + MOST_FRAME_BYTES;
+        String expected = "a number of bytes from 1 to " + MAX_FRAME_BYTES;
         int bytes = values.propertyNumber(key, 1_048_575, 1, expected);
-        if (bytes > MOST_FRAME_BYTES) {
-            values.warn(key + "=" + bytes + " exceeds the maximum buffer size. Using " + MOST_FRAME_BYTES + ".");
+        if (bytes > MAX_FRAME_BYTES) {
+            values.warn(key + "=" + bytes + " exceeds the maximum buffer size. Using " + MAX_FRAME_BYTES + ".");
         }
-        return Math.min(bytes, MOST_FRAME_BYTES);
+        return Math.min(bytes, MAX_FRAME_BYTES);
     }
 }

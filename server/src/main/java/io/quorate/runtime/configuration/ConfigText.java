@@ -17,101 +17,104 @@ import java.util.TreeMap;
 ///
 /// @param verbatim the entries as ZooKeeper reads them: in ISO 8859-1, with comments and quotes in the values
 /// @param repeated keys that occur with different values
-/// @param remarks about values that are not used exactly as written
+/// @param warnings about values that are not used exactly as written
 public record ConfigText(
         SortedMap<String, String> entries,
         SortedMap<String, String> verbatim,
         List<String> repeated,
-        List<String> remarks) {
-    private static final int ASCII_LETTERS = 128;
+        List<String> warnings) {
+    private static final int ASCII_LIMIT = 128;
     private static final List<String> DIRECTORIES = List.of("dataDir", "dataLogDir");
 
     public ConfigText {
         entries = Collections.unmodifiableSortedMap(new TreeMap<>(entries));
         verbatim = Collections.unmodifiableSortedMap(new TreeMap<>(verbatim));
         repeated = List.copyOf(repeated);
-        remarks = List.copyOf(remarks);
+        warnings = List.copyOf(warnings);
     }
 
-    /// Reads the file and resolves its data directories; see {@link NamedFolder}.
+    /// Reads the file and resolves its data directories; see {@link DataDirLocator}.
     public static ConfigText read(Path file) throws InvalidConfigException {
         if (!Files.exists(file)) {
             throw new InvalidConfigException(file + " file is missing");
         }
         try {
-            return parse(Files.readString(file, StandardCharsets.ISO_8859_1)).located();
+            return parse(Files.readString(file, StandardCharsets.ISO_8859_1)).resolveDataDirs();
         } catch (IOException e) {
             throw new InvalidConfigException(file + " cannot be read: " + e);
         }
     }
 
     /// Returns the entries plus, without the prefix `zookeeper.`, the prefixed keys that take effect.
-    public SortedMap<String, String> inForce() {
+    public SortedMap<String, String> effectiveEntries() {
         SortedMap<String, String> all = new TreeMap<>(entries);
-        all.putAll(PrefixedKeys.inForce(entries, new Properties()));
+        all.putAll(PrefixedKeys.effectiveEntries(entries, new Properties()));
         return all;
     }
 
-    /// Decodes a part of a file with {@link SavedText}.
+    /// Decodes a part of a file with {@link TextDecoder}.
     ///
     /// @param bytes the raw bytes, one per character
     public static String decoded(String bytes) {
-        return SavedText.decode(bytes.getBytes(StandardCharsets.ISO_8859_1));
+        return TextDecoder.decode(bytes.getBytes(StandardCharsets.ISO_8859_1));
     }
 
     /// Escapes non-ASCII characters, so that this server and ZooKeeper read the same value in any file encoding.
     public static String escaped(String value) {
         StringBuilder escaped = new StringBuilder();
         value.chars()
-                .forEach(letter -> escaped.append(
-                        letter < ASCII_LETTERS ? String.valueOf((char) letter) : String.format("\\u%04x", letter)));
+                .forEach(character -> escaped.append(
+                        character < ASCII_LIMIT
+                                ? String.valueOf((char) character)
+                                : String.format("\\u%04x", character)));
         return escaped.toString();
     }
 
     /// @param bytes the raw bytes of the file, one per character
     static ConfigText parse(String bytes) throws InvalidConfigException {
         byte[] raw = bytes.getBytes(StandardCharsets.ISO_8859_1);
-        if (SavedText.isWide(raw)) {
+        if (TextDecoder.isUtf16(raw)) {
             throw new InvalidConfigException(
                     "The configuration is saved as UTF-16, which neither ZooKeeper nor the scripts"
                             + " can read: save the file as UTF-8");
         }
         Collector verbatim = Collector.of(bytes);
-        String text = SavedText.decode(raw);
+        String text = TextDecoder.decode(raw);
         Collector read = text.equals(bytes) ? verbatim : Collector.of(text);
         SortedMap<String, String> entries = new TreeMap<>();
-        List<String> remarks = new ArrayList<>();
+        List<String> warnings = new ArrayList<>();
         read.entries.forEach((key, value) -> {
-            String counts = KnownKeys.isPlain(key) ? SavedText.bare(value) : value;
-            if (KnownKeys.isExact(key)) {
-                counts = verbatim.entries.getOrDefault(key, "");
+            String effectiveValue = KnownKeys.stripsComments(key) ? TextDecoder.stripQuotesAndComment(value) : value;
+            if (KnownKeys.isVerbatim(key)) {
+                effectiveValue = verbatim.entries.getOrDefault(key, "");
             }
-            if (!counts.equals(value) && !DIRECTORIES.contains(key)) {
-                remarks.add(key + "=" + value + " is read as " + (counts.isEmpty() ? "nothing" : counts)
-                        + ": write comments on lines of their own, and values without quotes.");
+            if (!effectiveValue.equals(value) && !DIRECTORIES.contains(key)) {
+                warnings.add(
+                        key + "=" + value + " is read as " + (effectiveValue.isEmpty() ? "nothing" : effectiveValue)
+                                + ": write comments on lines of their own, and values without quotes.");
             }
-            entries.put(key, counts);
+            entries.put(key, effectiveValue);
         });
-        return new ConfigText(entries, verbatim.entries, read.repeated, remarks);
+        return new ConfigText(entries, verbatim.entries, read.repeated, warnings);
     }
 
     /// Returns a copy in which `dataDir` and `dataLogDir` name the directories that hold the data. An earlier
     /// start may have read their names differently.
     ///
     /// @throws InvalidConfigException if two candidate directories have data
-    ConfigText located() throws InvalidConfigException {
+    ConfigText resolveDataDirs() throws InvalidConfigException {
         SortedMap<String, String> found = new TreeMap<>(entries);
-        List<String> sentences = new ArrayList<>(remarks);
+        List<String> allWarnings = new ArrayList<>(warnings);
         for (String key : DIRECTORIES) {
             String name = entries.getOrDefault(key, "");
             if (!name.isEmpty()) {
                 found.put(
                         key,
-                        new NamedFolder(key, name, verbatim.getOrDefault(key, SavedText.garbled(name)))
-                                .find(sentences));
+                        new DataDirLocator(key, name, verbatim.getOrDefault(key, TextDecoder.asLatin1(name)))
+                                .find(allWarnings));
             }
         }
-        return new ConfigText(found, verbatim, repeated, sentences);
+        return new ConfigText(found, verbatim, repeated, allWarnings);
     }
 
     /// Intercepts each entry that {@link Properties#load} parses, to detect repeated keys.

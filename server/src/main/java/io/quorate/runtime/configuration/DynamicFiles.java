@@ -30,30 +30,30 @@ public final class DynamicFiles {
     private static final String DIRECTORY = "reconfigDirectory";
 
     /// Reads files, from the real disk or a simulated one.
-    public interface Texts {
+    public interface FileSource {
         /// Null if there is no such file.
         @Nullable
         String of(Path file) throws IOException;
     }
 
-    private final Texts texts;
+    private final FileSource texts;
     private final Consumer<String> warnings;
 
-    private DynamicFiles(Texts texts, Consumer<String> warnings) {
+    private DynamicFiles(FileSource texts, Consumer<String> warnings) {
         this.texts = texts;
         this.warnings = warnings;
     }
 
     /// @param entries the entries of the static file
     /// @param file the static file; null if there is none
-    static Configurations read(Values values, Map<String, String> entries, @Nullable Path file)
+    static Configurations read(ConfigValues values, Map<String, String> entries, @Nullable Path file)
             throws InvalidConfigException {
         return new DynamicFiles(DynamicFiles::text, values::warn)
                 .read(entries, file, values.flag("reconfigEnabled", false));
     }
 
     /// Reads the membership through `texts`, as if `reconfigEnabled` were true.
-    public static Configurations read(Path file, Texts texts) throws InvalidConfigException {
+    public static Configurations read(Path file, FileSource texts) throws InvalidConfigException {
         DynamicFiles files = new DynamicFiles(texts, ignored -> {});
         return files.read(files.entries(file), file, true);
     }
@@ -68,12 +68,12 @@ public final class DynamicFiles {
             throws InvalidConfigException {
         Path rewritten = file == null ? null : rewritten(entries, file);
         Map<String, String> lines = entries;
-        if (rewritten != null && !rewritten.equals(file) && find(rewritten) != null) {
+        if (rewritten != null && !rewritten.equals(file) && readIfExists(rewritten) != null) {
             lines = entries(rewritten);
         }
         String named = lines.getOrDefault(KEY, "");
         try {
-            EnsembleConfig current = named.isEmpty() ? inOneFile(lines) : inTwoFiles(lines, dynamic(named));
+            EnsembleConfig current = named.isEmpty() ? fromStaticFile(lines) : fromDynamicFile(lines, dynamic(named));
             EnsembleConfig proposed = rewritten == null || !reconfigurable ? null : proposed(rewritten);
             return new Configurations(current, proposed == null ? current : proposed);
         } catch (MalformedConfigException e) {
@@ -85,20 +85,20 @@ public final class DynamicFiles {
     /// to start.
     private Path dynamic(String named) throws InvalidConfigException {
         Path verbatim = Path.of(named);
-        return find(verbatim) == null ? Path.of(SavedText.bare(named)) : verbatim;
+        return readIfExists(verbatim) == null ? Path.of(TextDecoder.stripQuotesAndComment(named)) : verbatim;
     }
 
     private Map<String, String> entries(Path file) throws InvalidConfigException {
-        String text = find(file);
+        String text = readIfExists(file);
         if (text == null) {
             throw new InvalidConfigException(file + " file is missing");
         }
         ConfigText read = ConfigText.parse(text);
-        read.remarks().forEach(remark -> warnings.accept(file + ": " + remark));
+        read.warnings().forEach(remark -> warnings.accept(file + ": " + remark));
         return read.entries();
     }
 
-    private @Nullable String find(Path file) throws InvalidConfigException {
+    private @Nullable String readIfExists(Path file) throws InvalidConfigException {
         try {
             return texts.of(file);
         } catch (IOException e) {
@@ -111,13 +111,13 @@ public final class DynamicFiles {
         return Files.isRegularFile(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : null;
     }
 
-    private static EnsembleConfig inOneFile(Map<String, String> entries) throws MalformedConfigException {
+    private static EnsembleConfig fromStaticFile(Map<String, String> entries) throws MalformedConfigException {
         Map<String, String> lines = new TreeMap<>(entries);
         lines.keySet().removeIf(key -> !ConfigLines.isMembership(key));
         return ConfigLines.of(lines);
     }
 
-    private EnsembleConfig inTwoFiles(Map<String, String> entries, Path dynamic)
+    private EnsembleConfig fromDynamicFile(Map<String, String> entries, Path dynamic)
             throws InvalidConfigException, MalformedConfigException {
         for (String key : entries.keySet()) {
             if (ConfigLines.isMembership(key)) {
@@ -151,7 +151,7 @@ public final class DynamicFiles {
     /// A malformed file is ignored. It was not written completely, so the server never acknowledged that proposal.
     private @Nullable EnsembleConfig proposed(Path file) throws InvalidConfigException {
         Path next = Path.of(file + INFIX + NEXT);
-        if (find(next) == null) {
+        if (readIfExists(next) == null) {
             return null;
         }
         try {

@@ -19,19 +19,19 @@ import org.jspecify.annotations.Nullable;
 final class EnsembleSection {
     private static final int CONNECT_TIMEOUT_MILLIS = 5000;
     private static final int BIND_TRIES = 3;
-    private static final int LAST_PORT = 65_535;
+    private static final int MAX_PORT = 65_535;
 
     /// ZooKeeper puts the id into the top byte of session ids.
-    private static final long LAST_SENSIBLE_ID = 255;
+    private static final long MAX_SAFE_ID = 255;
 
-    private final Values values;
+    private final ConfigValues values;
     private final EnsembleConfig ensemble;
     private final EnsembleConfig lastSeen;
     private final boolean ensembleOfOneAllowed;
     private final @Nullable Path rewritten;
 
     private EnsembleSection(
-            Values values,
+            ConfigValues values,
             EnsembleConfig ensemble,
             EnsembleConfig lastSeen,
             boolean ensembleOfOneAllowed,
@@ -44,7 +44,7 @@ final class EnsembleSection {
     }
 
     /// @param file the configuration file; null if there is none
-    static EnsembleSection read(Values values, Map<String, String> entries, @Nullable Path file)
+    static EnsembleSection read(ConfigValues values, Map<String, String> entries, @Nullable Path file)
             throws InvalidConfigException {
         boolean standaloneEnabled = values.flag("standaloneEnabled", true);
         Configurations dynamic = DynamicFiles.read(values, entries, file);
@@ -108,11 +108,11 @@ final class EnsembleSection {
                         + ensemble.members().firstKey()
                         + "), so its line is ignored and this server runs standalone.");
             }
-            ServerId alone = new ServerId(0);
+            ServerId standaloneId = new ServerId(0);
             return new Membership(
-                    alone,
+                    standaloneId,
                     true,
-                    Configurations.of(EnsembleConfig.standalone(alone)),
+                    Configurations.of(EnsembleConfig.standalone(standaloneId)),
                     settings(),
                     service,
                     false,
@@ -157,18 +157,18 @@ final class EnsembleSection {
     }
 
     private ObserverSettings observers() throws InvalidConfigException {
-        ObserverSettings usual = ObserverSettings.DEFAULT;
+        ObserverSettings defaults = ObserverSettings.DEFAULT;
         String millis = "milliseconds, 0 or more";
         return new ObserverSettings(
-                values.propertySpan("observer.election.DelayMs", usual.delayMillis(), millis),
+                values.propertyNonNegative("observer.election.DelayMs", defaults.delayMillis(), millis),
                 observerMasterPort() != 0,
-                values.propertySpan("observer.reconnectDelayMs", usual.roundDelayMillis(), millis));
+                values.propertyNonNegative("observer.reconnectDelayMs", defaults.roundDelayMillis(), millis));
     }
 
     private int observerMasterPort() throws InvalidConfigException {
         String expected = "a port, or 0 if only the leader serves observers";
         int port = Math.max(0, values.number("observerMasterPort", 0, Integer.MIN_VALUE, expected));
-        if (port > LAST_PORT) {
+        if (port > MAX_PORT) {
             throw InvalidConfigException.badValue("observerMasterPort", String.valueOf(port), expected);
         }
         return port;
@@ -179,14 +179,14 @@ final class EnsembleSection {
         if (text == null) {
             return;
         }
-        Member.Role said;
+        Member.Role configuredRole;
         try {
-            said = ServerLine.role(text);
+            configuredRole = ServerLine.role(text);
         } catch (MalformedConfigException e) {
             throw new InvalidConfigException(e);
         }
         Member own = ensemble.member(self);
-        if (own != null && own.role() != said) {
+        if (own != null && own.role() != configuredRole) {
             values.warn("peerType=" + text + " does not agree with server." + self + "=" + own.specification()
                     + "; the server line is used.");
         }
@@ -203,7 +203,7 @@ final class EnsembleSection {
             throw new InvalidConfigException("This server is " + self + " according to " + dataDir.resolve("myid")
                     + ", but the configuration lists only " + known);
         }
-        if (self.value() > LAST_SENSIBLE_ID) {
+        if (self.value() > MAX_SAFE_ID) {
             values.warn("myid is " + self + ": with ids above 255, session ids of different servers can collide.");
         }
         return self;

@@ -6,8 +6,8 @@ import io.quorate.zab.quorum.MalformedConfigException;
 public final class InvalidConfigException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    public InvalidConfigException(String sentence) {
-        super(sentence);
+    public InvalidConfigException(String message) {
+        super(message);
     }
 
     /// Wraps an error in the membership lines.
@@ -16,8 +16,8 @@ public final class InvalidConfigException extends Exception {
     }
 
     /// For an unsupported key that must not be ignored, because it affects security or the quorum.
-    static InvalidConfigException unsupported(String key, String value, String what) {
-        return new InvalidConfigException(key + "=" + value + " requires " + what + ", which is not supported yet;"
+    static InvalidConfigException unsupported(String key, String value, String feature) {
+        return new InvalidConfigException(key + "=" + value + " requires " + feature + ", which is not supported yet;"
                 + " remove the key to start the server");
     }
 

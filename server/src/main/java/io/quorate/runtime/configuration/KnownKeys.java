@@ -11,7 +11,7 @@ final class KnownKeys {
     static final String PREFIX = "zookeeper.";
 
     /// Keys that this server implements.
-    private static final Set<String> HONOURED = words("""
+    private static final Set<String> IMPLEMENTED = words("""
             observer.election.DelayMs observer.reconnectDelayMs observerMasterPort dataDir dataLogDir clientPort clientPortAddress secureClientPort secureClientPortAddress tickTime
             minSessionTimeout maxSessionTimeout maxClientCnxns clientPortListenBacklog initLimit syncLimit
             connectToLearnerMasterLimit electionAlg peerType dynamicConfigFile standaloneEnabled reconfigEnabled reconfigDirectory
@@ -71,7 +71,7 @@ final class KnownKeys {
             znode.container.maxNeverUsedIntervalMs""");
 
     /// Key prefixes. The rest of such a key is arbitrary.
-    static final Set<String> HONOURED_FAMILIES = Set.of(AuthSection.PROVIDER, "superUser.");
+    static final Set<String> IMPLEMENTED_PREFIXES = Set.of(AuthSection.PROVIDER_PREFIX, "superUser.");
 
     /// Keys that tune ZooKeeper internals which do not exist here, or that enable what this server always does.
     static final Set<String> WITHOUT_EFFECT = words("""
@@ -97,7 +97,7 @@ final class KnownKeys {
             leader.nodelay follower.nodelay""");
 
     /// Keys that are not implemented yet. Setting one causes a warning.
-    static final Set<String> NOT_YET = words("""
+    static final Set<String> NOT_YET_SUPPORTED = words("""
             netty.server.outstandingHandshake.limit
             netty.server.earlyDropSecureConnectionHandshakes
             IPAuthenticationProvider.usexforwardedfor
@@ -107,10 +107,10 @@ final class KnownKeys {
             ssl.context.supplier.class ssl.quorum.context.supplier.class
             jmx.log4j.disable jmx.log4j.mbean controllerPort""");
 
-    private static final Set<String> NOT_YET_FAMILIES = Set.of("metricsProvider.");
+    private static final Set<String> NOT_YET_SUPPORTED_PREFIXES = Set.of("metricsProvider.");
 
     /// Keys that ZooKeeper reads only from the file. It turns all other keys into system properties.
-    private static final Set<String> SETTINGS = words("""
+    private static final Set<String> FILE_ONLY = words("""
             dataDir dataLogDir clientPort clientPortAddress secureClientPort secureClientPortAddress observerMasterPort
             clientPortListenBacklog tickTime minSessionTimeout maxSessionTimeout maxClientCnxns initLimit syncLimit
             connectToLearnerMasterLimit electionAlg peerType dynamicConfigFile standaloneEnabled reconfigEnabled
@@ -124,11 +124,11 @@ final class KnownKeys {
             metricsProvider.className metricsProvider.httpHost metricsProvider.httpPort metricsProvider.exportJvmInfo""");
 
     /// Keys whose values are file names. These may contain `#` or quotes, and servers write such values themselves.
-    private static final Set<String> FILES = words("dynamicConfigFile oraclePath");
+    private static final Set<String> FILE_NAME_KEYS = words("dynamicConfigFile oraclePath");
 
     /// Keys that can disable ACLs or lose acknowledged writes. Their values take effect only if ZooKeeper would
     /// read them the same way.
-    private static final Set<String> EXACT = words("skipACL forceSync");
+    private static final Set<String> VERBATIM_KEYS = words("skipACL forceSync");
 
     /// System properties without the prefix `zookeeper.`.
     private static final Set<String> NO_PREFIX = words("""
@@ -139,13 +139,13 @@ final class KnownKeys {
     private KnownKeys() {}
 
     /// Returns the key without the prefix `zookeeper.`, which some operators also write in the file.
-    static String plain(String key) {
+    static String withoutPrefix(String key) {
         return key.startsWith(PREFIX) ? key.substring(PREFIX.length()) : key;
     }
 
     /// Returns the implemented keys, without the key prefixes.
-    static Set<String> honoured() {
-        return Set.copyOf(HONOURED);
+    static Set<String> implemented() {
+        return Set.copyOf(IMPLEMENTED);
     }
 
     static boolean hasNoPrefix(String key) {
@@ -154,29 +154,29 @@ final class KnownKeys {
 
     /// Whether ZooKeeper reads the key only from the file.
     static boolean isSetting(String key) {
-        return SETTINGS.contains(key) || isMembership(key);
+        return FILE_ONLY.contains(key) || isMembership(key);
     }
 
     /// Whether comments and quotes are stripped from the key's value. With them, ZooKeeper would fail to start
     /// or use an unintended directory.
-    static boolean isPlain(String key) {
-        return isSetting(key) && !FILES.contains(key);
+    static boolean stripsComments(String key) {
+        return isSetting(key) && !FILE_NAME_KEYS.contains(key);
     }
 
     /// Whether the key's value is used exactly as ZooKeeper reads it, including comments and quotes.
-    static boolean isExact(String key) {
-        return EXACT.contains(key);
+    static boolean isVerbatim(String key) {
+        return VERBATIM_KEYS.contains(key);
     }
 
     static boolean isNotYetSupported(String key) {
-        return NOT_YET.contains(key)
-                || (!isSupported(key) && NOT_YET_FAMILIES.stream().anyMatch(key::startsWith));
+        return NOT_YET_SUPPORTED.contains(key)
+                || (!isSupported(key) && NOT_YET_SUPPORTED_PREFIXES.stream().anyMatch(key::startsWith));
     }
 
     static boolean isSupported(String key) {
-        return HONOURED.contains(key)
+        return IMPLEMENTED.contains(key)
                 || WITHOUT_EFFECT.contains(key)
-                || HONOURED_FAMILIES.stream().anyMatch(key::startsWith)
+                || IMPLEMENTED_PREFIXES.stream().anyMatch(key::startsWith)
                 || isMembership(key);
     }
 
@@ -194,16 +194,16 @@ final class KnownKeys {
         // Only `server.trustStore` and `client.keyStore` exist per direction.
         String common =
                 unknown.replace(".server.keyStore.", ".keyStore.").replace(".client.trustStore.", ".trustStore.");
-        if (HONOURED.contains(common)) {
+        if (IMPLEMENTED.contains(common)) {
             return common;
         }
         String nearest = null;
         int best = Math.max(1, unknown.length() / 5) + 1;
-        for (Set<String> keys : Arrays.asList(HONOURED, WITHOUT_EFFECT, NOT_YET)) {
+        for (Set<String> keys : Arrays.asList(IMPLEMENTED, WITHOUT_EFFECT, NOT_YET_SUPPORTED)) {
             for (String key : keys) {
-                int distance = key.equalsIgnoreCase(unknown) ? 0 : distance(key, unknown);
-                if (distance < best) {
-                    best = distance;
+                int editDistance = key.equalsIgnoreCase(unknown) ? 0 : editDistance(key, unknown);
+                if (editDistance < best) {
+                    best = editDistance;
                     nearest = key;
                 }
             }
@@ -212,7 +212,7 @@ final class KnownKeys {
     }
 
     /// The Levenshtein distance.
-    private static int distance(String a, String b) {
+    private static int editDistance(String a, String b) {
         int[] row = new int[b.length() + 1];
         for (int j = 0; j <= b.length(); j++) {
             row[j] = j;

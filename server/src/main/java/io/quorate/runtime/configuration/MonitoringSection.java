@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
 final class MonitoringSection {
     private static final String MILLIS = "milliseconds, a whole number";
 
-    private final Values values;
+    private final ConfigValues values;
 
-    private MonitoringSection(Values values) {
+    private MonitoringSection(ConfigValues values) {
         this.values = values;
     }
 
-    static Monitoring read(Values values) throws InvalidConfigException {
+    static Monitoring read(ConfigValues values) throws InvalidConfigException {
         MonitoringSection section = new MonitoringSection(values);
         return new Monitoring(section.pauses(), section.pathReports(), section.traces());
     }
@@ -27,7 +27,7 @@ final class MonitoringSection {
     private @Nullable PathReports pathReports() throws InvalidConfigException {
         String minutes = "minutes, a whole number";
         PathReports reports = new PathReports(
-                values.propertySpan("pathStats.initialDelay", 5, minutes),
+                values.propertyNonNegative("pathStats.initialDelay", 5, minutes),
                 values.propertyNumber("pathStats.delay", 5, 1, minutes),
                 values.propertyNumber("pathStats.topPathMax", 20, 1, "a number of paths"));
         return values.propertyFlag("pathStats.enabled", false) ? reports : null;
@@ -53,7 +53,7 @@ final class MonitoringSection {
         }
         throw InvalidConfigException.badValue(
                 key,
-                Secrets.shownUrl(value),
+                Secrets.redactUrl(value),
                 "a URL such as http://localhost:4318"
                         + (value.contains("@") ? ", with special characters of the password percent-encoded" : ""));
     }
@@ -61,8 +61,8 @@ final class MonitoringSection {
     private @Nullable Pauses pauses() throws InvalidConfigException {
         Pauses pauses = new Pauses(
                 values.propertyNumber("jvm.pause.sleep.time.ms", 500, 1, MILLIS),
-                values.propertySpan("jvm.pause.info-threshold.ms", 1000, MILLIS),
-                values.propertySpan("jvm.pause.warn-threshold.ms", 10_000, MILLIS));
+                values.propertyNonNegative("jvm.pause.info-threshold.ms", 1000, MILLIS),
+                values.propertyNonNegative("jvm.pause.warn-threshold.ms", 10_000, MILLIS));
         return values.propertyFlag("jvm.pause.monitor", false) ? pauses : null;
     }
 }

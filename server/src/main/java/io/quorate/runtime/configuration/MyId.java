@@ -20,11 +20,11 @@ public final class MyId {
         }
         String text;
         try {
-            text = SavedText.decode(Files.readAllBytes(file))
+            text = TextDecoder.decode(Files.readAllBytes(file))
                     .lines()
                     .filter(line -> !line.isBlank())
                     .findFirst()
-                    .map(line -> SavedText.bare(line.strip()))
+                    .map(line -> TextDecoder.stripQuotesAndComment(line.strip()))
                     .orElse("");
         } catch (IOException e) {
             throw new InvalidConfigException(file + " cannot be read: " + e);

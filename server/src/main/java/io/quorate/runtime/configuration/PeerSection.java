@@ -9,27 +9,35 @@ import io.quorate.runtime.configuration.ServerConfig.Timing;
 final class PeerSection {
     private PeerSection() {}
 
-    static PeerTiming read(Values values, Timing timing) throws InvalidConfigException {
-        PeerLimits usual = PeerLimits.DEFAULT;
+    static PeerTiming read(ConfigValues values, Timing timing) throws InvalidConfigException {
+        PeerLimits defaults = PeerLimits.DEFAULT;
         String ticks = "a number of ticks, or 0 to use initLimit";
         int connectTicks = Math.max(
-                0, values.number("connectToLearnerMasterLimit", usual.connectTicks(), Integer.MIN_VALUE, ticks));
+                0, values.number("connectToLearnerMasterLimit", defaults.connectTicks(), Integer.MIN_VALUE, ticks));
         if ((long) connectTicks * timing.tickMillis() > Integer.MAX_VALUE) {
             throw InvalidConfigException.badValue("connectToLearnerMasterLimit", String.valueOf(connectTicks), ticks);
         }
         String millis = "milliseconds, at least 1";
-        int first = values.propertyNumber("fastleader.minNotificationInterval", usual.minRepeatMillis(), 1, millis);
-        int longest = values.propertyNumber("fastleader.maxNotificationInterval", usual.maxRepeatMillis(), 1, millis);
-        int hello = values.propertyNumber(
+        int minIntervalMillis =
+                values.propertyNumber("fastleader.minNotificationInterval", defaults.minRepeatMillis(), 1, millis);
+        int maxIntervalMillis =
+                values.propertyNumber("fastleader.maxNotificationInterval", defaults.maxRepeatMillis(), 1, millis);
+        int helloTimeoutMillis = values.propertyNumber(
                 "quorumCnxnTimeoutMs", -1, Integer.MIN_VALUE, "milliseconds, or -1 for syncLimit ticks");
         return new PeerTiming(
-                new PeerLimits(connectTicks, first, longest, epochWait(values), usual.epoch(), syncs(values)),
-                hello > 0 ? hello : timing.syncLimitTicks() * timing.tickMillis(),
+                new PeerLimits(
+                        connectTicks,
+                        minIntervalMillis,
+                        maxIntervalMillis,
+                        epochWait(values),
+                        defaults.epoch(),
+                        syncs(values)),
+                helloTimeoutMillis > 0 ? helloTimeoutMillis : timing.syncLimitTicks() * timing.tickMillis(),
                 values.propertyAtLeast(1, "leaderConnectDelayDuringRetryMs", 100, millis),
                 values.propertyFlag("tcpKeepAlive", false));
     }
 
-    private static int epochWait(Values values) throws InvalidConfigException {
+    private static int epochWait(ConfigValues values) throws InvalidConfigException {
         return values.propertyAtLeast(
                 -1,
                 "leader.maxTimeToWaitForEpoch",
@@ -37,14 +45,14 @@ final class PeerSection {
                 "milliseconds, or -1 to use initLimit");
     }
 
-    private static SyncLimits syncs(Values values) throws InvalidConfigException {
-        SyncLimits usual = SyncLimits.DEFAULT;
+    private static SyncLimits syncs(ConfigValues values) throws InvalidConfigException {
+        SyncLimits defaults = SyncLimits.DEFAULT;
         String learners = "a number of learners, at least 1";
         return new SyncLimits(
-                values.propertyFlag("forceSnapshotSync", usual.snapshotsOnly()),
-                values.propertyNumber("leader.maxConcurrentSnapSyncs", usual.snapshots(), 1, learners),
-                values.propertyNumber("leader.maxConcurrentDiffSyncs", usual.differences(), 1, learners),
-                usual.recentBytes(),
-                values.propertyFactor("snapshotSizeFactor", usual.logFactor()));
+                values.propertyFlag("forceSnapshotSync", defaults.snapshotsOnly()),
+                values.propertyNumber("leader.maxConcurrentSnapSyncs", defaults.snapshots(), 1, learners),
+                values.propertyNumber("leader.maxConcurrentDiffSyncs", defaults.differences(), 1, learners),
+                defaults.recentBytes(),
+                values.propertyFactor("snapshotSizeFactor", defaults.logFactor()));
     }
 }

@@ -44,11 +44,11 @@ final class PrefixedKeys {
     }
 
     /// Returns the prefixed entries that take effect, with the prefix removed from their keys.
-    static SortedMap<String, String> inForce(Map<String, String> file, Properties system) {
+    static SortedMap<String, String> effectiveEntries(Map<String, String> file, Properties system) {
         PrefixedKeys keys = new PrefixedKeys(file, system);
         SortedMap<String, String> found = new TreeMap<>();
         file.forEach((name, value) -> {
-            String key = KnownKeys.plain(name);
+            String key = KnownKeys.withoutPrefix(name);
             if (!key.equals(name) && keys.takesEffect(key)) {
                 found.put(key, value);
             }
@@ -97,7 +97,7 @@ final class PrefixedKeys {
         if (tls.matches()) {
             return restrictsTls(tls.group(1), tls.group(2), value);
         }
-        if (key.startsWith(AuthSection.PROVIDER)) {
+        if (key.startsWith(AuthSection.PROVIDER_PREFIX)) {
             return isNeeded(value);
         }
         return switch (key) {
@@ -105,7 +105,7 @@ final class PrefixedKeys {
             // `hardened` requires the strongest schemes. `ip` and `digest` are weaker: any client can satisfy them.
             case SCHEMES ->
                 Boolean.parseBoolean(unprefixed(HARDENED))
-                        ? listed(value).stream().noneMatch(Set.of("ip", "digest")::contains)
+                        ? commaSeparated(value).stream().noneMatch(Set.of("ip", "digest")::contains)
                         : isOn(ENFORCED) || isOn(HARDENED);
             case "sasl.serverconfig" -> requires("sasl");
             case "metricsProvider.httpHost" -> !WILDCARD.matcher(value).matches();
@@ -126,7 +126,7 @@ final class PrefixedKeys {
             // Without a trust store, all CAs of the JVM are trusted. The JVM rejects weak cipher suites.
             case "trustStore.location", "ciphersuites" -> true;
             case "server.trustStore.location" -> unprefixed(side + "trustStore.location") == null;
-            case "protocol", "enabledProtocols" -> SAFE_PROTOCOLS.containsAll(listed(value));
+            case "protocol", "enabledProtocols" -> SAFE_PROTOCOLS.containsAll(commaSeparated(value));
             // A client key store without a TLS port would allow a reconfiguration to open one.
             case "keyStore.location" ->
                 !side.equals("ssl.") || file.containsKey("secureClientPort") || isOn("client.portUnification");
@@ -155,7 +155,7 @@ final class PrefixedKeys {
 
     private List<String> schemes() {
         String value = value(SCHEMES);
-        return value == null ? List.of() : listed(value);
+        return value == null ? List.of() : commaSeparated(value);
     }
 
     private boolean isOn(String key) {
@@ -180,7 +180,7 @@ final class PrefixedKeys {
         return value.isEmpty() ? null : value;
     }
 
-    private static List<String> listed(String value) {
+    private static List<String> commaSeparated(String value) {
         return Arrays.stream(value.split(",", -1))
                 .map(String::trim)
                 .filter(word -> !word.isEmpty())

@@ -17,17 +17,17 @@ import org.jspecify.annotations.Nullable;
 /// its sections and define the rights of authenticated users.
 final class SaslSection {
     private static final String SECTION = "sasl.serverconfig";
-    private static final String USUAL_SECTION = "Server";
+    private static final String DEFAULT_SECTION = "Server";
     private static final String RULES = "security.auth_to_local";
     private static final String SUPER = "super";
 
     private SaslSection() {}
 
     /// Returns null if the JAAS configuration has no section for clients, which disables SASL for them.
-    static @Nullable ClientSasl ofClients(Values values) throws InvalidConfigException {
+    static @Nullable ClientSasl ofClients(ConfigValues values) throws InvalidConfigException {
         String named = values.property(SECTION);
-        String section = named == null ? USUAL_SECTION : named;
-        if (!isThere(section, values)) {
+        String section = named == null ? DEFAULT_SECTION : named;
+        if (!hasSection(section, values)) {
             if (named != null) {
                 throw InvalidConfigException.badValue(
                         SECTION, named, "a section of the file that -Djava.security.auth.login.config names");
@@ -42,7 +42,7 @@ final class SaslSection {
                 renewal(values));
     }
 
-    private static boolean isThere(String section, Values values) throws InvalidConfigException {
+    private static boolean hasSection(String section, ConfigValues values) throws InvalidConfigException {
         try {
             Mechanism mechanism = Login.mechanismOf(section);
             if (mechanism == Mechanism.DIGEST_MD5 && values.propertyFlag("fips-mode", false)) {
@@ -55,7 +55,7 @@ final class SaslSection {
         }
     }
 
-    private static PrincipalNames names(Values values) throws InvalidConfigException {
+    private static PrincipalNames names(ConfigValues values) throws InvalidConfigException {
         String rules = values.property(RULES, "DEFAULT");
         try {
             return PrincipalNames.parse(
@@ -67,23 +67,23 @@ final class SaslSection {
         }
     }
 
-    private static Login.Renewal renewal(Values values) throws InvalidConfigException {
-        Login.Renewal usual = Login.Renewal.USUAL;
+    private static Login.Renewal renewal(ConfigValues values) throws InvalidConfigException {
+        Login.Renewal defaults = Login.Renewal.USUAL;
         long millis = values.propertyLong(
-                "kerberos.minReLoginTimeMs", usual.leastPause().toMillis(), 1, "a number of milliseconds");
-        return new Login.Renewal(values.property("kinit", usual.kinit()), Duration.ofMillis(millis));
+                "kerberos.minReLoginTimeMs", defaults.leastPause().toMillis(), 1, "a number of milliseconds");
+        return new Login.Renewal(values.property("kinit", defaults.kinit()), Duration.ofMillis(millis));
     }
 
     /// Returns the `sasl` scheme. Its settings must be the same on all servers of an ensemble.
-    static SaslScheme scheme(Values values) {
+    static SaslScheme scheme(ConfigValues values) {
         return new SaslScheme(
-                Set.copyOf(values.family("superUser").values()),
+                Set.copyOf(values.withPrefix("superUser").values()),
                 values.property("letAnySaslUserDoX", ""),
                 values.propertyFlag("allowSaslFailedClients", false));
     }
 
     /// Returns null if servers do not authenticate each other with SASL.
-    static @Nullable PeerSasl ofPeers(Values values) throws InvalidConfigException {
+    static @Nullable PeerSasl ofPeers(ConfigValues values) throws InvalidConfigException {
         boolean enabled = values.flag("quorum.auth.enableSasl", false);
         boolean learner = values.flag("quorum.auth.learnerRequireSasl", false);
         boolean server = values.flag("quorum.auth.serverRequireSasl", false);
@@ -102,24 +102,24 @@ final class SaslSection {
         if (!enabled) {
             return null;
         }
-        String own = text(values, "quorum.auth.learner.saslLoginContext", "QuorumLearner");
-        String others = text(values, "quorum.auth.server.saslLoginContext", "QuorumServer");
-        for (String section : learner ? List.of(own, others) : List.of(others)) {
-            if (!isThere(section, values)) {
+        String learnerSection = text(values, "quorum.auth.learner.saslLoginContext", "QuorumLearner");
+        String serverSection = text(values, "quorum.auth.server.saslLoginContext", "QuorumServer");
+        for (String section : learner ? List.of(learnerSection, serverSection) : List.of(serverSection)) {
+            if (!hasSection(section, values)) {
                 throw new InvalidConfigException("quorum.auth.enableSasl=true requires a section " + section
                         + " in the file that -Djava.security.auth.login.config names");
             }
         }
         return new PeerSasl(
-                learner ? own : null,
-                others,
+                learner ? learnerSection : null,
+                serverSection,
                 server,
                 text(values, "quorum.auth.kerberos.servicePrincipal", "zkquorum/localhost"),
                 renewal(values));
     }
 
-    private static String text(Values values, String key, String absent) {
+    private static String text(ConfigValues values, String key, String defaultValue) {
         String value = values.text(key);
-        return value == null ? absent : value;
+        return value == null ? defaultValue : value;
     }
 }

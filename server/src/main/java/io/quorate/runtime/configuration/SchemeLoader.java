@@ -20,9 +20,11 @@ final class SchemeLoader {
                     key, name, "one of ZooKeeper's schemes ip, digest, sasl, x509 and ensemble, or " + EXPECTED);
         }
         try {
-            Object made = Class.forName(name).getConstructor().newInstance();
-            if (!(made instanceof Scheme scheme)) {
-                throw isForApache(made.getClass()) ? forApache(key, name) : notOurs(key, name, "");
+            Object instance = Class.forName(name).getConstructor().newInstance();
+            if (!(instance instanceof Scheme scheme)) {
+                throw implementsZooKeeperProvider(instance.getClass())
+                        ? zooKeeperProviderError(key, name)
+                        : invalidSchemeError(key, name, "");
             }
             String word = scheme.word();
             if (word.isBlank() || Schemes.RESERVED.contains(word)) {
@@ -36,19 +38,19 @@ final class SchemeLoader {
             // Without ZooKeeper's jars on the class path, a class that implements its interface cannot be linked.
             String missing = String.valueOf(e.getMessage());
             throw missing.replace('/', '.').contains(APACHE)
-                    ? forApache(key, name)
-                    : notOurs(key, name, "; it cannot be loaded: " + e);
+                    ? zooKeeperProviderError(key, name)
+                    : invalidSchemeError(key, name, "; it cannot be loaded: " + e);
         } catch (InvocationTargetException e) {
-            throw notOurs(key, name, "; its constructor failed: " + e.getCause());
+            throw invalidSchemeError(key, name, "; its constructor failed: " + e.getCause());
         } catch (ReflectiveOperationException | RuntimeException e) {
-            throw notOurs(key, name, "; it cannot be instantiated: " + e);
+            throw invalidSchemeError(key, name, "; it cannot be instantiated: " + e);
         }
     }
 
-    private static boolean isForApache(Class<?> type) {
+    private static boolean implementsZooKeeperProvider(Class<?> type) {
         for (@Nullable Class<?> at = type; at != null; at = at.getSuperclass()) {
-            for (Class<?> face : at.getInterfaces()) {
-                if (face.getName().startsWith(APACHE) || isForApache(face)) {
+            for (Class<?> implemented : at.getInterfaces()) {
+                if (implemented.getName().startsWith(APACHE) || implementsZooKeeperProvider(implemented)) {
                     return true;
                 }
             }
@@ -56,12 +58,12 @@ final class SchemeLoader {
         return false;
     }
 
-    private static InvalidConfigException forApache(String key, String name) {
+    private static InvalidConfigException zooKeeperProviderError(String key, String name) {
         return new InvalidConfigException(key + "=" + name + " implements Apache ZooKeeper's AuthenticationProvider,"
                 + " which needs ZooKeeper's server classes: expected " + EXPECTED);
     }
 
-    private static InvalidConfigException notOurs(String key, String name, String why) {
-        return InvalidConfigException.badValue(key, name, EXPECTED + why);
+    private static InvalidConfigException invalidSchemeError(String key, String name, String detail) {
+        return InvalidConfigException.badValue(key, name, EXPECTED + detail);
     }
 }

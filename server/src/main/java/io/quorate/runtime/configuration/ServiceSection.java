@@ -4,18 +4,18 @@ import io.quorate.operation.ReadSettings;
 import io.quorate.replica.Audit;
 import io.quorate.replica.NewSessions;
 import io.quorate.replica.ServiceSettings;
-import io.quorate.runtime.backpressure.UnreadAnswers;
+import io.quorate.runtime.backpressure.ResponseMemoryLimit;
 
 /// Reads the keys that define how clients are served. A standalone server always serves clients, and all its
 /// sessions are global.
 final class ServiceSection {
-    private final Values values;
+    private final ConfigValues values;
 
-    private ServiceSection(Values values) {
+    private ServiceSection(ConfigValues values) {
         this.values = values;
     }
 
-    static ServiceSettings read(Values values, boolean ensemble) throws InvalidConfigException {
+    static ServiceSettings read(ConfigValues values, boolean ensemble) throws InvalidConfigException {
         ServiceSection section = new ServiceSection(values);
         boolean leaderServes = !values.propertyIs("no", "leaderServes", "yes");
         NewSessions newSessions = section.newSessions();
@@ -27,7 +27,7 @@ final class ServiceSection {
                         ServiceSettings.USUAL_WATCH_HISTORY_BYTES,
                         0,
                         "a number of bytes, 0 to keep nothing"),
-                ensemble ? newSessions : section.alone(newSessions),
+                ensemble ? newSessions : section.standaloneSessions(newSessions),
                 ensemble && values.propertyFlag("readonlymode.enabled", false),
                 section.audit(),
                 section.reads());
@@ -37,13 +37,13 @@ final class ServiceSection {
     /// limit. The defaults here are higher, because large replies need little memory in this server.
     private ReadSettings reads() throws InvalidConfigException {
         long heapBytes = Runtime.getRuntime().maxMemory();
-        long answerBytes = values.propertyLong(
+        long responseBytes = values.propertyLong(
                 "multiRead.maxResponseBytes", heapBytes / 4, Long.MIN_VALUE, "a number of bytes, 0 for no limit");
         return new ReadSettings(
                 values.propertyNumber("multiRead.maxOps", 0, Integer.MIN_VALUE, "a number of reads, 0 for no limit"),
-                answerBytes <= 0 ? Long.MAX_VALUE : answerBytes,
+                responseBytes <= 0 ? Long.MAX_VALUE : responseBytes,
                 values.propertyNumber("jute.maxbuffer", ReadSettings.USUAL_REQUEST_BYTES, 1, "a number of bytes"),
-                new UnreadAnswers(heapBytes / 8));
+                new ResponseMemoryLimit(heapBytes / 8));
     }
 
     private Audit audit() throws InvalidConfigException {
@@ -70,8 +70,8 @@ final class ServiceSection {
         return upgradable ? NewSessions.UPGRADABLE : NewSessions.LOCAL;
     }
 
-    private NewSessions alone(NewSessions asked) {
-        if (asked != NewSessions.GLOBAL) {
+    private NewSessions standaloneSessions(NewSessions configured) {
+        if (configured != NewSessions.GLOBAL) {
             values.warn("localSessionsEnabled has no effect on a standalone server: its sessions are not replicated"
                     + " anyway.");
         }

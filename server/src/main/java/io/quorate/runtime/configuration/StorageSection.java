@@ -11,30 +11,30 @@ import java.util.Locale;
 final class StorageSection {
     private static final int MIN_RETAINED_SNAPSHOTS = 3;
     private static final int MIN_SNAP_COUNT = 2;
-    private static final int USUAL_SNAP_SIZE_KIB = 4 << 20;
+    private static final int DEFAULT_SNAP_SIZE_KIB = 4 << 20;
     private static final int MIN_EXTRA_BYTES = 1024;
-    private static final int MOST_SENSIBLE_PREALLOCATION_KIB = 4 << 20;
+    private static final int MAX_PLAUSIBLE_PREALLOCATION_KIB = 4 << 20;
     private static final int MIN_RECENT_TXNS = 500;
 
     /// Records of this size can always be read: the limits may have been higher when the log was written.
-    private static final int LEAST_RECORD_BYTES = 2 * 1_048_575;
+    private static final int MIN_RECORD_BYTES = 2 * 1_048_575;
 
-    private static final int MOST_RECORD_BYTES = Integer.MAX_VALUE - (16 << 20);
+    private static final int MAX_RECORD_BYTES = Integer.MAX_VALUE - (16 << 20);
 
-    private final Values values;
+    private final ConfigValues values;
     private final int maxFrameBytes;
 
-    private StorageSection(Values values, int maxFrameBytes) {
+    private StorageSection(ConfigValues values, int maxFrameBytes) {
         this.values = values;
         this.maxFrameBytes = maxFrameBytes;
     }
 
-    static Storage read(Values values, int maxFrameBytes) throws InvalidConfigException {
+    static Storage read(ConfigValues values, int maxFrameBytes) throws InvalidConfigException {
         return new StorageSection(values, maxFrameBytes).storage();
     }
 
     /// Whether this server computes and stores the digest of its tree.
-    static boolean digests(Values values) {
+    static boolean digests(ConfigValues values) {
         return values.propertyFlag("digest.enabled", true);
     }
 
@@ -57,9 +57,9 @@ final class StorageSection {
                 values.propertyFlag("db.autocreate", true),
                 values.propertyFlag("snapshot.trust.empty", false),
                 values.propertyAtLeast(MIN_RECENT_TXNS, "commitLogCount", 500, "a number of txns"),
-                Math.max(LEAST_RECORD_BYTES, maxTxnBytes()),
+                Math.max(MIN_RECORD_BYTES, maxTxnBytes()),
                 maxTxnBytes(),
-                values.propertySpan("fsync.warningthresholdms", 1000, "milliseconds, a whole number"),
+                values.propertyNonNegative("fsync.warningthresholdms", 1000, "milliseconds, a whole number"),
                 Math.max(MIN_RETAINED_SNAPSHOTS, retained),
                 purgeInterval());
     }
@@ -67,18 +67,18 @@ final class StorageSection {
     private SnapshotLimits snapshotLimits() throws InvalidConfigException {
         return new SnapshotLimits(
                 values.propertyAtLeast(MIN_SNAP_COUNT, "snapCount", SnapshotLimits.USUAL_TXNS, "a number of txns"),
-                sizeBytes("snapSizeLimitInKb", USUAL_SNAP_SIZE_KIB));
+                sizeBytes("snapSizeLimitInKb", DEFAULT_SNAP_SIZE_KIB));
     }
 
     /// @return 0 for no limit
-    private long sizeBytes(String key, int absentKib) throws InvalidConfigException {
-        return values.propertySpan(key, absentKib, "KiB, 0 or less for no limit") * 1024L;
+    private long sizeBytes(String key, int defaultKib) throws InvalidConfigException {
+        return values.propertyNonNegative(key, defaultKib, "KiB, 0 or less for no limit") * 1024L;
     }
 
     private long preallocationBytes() {
         String key = "preAllocSize";
-        int kib = values.propertySpan(key, 65_536, "KiB");
-        if (kib > MOST_SENSIBLE_PREALLOCATION_KIB) {
+        int kib = values.propertyNonNegative(key, 65_536, "KiB");
+        if (kib > MAX_PLAUSIBLE_PREALLOCATION_KIB) {
             values.warn(key + "=" + kib + " means " + (kib >> 20)
                     + " GiB per log file: the unit is KiB, and the default is 65536.");
         }
@@ -93,8 +93,8 @@ final class StorageSection {
             case "gz" -> SnapshotForm.Compression.GZIP;
             case "snappy" -> SnapshotForm.Compression.SNAPPY;
             default -> {
-                values.warn(
-                        Values.unused(key, method, "gz, snappy or an empty value") + ". Snapshots are not compressed.");
+                values.warn(ConfigValues.invalidValue(key, method, "gz, snappy or an empty value")
+                        + ". Snapshots are not compressed.");
                 yield SnapshotForm.Compression.NONE;
             }
         };
@@ -115,7 +115,7 @@ final class StorageSection {
     /// stop all such servers. A txn can be larger than its request.
     private int maxTxnBytes() throws InvalidConfigException {
         int extra = values.propertyAtLeast(0, "jute.maxbuffer.extrasize", maxFrameBytes, "a number of bytes");
-        return (int) Math.min((long) maxFrameBytes + Math.max(MIN_EXTRA_BYTES, extra), MOST_RECORD_BYTES);
+        return (int) Math.min((long) maxFrameBytes + Math.max(MIN_EXTRA_BYTES, extra), MAX_RECORD_BYTES);
     }
 
     /// Hours, or a number with one of ms, s, m, h, d.
@@ -141,7 +141,7 @@ final class StorageSection {
             };
             // The scheduler takes milliseconds, so the interval must not overflow in that unit.
             if (interval != null && interval.toMillis() >= 0) {
-                new Units(values).remark(key, interval);
+                new UnitCheck(values).check(key, interval);
                 return interval;
             }
         } catch (NumberFormatException | ArithmeticException e) {

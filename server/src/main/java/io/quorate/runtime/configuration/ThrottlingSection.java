@@ -12,15 +12,15 @@ final class ThrottlingSection {
     private static final String PROBABILITY = "a number from 0 to 1";
     private static final int DEFAULT_LARGE_REQUESTS_BYTES = 100 << 20;
 
-    private final Values values;
+    private final ConfigValues values;
 
-    private ThrottlingSection(Values values) {
+    private ThrottlingSection(ConfigValues values) {
         this.values = values;
     }
 
-    static Throttling read(Values values, ServiceSettings service) {
+    static Throttling read(ConfigValues values, ServiceSettings service) {
         ThrottlingSection section = new ThrottlingSection(values);
-        section.remark();
+        section.warnAboutIgnored();
         int largest =
                 values.propertyNumber("largeRequestThreshold", -1, Integer.MIN_VALUE, "bytes, or -1 for no limit");
         return new Throttling(
@@ -35,31 +35,33 @@ final class ThrottlingSection {
     /// With weights enabled, ZooKeeper measures the bucket's size and fill rate in new global sessions.
     private ConnectionTokens tokens(boolean local) {
         boolean weighted = values.propertyFlag("connection_throttle_weight_enabled", false);
-        int light = values.propertyNumber("connection_throttle_local_session_weight", 1, 1, TOKENS);
-        int global = Math.max(light, values.propertyNumber("connection_throttle_global_session_weight", 3, 1, TOKENS));
-        int resumed = Math.max(light, values.propertyNumber("connection_throttle_renew_session_weight", 2, 1, TOKENS));
+        int localWeight = values.propertyNumber("connection_throttle_local_session_weight", 1, 1, TOKENS);
+        int globalWeight =
+                Math.max(localWeight, values.propertyNumber("connection_throttle_global_session_weight", 3, 1, TOKENS));
+        int renewWeight =
+                Math.max(localWeight, values.propertyNumber("connection_throttle_renew_session_weight", 2, 1, TOKENS));
         int size = values.propertyAtLeast(0, "connection_throttle_tokens", 0, TOKENS + ", or 0 for no limit");
         int fill = values.propertyNumber("connection_throttle_fill_count", 1, 1, TOKENS);
         return new ConnectionTokens(
-                weighted ? times(size, global) : size,
+                weighted ? saturatedProduct(size, globalWeight) : size,
                 values.propertyNumber("connection_throttle_fill_time", 1, 1, MILLIS),
-                weighted ? times(fill, global) : fill,
+                weighted ? saturatedProduct(fill, globalWeight) : fill,
                 values.propertyAtLeast(-1, "connection_throttle_freeze_time", -1, MILLIS + ", or -1 for never"),
                 probability("connection_throttle_drop_increase", 0.02),
                 probability("connection_throttle_drop_decrease", 0.002),
                 probability("connection_throttle_decrease_ratio", 0),
-                weighted ? (local ? light : global) : 1,
-                weighted ? resumed : 1);
+                weighted ? (local ? localWeight : globalWeight) : 1,
+                weighted ? renewWeight : 1);
     }
 
-    private static int times(int count, int weight) {
+    private static int saturatedProduct(int count, int weight) {
         return (int) Math.min((long) count * weight, Integer.MAX_VALUE);
     }
 
-    private double probability(String key, double absent) {
+    private double probability(String key, double defaultValue) {
         String text = values.property(key);
         if (text == null) {
-            return absent;
+            return defaultValue;
         }
         try {
             double value = Double.parseDouble(text);
@@ -69,12 +71,12 @@ final class ThrottlingSection {
         } catch (NumberFormatException e) {
             // Reported below.
         }
-        values.warn(Values.unused(key, text, PROBABILITY) + ". Using " + absent + ".");
-        return absent;
+        values.warn(ConfigValues.invalidValue(key, text, PROBABILITY) + ". Using " + defaultValue + ".");
+        return defaultValue;
     }
 
-    private void remark() {
-        remark("request_throttle_stall_time", "throttled requests continue as soon as there is capacity.");
+    private void warnAboutIgnored() {
+        warnAboutIgnored("request_throttle_stall_time", "throttled requests continue as soon as there is capacity.");
         if (!values.propertyFlag("request_throttle_drop_stale", true)) {
             values.warn("request_throttle_drop_stale=false has no effect: throttled requests are always dropped when"
                     + " their connection closes.");
@@ -88,9 +90,9 @@ final class ThrottlingSection {
         }
     }
 
-    private void remark(String key, String why) {
+    private void warnAboutIgnored(String key, String reason) {
         if (values.property(key) != null) {
-            values.warn(key + " has no effect: " + why);
+            values.warn(key + " has no effect: " + reason);
         }
     }
 }

@@ -24,16 +24,16 @@ final class TlsSection {
     /// `SSLContext` names that do not select a specific protocol version.
     private static final Set<String> ANY_VERSION = Set.of("tls", "ssl", "default");
 
-    private final Values values;
+    private final ConfigValues values;
     private final String prefix;
 
-    private TlsSection(Values values, String prefix) {
+    private TlsSection(ConfigValues values, String prefix) {
         this.values = values;
         this.prefix = prefix;
     }
 
     /// Returns null if clients cannot use TLS, not even after a reconfiguration.
-    static @Nullable ClientTls ofClients(Values values, ClientAddress secure) throws InvalidConfigException {
+    static @Nullable ClientTls ofClients(ConfigValues values, ClientAddress secure) throws InvalidConfigException {
         boolean unified = values.propertyFlag("client.portUnification", false);
         if (unified) {
             return ofClients(values, secure, true, "client.portUnification=true");
@@ -41,7 +41,7 @@ final class TlsSection {
         if (values.text("secureClientPort") != null) {
             return ofClients(values, secure, false, "secureClientPort=" + secure.port());
         }
-        if (secure.port() < 0 && !mayComeForClients(values)) {
+        if (secure.port() < 0 && !reconfigCanOpenTlsPort(values)) {
             return null;
         }
         try {
@@ -54,73 +54,74 @@ final class TlsSection {
     }
 
     /// Whether a reconfiguration can open a TLS client port.
-    static boolean mayComeForClients(Values values) throws InvalidConfigException {
+    static boolean reconfigCanOpenTlsPort(ConfigValues values) throws InvalidConfigException {
         return values.flag("reconfigEnabled", false) && values.property("ssl.keyStore.location") != null;
     }
 
-    private static ClientTls ofClients(Values values, ClientAddress secure, boolean unified, String why)
+    private static ClientTls ofClients(ConfigValues values, ClientAddress secure, boolean unified, String requiredBy)
             throws InvalidConfigException {
         TlsSection section = new TlsSection(values, "ssl.");
-        TlsSettings settings = section.read(why, section.file("server.trustStore"), null);
-        String scheme = values.property("ssl.authProvider", CertificateScheme.WORD);
-        if (!scheme.equals(CertificateScheme.WORD)) {
-            throw InvalidConfigException.badValue("ssl.authProvider", scheme, CertificateScheme.WORD);
+        TlsSettings settings = section.read(requiredBy, section.file("server.trustStore"), null);
+        String scheme = values.property("ssl.authProvider", CertificateScheme.NAME);
+        if (!scheme.equals(CertificateScheme.NAME)) {
+            throw InvalidConfigException.badValue("ssl.authProvider", scheme, CertificateScheme.NAME);
         }
         return new ClientTls(settings, unified, secure.host(), secure.port());
     }
 
     /// Returns null if servers do not use TLS with each other.
-    static @Nullable PeerTls ofPeers(Values values) throws InvalidConfigException {
+    static @Nullable PeerTls ofPeers(ConfigValues values) throws InvalidConfigException {
         boolean encrypted = values.flag("sslQuorum", false);
         boolean unified = values.flag("portUnification", false);
         if (!encrypted && !unified) {
             return null;
         }
-        String why = encrypted ? "sslQuorum=true" : "portUnification=true";
+        String requiredBy = encrypted ? "sslQuorum=true" : "portUnification=true";
         TlsSection section = new TlsSection(values, "ssl.quorum.");
-        TlsSettings settings = section.read(why, section.file("server.trustStore"), section.file("client.keyStore"));
+        TlsSettings settings =
+                section.read(requiredBy, section.file("server.trustStore"), section.file("client.keyStore"));
         return new PeerTls(settings, encrypted, unified);
     }
 
     /// Returns null for plain HTTP. As in ZooKeeper, the admin server uses the `ssl.quorum.*` stores. Client
     /// certificates are off by default, because browsers and monitoring systems seldom have one.
-    static @Nullable AdminTls ofAdmin(Values values) throws InvalidConfigException {
+    static @Nullable AdminTls ofAdmin(ConfigValues values) throws InvalidConfigException {
         boolean encrypted = values.propertyFlag("admin.forceHttps", false);
         if (!encrypted && !values.propertyFlag("admin.portUnification", false)) {
             return null;
         }
-        String why = encrypted ? "admin.forceHttps=true" : "admin.portUnification=true";
-        TlsSettings settings = new TlsSection(values, "ssl.quorum.").read(why, null, null);
-        boolean proof = values.propertyFlag("admin.needClientAuth", false);
-        return new AdminTls(settings.with(proof ? TlsSettings.Proof.NEED : TlsSettings.Proof.NONE), !encrypted);
+        String requiredBy = encrypted ? "admin.forceHttps=true" : "admin.portUnification=true";
+        TlsSettings settings = new TlsSection(values, "ssl.quorum.").read(requiredBy, null, null);
+        boolean clientAuth = values.propertyFlag("admin.needClientAuth", false);
+        return new AdminTls(settings.with(clientAuth ? TlsSettings.Proof.NEED : TlsSettings.Proof.NONE), !encrypted);
     }
 
     /// Reads the TLS keys of the Prometheus port. By default, the scraper needs a client certificate, so this
     /// server needs a trust store.
     ///
     /// @param alsoPlain whether the port also accepts plain HTTP
-    static AdminTls ofMetrics(Values values, int port, boolean alsoPlain) throws InvalidConfigException {
+    static AdminTls ofMetrics(ConfigValues values, int port, boolean alsoPlain) throws InvalidConfigException {
         String prefix = "metricsProvider.ssl.";
-        String why = "metricsProvider.httpsPort=" + port;
-        TlsSettings settings = new TlsSection(values, prefix).read(why, null, null);
+        String requiredBy = "metricsProvider.httpsPort=" + port;
+        TlsSettings settings = new TlsSection(values, prefix).read(requiredBy, null, null);
         boolean need = values.propertyFlag(prefix + "need.client.auth", true);
         boolean want = values.propertyFlag(prefix + "want.client.auth", true);
         if (need && settings.accepting().trusted() == null) {
-            throw new InvalidConfigException(why + " requires client certificates: expected " + prefix
+            throw new InvalidConfigException(requiredBy + " requires client certificates: expected " + prefix
                     + "trustStore.location to name a file with their CAs, or " + prefix
                     + "need.client.auth=false");
         }
-        TlsSettings.Proof unforced = want ? TlsSettings.Proof.WANT : TlsSettings.Proof.NONE;
-        return new AdminTls(settings.with(need ? TlsSettings.Proof.NEED : unforced), alsoPlain);
+        TlsSettings.Proof optionalAuth = want ? TlsSettings.Proof.WANT : TlsSettings.Proof.NONE;
+        return new AdminTls(settings.with(need ? TlsSettings.Proof.NEED : optionalAuth), alsoPlain);
     }
 
     /// @param trustedClients the trust store for incoming connections; null to use `trustStore`
-    /// @param shownToServers the key store for outgoing connections; null to use `keyStore`
-    private TlsSettings read(String why, @Nullable KeyFile trustedClients, @Nullable KeyFile shownToServers)
+    /// @param clientKeyStore the key store for outgoing connections; null to use `keyStore`
+    private TlsSettings read(String requiredBy, @Nullable KeyFile trustedClients, @Nullable KeyFile clientKeyStore)
             throws InvalidConfigException {
         KeyFile keys = file("keyStore");
         if (keys == null) {
-            throw new InvalidConfigException(why + " requires TLS: expected " + prefix
+            throw new InvalidConfigException(requiredBy + " requires TLS: expected " + prefix
                     + "keyStore.location to name the file with this server's certificate and key");
         }
         if (values.property(prefix + "context.supplier.class") != null) {
@@ -130,16 +131,16 @@ final class TlsSection {
         KeyFile trusted = file("trustStore");
         return new TlsSettings(
                 new TlsSettings.Stores(keys, trustedClients == null ? trusted : trustedClients),
-                new TlsSettings.Stores(shownToServers == null ? keys : shownToServers, trusted),
-                proof(),
+                new TlsSettings.Stores(clientKeyStore == null ? keys : clientKeyStore, trusted),
+                clientAuth(),
                 protocols(),
                 list("ciphersuites"),
                 new TlsSettings.Names(flag("hostnameVerification", true), flag("clientHostnameVerification", false)),
                 new TlsSettings.Revocation(flag("crl", false), flag("ocsp", false)));
     }
 
-    private boolean flag(String key, boolean absent) {
-        return values.propertyFlag(prefix + key, absent);
+    private boolean flag(String key, boolean defaultValue) {
+        return values.propertyFlag(prefix + key, defaultValue);
     }
 
     private List<String> list(String key) {
@@ -159,12 +160,12 @@ final class TlsSection {
         if (named.stream().allMatch(name -> ANY_VERSION.contains(name.toLowerCase(Locale.ROOT)))) {
             return List.of();
         }
-        List<String> offered = versionsOfJava();
+        List<String> offered = enabledJvmProtocols();
         List<String> versions = offered.stream()
                 .filter(version -> named.stream().anyMatch(version::equalsIgnoreCase))
                 .toList();
         if (versions.isEmpty()) {
-            values.warn(Values.unused(
+            values.warn(ConfigValues.invalidValue(
                             prefix + "protocol", String.join(",", named), "TLS or one of " + String.join(", ", offered))
                     + ". Using TLS.");
         }
@@ -172,7 +173,7 @@ final class TlsSection {
     }
 
     /// Returns the protocol versions that are enabled in this JVM.
-    private List<String> versionsOfJava() throws InvalidConfigException {
+    private List<String> enabledJvmProtocols() throws InvalidConfigException {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(new KeyManager[0], new TrustManager[0], null);
@@ -182,7 +183,7 @@ final class TlsSection {
         }
     }
 
-    private TlsSettings.Proof proof() throws InvalidConfigException {
+    private TlsSettings.Proof clientAuth() throws InvalidConfigException {
         String key = prefix + "clientAuth";
         String value = values.property(key, "need");
         return switch (value.toLowerCase(Locale.ROOT)) {
@@ -197,18 +198,18 @@ final class TlsSection {
         String key = prefix + store + ".location";
         String location = values.property(key);
         if (location == null) {
-            warnOfRest(store);
+            warnAboutMissingLocation(store);
             return null;
         }
         String passwordPath = values.property(prefix + store + ".passwordPath");
         return new KeyFile(
                 Path.of(location),
-                form(store, location),
+                storeFormat(store, location),
                 password(store),
                 passwordPath == null ? null : Path.of(passwordPath));
     }
 
-    private void warnOfRest(String store) {
+    private void warnAboutMissingLocation(String store) {
         for (String rest : List.of("password", "passwordPath", "type")) {
             if (values.property(prefix + store + "." + rest) != null) {
                 values.warn(
@@ -218,12 +219,12 @@ final class TlsSection {
         }
     }
 
-    private KeyFile.Form form(String store, String location) throws InvalidConfigException {
+    private KeyFile.Form storeFormat(String store, String location) throws InvalidConfigException {
         String key = prefix + store + ".type";
         String type = values.property(key);
         String word = type == null ? location.substring(location.lastIndexOf('.') + 1) : type;
-        KeyFile.Form form = KeyFile.Form.named(word);
-        if (form == null) {
+        KeyFile.Form storeFormat = KeyFile.Form.named(word);
+        if (storeFormat == null) {
             throw type == null
                     ? InvalidConfigException.badValue(
                             prefix + store + ".location",
@@ -231,7 +232,7 @@ final class TlsSection {
                             "a name that ends with .jks, .p12, .pem or .bcfks, or " + key + " to set the format")
                     : InvalidConfigException.badValue(key, type, "JKS, PKCS12, PEM or BCFKS");
         }
-        return form;
+        return storeFormat;
     }
 
     /// Prefers `passwordPath` to `password`, because many people can read the configuration file.

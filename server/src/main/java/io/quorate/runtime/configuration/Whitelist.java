@@ -16,7 +16,7 @@ public final class Whitelist {
     private Whitelist() {}
 
     /// Returns the listed words plus those that are always allowed.
-    static Set<String> read(Values values) {
+    static Set<String> read(ConfigValues values) {
         Set<String> words = new LinkedHashSet<>(Set.of("srvr"));
         if (Boolean.parseBoolean(values.property("readonlymode.enabled", "false"))) {
             // Read-only clients send `isro` to find a server that accepts writes, also to standalone servers.

@@ -12,10 +12,10 @@ import java.util.function.ToLongFunction;
 /// checks {@link #hasRoom} and slows down.
 public final class Mailbox<T> {
     private final ReentrantLock lock = new ReentrantLock();
-    private final Condition filled = lock.newCondition();
+    private final Condition notEmpty = lock.newCondition();
     private final long limit;
     private final ToLongFunction<T> weightOf;
-    private final ArrayDeque<T> waiting = new ArrayDeque<>();
+    private final ArrayDeque<T> queue = new ArrayDeque<>();
     private final AtomicLong weight = new AtomicLong();
     private boolean closed;
 
@@ -35,11 +35,11 @@ public final class Mailbox<T> {
             if (!closed) {
                 long added = 0;
                 for (T item : items) {
-                    waiting.addLast(item);
+                    queue.addLast(item);
                     added += weightOf.applyAsLong(item);
                 }
                 weight.addAndGet(added);
-                filled.signal();
+                notEmpty.signal();
             }
         } finally {
             lock.unlock();
@@ -52,16 +52,16 @@ public final class Mailbox<T> {
 
     /// Blocks until an item is queued, and takes the oldest items until their weight reaches `batchWeight`.
     /// Returns an empty list if the mailbox is closed and empty.
-    public List<T> take(long enough) {
+    public List<T> take(long batchWeight) {
         lock.lock();
         try {
-            while (waiting.isEmpty() && !closed) {
-                filled.awaitUninterruptibly();
+            while (queue.isEmpty() && !closed) {
+                notEmpty.awaitUninterruptibly();
             }
             List<T> taken = new ArrayList<>();
             long takenWeight = 0;
-            while (takenWeight < enough && !waiting.isEmpty()) {
-                taken.add(waiting.removeFirst());
+            while (takenWeight < batchWeight && !queue.isEmpty()) {
+                taken.add(queue.removeFirst());
                 takenWeight += weightOf.applyAsLong(taken.getLast());
             }
             weight.addAndGet(-takenWeight);
@@ -76,7 +76,7 @@ public final class Mailbox<T> {
         lock.lock();
         try {
             closed = true;
-            filled.signalAll();
+            notEmpty.signalAll();
         } finally {
             lock.unlock();
         }

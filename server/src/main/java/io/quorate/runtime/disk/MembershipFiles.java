@@ -77,7 +77,7 @@ public final class MembershipFiles {
     /// crashed between a rename and the directory sync.
     ///
     /// @throws StorageFailure if the sync fails
-    public void confirm() {
+    public void syncDirectory() {
         try {
             disk.syncDirectory(directory());
         } catch (IOException cause) {
@@ -100,11 +100,11 @@ public final class MembershipFiles {
 
     private void saveCurrent(EnsembleConfig config) throws IOException {
         Path dynamic = sibling(DYNAMIC + Long.toHexString(config.version()));
-        String fixed = disk.exists(file) ? read(file) : "";
-        String rewritten = fixedPart(fixed, config)
-                + formerClientPorts(fixed, config)
+        String staticText = disk.exists(file) ? read(file) : "";
+        String rewritten = staticLines(staticText, config)
+                + formerClientPorts(staticText, config)
                 + KEY + "=" + ConfigText.escaped(dynamic.toString().replace("\\", "/")) + "\n";
-        if (rewritten.equals(fixed) && disk.exists(dynamic)) {
+        if (rewritten.equals(staticText) && disk.exists(dynamic)) {
             return;
         }
         String lines = config.lines().lines().sorted().collect(Collectors.joining("\n"));
@@ -115,14 +115,14 @@ public final class MembershipFiles {
 
     /// Returns the lines of `zoo.cfg` that reconfigurations do not change. Drops the client port keys if the
     /// new configuration has that port, so that the two cannot conflict.
-    private String fixedPart(String text, EnsembleConfig config) {
+    private String staticLines(String text, EnsembleConfig config) {
         Member own = config.member(self);
         StringBuilder kept = new StringBuilder();
         boolean dropped = false;
         boolean continued = false;
         for (String line : text.lines().toList()) {
             if (!continued) {
-                dropped = isOfMembership(key(line), own);
+                dropped = isMembershipKey(key(line), own);
             }
             continued = !isComment(line) && endsWithBackslash(line);
             if (!dropped) {
@@ -164,15 +164,15 @@ public final class MembershipFiles {
         }
     }
 
-    private static boolean isOfMembership(String key, @Nullable Member own) {
+    private static boolean isMembershipKey(String key, @Nullable Member own) {
         return ConfigLines.isMembership(key)
                 || key.equals(KEY)
                 || key.equals("peerType")
-                || (own != null && own.clientAddress() != null && isAbout(PORT, key))
-                || (own != null && own.secureClientAddress() != null && isAbout(SECURE_PORT, key));
+                || (own != null && own.clientAddress() != null && isPortKey(PORT, key))
+                || (own != null && own.secureClientAddress() != null && isPortKey(SECURE_PORT, key));
     }
 
-    private static boolean isAbout(String port, String key) {
+    private static boolean isPortKey(String port, String key) {
         return key.equals(port) || key.equals(port + ADDRESS);
     }
 
@@ -222,12 +222,12 @@ public final class MembershipFiles {
         if (disk.exists(path) && Arrays.equals(bytes, read(path).getBytes(StandardCharsets.ISO_8859_1))) {
             return;
         }
-        Path unfinished = directory().resolve(path.getFileName() + ".tmp");
-        try (Disk.Output output = disk.create(unfinished)) {
+        Path temporary = directory().resolve(path.getFileName() + ".tmp");
+        try (Disk.Output output = disk.create(temporary)) {
             output.write(bytes, 0, bytes.length);
             output.sync();
         }
-        disk.rename(unfinished, path);
+        disk.rename(temporary, path);
         disk.syncDirectory(directory());
     }
 }

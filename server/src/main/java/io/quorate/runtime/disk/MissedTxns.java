@@ -15,45 +15,45 @@ import org.jspecify.annotations.Nullable;
 
 /// Streams the txns that a learner has missed from the log files, each as a proposal and a commit.
 public final class MissedTxns implements LongMessage {
-    private static final int PIECE_BYTES = 64 << 10;
+    private static final int CHUNK_BYTES = 64 << 10;
 
     private final TxnLog log;
-    private final Effect.SendLog order;
-    private final int pieceBytes;
+    private final Effect.SendLog command;
+    private final int chunkBytes;
     private final JuteWriter out = new JuteWriter();
     private @Nullable HistoryReader txns;
 
-    MissedTxns(TxnLog log, Effect.SendLog order) {
-        this(log, order, PIECE_BYTES);
+    MissedTxns(TxnLog log, Effect.SendLog command) {
+        this(log, command, CHUNK_BYTES);
     }
 
-    /// @param pieceBytes a chunk ends with the txn that reaches this size
-    public MissedTxns(TxnLog log, Effect.SendLog order, int pieceBytes) {
+    /// @param chunkBytes a chunk ends with the txn that reaches this size
+    public MissedTxns(TxnLog log, Effect.SendLog command, int chunkBytes) {
         this.log = log;
-        this.order = order;
-        this.pieceBytes = pieceBytes;
+        this.command = command;
+        this.chunkBytes = chunkBytes;
     }
 
     /// Checks that the log files hold all txns that a learner has missed, by reading those txns.
     ///
     /// @param isWanted whether the learner is still connected
-    public static Event survey(TxnLog log, Effect.SurveyLog order, BooleanSupplier isWanted) {
-        try (HistoryReader txns = log.history(order.learners(), order.upTo())) {
+    public static Event scan(TxnLog log, Effect.SearchLog command, BooleanSupplier isWanted) {
+        try (HistoryReader txns = log.history(command.learnerZxid(), command.upTo())) {
             Zxid next = Zxid.UNKNOWN;
             long bytes = 0;
             for (Entry txn = txns.next(); txn != null; txn = txns.next()) {
                 next = next.equals(Zxid.UNKNOWN) ? txn.zxid() : next;
-                bytes += txn.bytes().length + PeerCodec.COMMITTED_HEAD_BYTES;
-                if (bytes > order.mostBytes()) {
-                    return new Event.LogUnproven(order.link(), "the missed txns are too large for a DIFF");
+                bytes += txn.bytes().length + PeerCodec.COMMITTED_OVERHEAD_BYTES;
+                if (bytes > command.maxBytes()) {
+                    return new Event.LogUnavailable(command.link(), "the missed txns are too large for a DIFF");
                 }
                 if (!isWanted.getAsBoolean()) {
-                    return new Event.LogUnproven(order.link(), "the learner has disconnected");
+                    return new Event.LogUnavailable(command.link(), "the learner has disconnected");
                 }
             }
-            return new Event.LogSurveyed(order.link(), txns.before(), next);
+            return new Event.LogPositionFound(command.link(), txns.before(), next);
         } catch (IOException e) {
-            return new Event.LogUnproven(order.link(), String.valueOf(e.getMessage()));
+            return new Event.LogUnavailable(command.link(), String.valueOf(e.getMessage()));
         }
     }
 
@@ -61,29 +61,29 @@ public final class MissedTxns implements LongMessage {
     public byte @Nullable [] next() throws IOException {
         HistoryReader source = txns;
         if (source == null) {
-            source = log.history(order.from(), order.upTo());
+            source = log.history(command.from(), command.upTo());
             txns = source;
         }
         out.reset();
         Entry txn = source.next();
-        if (txn != null && !source.before().equals(order.from())) {
-            throw new IOException("the log files do not hold the txn " + order.from());
+        if (txn != null && !source.before().equals(command.from())) {
+            throw new IOException("the log files do not hold the txn " + command.from());
         }
         while (txn != null) {
             PeerCodec.writeCommitted(txn.zxid(), txn.bytes(), out);
-            txn = out.size() < pieceBytes ? source.next() : null;
+            txn = out.size() < chunkBytes ? source.next() : null;
         }
         return out.size() == 0 ? null : out.toByteArray();
     }
 
     @Override
     public Event sent() {
-        return new Event.LogSent(order.link());
+        return new Event.LogSent(command.link());
     }
 
     @Override
     public Event failed(String why) {
-        return new Event.LogUnproven(order.link(), why);
+        return new Event.LogUnavailable(command.link(), why);
     }
 
     @Override

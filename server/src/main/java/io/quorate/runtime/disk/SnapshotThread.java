@@ -8,8 +8,8 @@ import io.quorate.model.Invariant;
 import io.quorate.replica.Event;
 import io.quorate.runtime.lifecycle.FailureKind;
 import io.quorate.runtime.lifecycle.FatalErrorHandler;
-import io.quorate.storage.DataDirectory;
 import io.quorate.storage.StorageFailure;
+import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.snapshot.SnapshotExport;
 import io.quorate.tree.Tree;
 import java.io.IOException;
@@ -37,7 +37,7 @@ public final class SnapshotThread {
     private final DiskCondition condition;
     private final FatalErrorHandler fatalErrors;
     private final ScheduledExecutorService executor;
-    private @Nullable Future<?> purging;
+    private @Nullable Future<?> purgeTask;
 
     public SnapshotThread(
             DataDirectory directory,
@@ -58,15 +58,15 @@ public final class SnapshotThread {
     ///
     /// @param interval zero for never
     public synchronized void purgeEvery(Duration interval, int retainedSnapshots) {
-        if (purging != null) {
-            boolean unused = purging.cancel(false);
-            purging = null;
+        if (purgeTask != null) {
+            boolean unused = purgeTask.cancel(false);
+            purgeTask = null;
         }
         if (interval.isZero()) {
             return;
         }
-        purging = executor.scheduleWithFixedDelay(
-                () -> fatalErrors.guarded("snapshot", FailureKind.SNAPSHOT, () -> purge(retainedSnapshots)),
+        purgeTask = executor.scheduleWithFixedDelay(
+                () -> fatalErrors.runGuarded("snapshot", FailureKind.SNAPSHOT, () -> purge(retainedSnapshots)),
                 0,
                 interval.toMillis(),
                 TimeUnit.MILLISECONDS);
@@ -83,18 +83,18 @@ public final class SnapshotThread {
         try {
             work.run();
             condition.succeeded(kind);
-        } catch (Invariant.Broken e) {
+        } catch (Invariant.ViolationException e) {
             throw e;
         } catch (RuntimeException e) { // not fatal: the next attempt may succeed
-            String sentence = consequence + ": " + (e instanceof StorageFailure ? e.getMessage() : e);
-            LOG.warn("{}", sentence, e);
-            condition.failed(kind, sentence);
+            String message = consequence + ": " + (e instanceof StorageFailure ? e.getMessage() : e);
+            LOG.warn("{}", message, e);
+            condition.failed(kind, message);
         }
     }
 
     void take(Tree tree) {
         try {
-            executor.execute(() -> fatalErrors.guarded("snapshot", FailureKind.SNAPSHOT, () -> write(tree)));
+            executor.execute(() -> fatalErrors.runGuarded("snapshot", FailureKind.SNAPSHOT, () -> write(tree)));
         } catch (RejectedExecutionException e) {
             // The server is stopping, and the log has every txn.
             LOG.info("Skipped the snapshot at {}: the server is stopping", tree.zxid());
@@ -112,15 +112,15 @@ public final class SnapshotThread {
     private void writeFile(Tree tree) {
         long began = System.nanoTime();
         if (directory.writeSnapshot(tree)) {
-            taken(tree, began);
+            recordSnapshot(tree, began);
         } else {
             LOG.info("Discarded the snapshot at {}: the history was replaced while it was written", tree.zxid());
         }
     }
 
-    private void taken(Tree tree, long beganNanos) {
+    private void recordSnapshot(Tree tree, long beganNanos) {
         long tookNanos = System.nanoTime() - beganNanos;
-        measurements.took(Metric.SNAPSHOTTIME, tookNanos);
+        measurements.recordDuration(Metric.SNAPSHOTTIME, tookNanos);
         LOG.info("Snapshot taken in {} ms, up to {}", TimeUnit.NANOSECONDS.toMillis(tookNanos), tree.zxid());
     }
 
@@ -131,7 +131,7 @@ public final class SnapshotThread {
         Callable<SnapshotExport> work = () -> {
             long began = System.nanoTime();
             SnapshotExport export = directory.export(tree);
-            taken(tree, began);
+            recordSnapshot(tree, began);
             return export;
         };
         try {
@@ -145,9 +145,9 @@ public final class SnapshotThread {
     }
 
     /// Waits up to `timeout` for a running snapshot, and then interrupts it. An unfinished file is harmless.
-    public void stop(Duration patience) throws InterruptedException {
+    public void stop(Duration timeout) throws InterruptedException {
         executor.shutdown();
-        if (!executor.awaitTermination(patience.toMillis(), TimeUnit.MILLISECONDS)) {
+        if (!executor.awaitTermination(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
             executor.shutdownNow();
         }
     }

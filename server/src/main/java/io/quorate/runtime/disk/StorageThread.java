@@ -9,7 +9,7 @@ import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.runtime.lifecycle.FailureKind;
 import io.quorate.runtime.lifecycle.FatalErrorHandler;
-import io.quorate.storage.DataDirectory;
+import io.quorate.storage.directory.DataDirectory;
 import io.quorate.tree.TtlForms;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 /// batches grow with the load and a single txn is not delayed.
 ///
 /// A hand-off to this thread and back takes about as long as a flush on a fast disk. So an otherwise idle
-/// caller may flush on its own thread; see {@link #isWorthWaitingFor}.
+/// caller may flush on its own thread; see {@link #canExecuteInline}.
 public final class StorageThread {
     private static final Logger LOG = LoggerFactory.getLogger("io.quorate.Storage");
 
@@ -37,9 +37,9 @@ public final class StorageThread {
     private static final long BATCH_BYTES = 2L << 20;
 
     /// A batch with more txns indicates load, so it goes to the storage thread.
-    private static final int FEW_TXNS = 2;
+    private static final int MAX_INLINE_TXNS = 2;
 
-    private static final long QUICK_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long MAX_INLINE_FLUSH_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
     /// The memory overhead of a queued command. On a leader, it includes a version of the tree.
     private static final int ITEM_BYTES = 512;
@@ -48,11 +48,11 @@ public final class StorageThread {
     private final StorageWork storageWork;
     private volatile long flushWarningNanos;
     private final Measurements measurements;
-    private final Mailbox<Effect.StorageOrder> mailbox = new Mailbox<>(LIMIT_BYTES, StorageThread::weightBytes);
+    private final Mailbox<Effect.StorageCommand> mailbox = new Mailbox<>(LIMIT_BYTES, StorageThread::weightBytes);
     private final Thread thread;
 
     /// The number of commands that are queued or running. Both the caller and the storage thread update it.
-    private final AtomicInteger unfinished = new AtomicInteger();
+    private final AtomicInteger pendingCommands = new AtomicInteger();
 
     private volatile long lastFlushNanos;
 
@@ -75,11 +75,11 @@ public final class StorageThread {
         this.storageWork = new StorageWork(directory, membership, forms, this::flush, snapshots::take, done);
         this.measurements = measurements;
         this.thread = fatalErrors.thread("storage", FailureKind.UNEXPECTED, this::work);
-        warnAfter(flushWarningMillis);
+        setFlushWarningMillis(flushWarningMillis);
     }
 
     /// Sets the duration above which a flush causes a warning.
-    public void warnAfter(int millis) {
+    public void setFlushWarningMillis(int millis) {
         flushWarningNanos = TimeUnit.MILLISECONDS.toNanos(millis);
     }
 
@@ -98,54 +98,54 @@ public final class StorageThread {
         return mailbox.hasRoom();
     }
 
-    public void add(List<Effect.StorageOrder> orders) {
-        if (oldestNanos == 0 && !orders.isEmpty()) {
+    public void add(List<Effect.StorageCommand> commands) {
+        if (oldestNanos == 0 && !commands.isEmpty()) {
             oldestNanos = System.nanoTime();
         }
-        unfinished.addAndGet(orders.size());
-        mailbox.add(orders);
+        pendingCommands.addAndGet(commands.size());
+        mailbox.add(commands);
     }
 
     /// Whether the caller should execute `commands` itself: they are few appends, and the disk is fast and idle.
-    public boolean isWorthWaitingFor(List<Effect.StorageOrder> orders) {
-        return !orders.isEmpty()
-                && orders.size() <= FEW_TXNS
-                && lastFlushNanos < QUICK_NANOS
-                && unfinished.get() == 0
-                && orders.stream().allMatch(Effect.Append.class::isInstance);
+    public boolean canExecuteInline(List<Effect.StorageCommand> commands) {
+        return !commands.isEmpty()
+                && commands.size() <= MAX_INLINE_TXNS
+                && lastFlushNanos < MAX_INLINE_FLUSH_NANOS
+                && pendingCommands.get() == 0
+                && commands.stream().allMatch(Effect.Append.class::isInstance);
     }
 
     /// Executes the commands on the calling thread, which must be the thread that calls {@link #add}. Allowed
-    /// only if {@link #isWorthWaitingFor} returns true.
-    public void carryOut(List<Effect.StorageOrder> orders) {
+    /// only if {@link #canExecuteInline} returns true.
+    public void executeInline(List<Effect.StorageCommand> commands) {
         long began = System.nanoTime();
-        storageWork.carryOut(orders);
-        account(orders.size(), began);
+        storageWork.execute(commands);
+        recordMetrics(commands.size(), began);
     }
 
-    private static long weightBytes(Effect.StorageOrder order) {
-        return order instanceof Effect.Append(LoggedTxn txn) ? ITEM_BYTES + txn.encoded().length : ITEM_BYTES;
+    private static long weightBytes(Effect.StorageCommand command) {
+        return command instanceof Effect.Append(LoggedTxn txn) ? ITEM_BYTES + txn.encoded().length : ITEM_BYTES;
     }
 
     private void work() {
         while (true) {
-            List<Effect.StorageOrder> orders = mailbox.take(BATCH_BYTES);
-            if (orders.isEmpty()) {
+            List<Effect.StorageCommand> commands = mailbox.take(BATCH_BYTES);
+            if (commands.isEmpty()) {
                 return;
             }
             long waitedSinceNanos = oldestNanos;
             oldestNanos = 0;
-            storageWork.carryOut(orders);
-            account(orders.size(), waitedSinceNanos);
-            unfinished.addAndGet(-orders.size());
+            storageWork.execute(commands);
+            recordMetrics(commands.size(), waitedSinceNanos);
+            pendingCommands.addAndGet(-commands.size());
         }
     }
 
     /// @param sinceNanos when the oldest command was queued; 0 if unknown
-    private void account(int orders, long sinceNanos) {
-        measurements.add(Metric.SYNC_PROCESSOR_BATCH_SIZE, orders);
+    private void recordMetrics(int commands, long sinceNanos) {
+        measurements.add(Metric.SYNC_PROCESSOR_BATCH_SIZE, commands);
         if (sinceNanos != 0) {
-            measurements.took(Metric.SYNC_PROCESSOR_QUEUE_AND_FLUSH_TIME_MS, System.nanoTime() - sinceNanos);
+            measurements.recordDuration(Metric.SYNC_PROCESSOR_QUEUE_AND_FLUSH_TIME_MS, System.nanoTime() - sinceNanos);
         }
     }
 
@@ -154,7 +154,7 @@ public final class StorageThread {
         Zxid durable = directory.log().flush();
         long tookNanos = System.nanoTime() - began;
         lastFlushNanos = tookNanos;
-        measurements.took(Metric.FSYNCTIME, tookNanos);
+        measurements.recordDuration(Metric.FSYNCTIME, tookNanos);
         measurements.txnTimes().reached(Stage.FLUSHED, durable.value());
         if (tookNanos > flushWarningNanos) {
             measurements.count(Metric.FSYNC_THRESHOLD_EXCEED_COUNT);

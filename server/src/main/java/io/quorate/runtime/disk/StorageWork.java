@@ -6,10 +6,10 @@ import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.Recovered;
-import io.quorate.storage.DataDirectory;
-import io.quorate.storage.MissingZxid;
-import io.quorate.storage.RecoveredState;
-import io.quorate.storage.TreeLoader;
+import io.quorate.storage.directory.DataDirectory;
+import io.quorate.storage.directory.MissingZxidException;
+import io.quorate.storage.directory.RecoveredState;
+import io.quorate.storage.directory.TreeLoader;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TtlForms;
 import io.quorate.zab.quorum.Configurations;
@@ -77,16 +77,16 @@ public final class StorageWork {
                 directory.epochs().current(),
                 loaded.mayVote(),
                 new Recovered.Replayed(loaded.replayedTxns(), loaded.replayedBytes()),
-                directory.readers().read());
+                directory.peerLimits().read());
     }
 
     /// Executes the commands in order, and reports each result as soon as it is durable.
     ///
     /// @throws io.quorate.storage.StorageFailure if the disk fails; no further command may be executed then
-    public void carryOut(List<? extends Effect.StorageOrder> orders) {
+    public void execute(List<? extends Effect.StorageCommand> commands) {
         boolean unflushed = false;
-        for (Effect.StorageOrder order : orders) {
-            if (order instanceof Effect.Append(LoggedTxn txn)) {
+        for (Effect.StorageCommand command : commands) {
+            if (command instanceof Effect.Append(LoggedTxn txn)) {
                 unflushed = true;
                 if (directory.log().add(txn)) {
                     // Report each flush: the replica considers the disk stalled if it reports no progress.
@@ -98,7 +98,7 @@ public final class StorageWork {
                     flush();
                     unflushed = false;
                 }
-                carryOut(order);
+                execute(command);
             }
         }
         if (unflushed) {
@@ -110,17 +110,17 @@ public final class StorageWork {
         done.accept(new Event.LogFlushed(flush.get()));
     }
 
-    private void carryOut(Effect.StorageOrder order) {
-        switch (order) {
+    private void execute(Effect.StorageCommand command) {
+        switch (command) {
             case Effect.Append(LoggedTxn txn) -> directory.log().append(txn);
             case Effect.SaveEpochs(long accepted, long current) -> {
                 directory.epochs().save(accepted, current);
                 done.accept(new Event.EpochsSaved(accepted, current));
             }
             case Effect.SaveConfigurations(Configurations configurations) ->
-                Invariant.present(membership, "no membership files to save %s", configurations)
+                Invariant.requireNonNull(membership, "no membership files to save %s", configurations)
                         .save(configurations);
-            case Effect.SaveReaders(var bytes) -> directory.readers().write(bytes);
+            case Effect.SavePeerTxnLimits(var bytes) -> directory.peerLimits().write(bytes);
             case Effect.TruncateLog(Zxid zxid) -> truncate(zxid);
             case Effect.InstallSnapshot(Tree tree) -> {
                 directory.installSnapshot(tree);
@@ -141,7 +141,7 @@ public final class StorageWork {
     private void truncate(Zxid zxid) {
         try {
             directory.truncate(zxid);
-        } catch (MissingZxid e) {
+        } catch (MissingZxidException e) {
             LOG.warn("{}", e.getMessage());
             done.accept(new Event.TruncationRefused(zxid));
             return;

@@ -5,7 +5,7 @@ import io.quorate.metrics.Metric;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.snapshot.SnapshotSink;
 import io.quorate.protocol.txn.LoggedTxn;
-import io.quorate.storage.TreeLoader;
+import io.quorate.storage.directory.TreeLoader;
 import io.quorate.tree.Tree;
 
 /// Wraps a {@link TreeRecovery}, and measures how long it takes to load the snapshot and to replay the log.
@@ -44,9 +44,9 @@ public final class TimedRecovery implements TreeLoader<Tree> {
     }
 
     /// Records the measurements. Call it right after recovery.
-    public void tell(Measurements measurements) {
-        measurements.took(Metric.STARTUP_SNAP_LOAD_TIME, logBeganNanos - snapshotBeganNanos);
-        measurements.took(Metric.STARTUP_TXNS_LOAD_TIME, System.nanoTime() - logBeganNanos);
+    public void report(Measurements measurements) {
+        measurements.recordDuration(Metric.STARTUP_SNAP_LOAD_TIME, logBeganNanos - snapshotBeganNanos);
+        measurements.recordDuration(Metric.STARTUP_TXNS_LOAD_TIME, System.nanoTime() - logBeganNanos);
         measurements.add(Metric.STARTUP_TXNS_LOADED, txns);
     }
 }

@@ -3,7 +3,7 @@ package io.quorate.runtime.disk;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.snapshot.SnapshotSink;
 import io.quorate.protocol.txn.LoggedTxn;
-import io.quorate.storage.TreeLoader;
+import io.quorate.storage.directory.TreeLoader;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TreeBuilder;
 import io.quorate.tree.TtlForms;
@@ -31,7 +31,7 @@ public final class TreeRecovery implements TreeLoader<Tree> {
 
     @Override
     public Tree empty() {
-        return Tree.fresh();
+        return Tree.initial();
     }
 
     @Override

@@ -6,7 +6,7 @@ import io.quorate.admin.http.Commands;
 import io.quorate.admin.http.Health;
 import io.quorate.admin.metrics.Prometheus;
 import io.quorate.runtime.configuration.ServerConfig;
-import io.quorate.transport.web.WebAnswers;
+import io.quorate.transport.web.WebHandler;
 import io.quorate.transport.web.WebRequest;
 import io.quorate.transport.web.WebResponse;
 import java.io.IOException;
@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /// Routes the admin server's requests: ZooKeeper's HTTP commands, health checks, metrics and the console.
-final class AdminPages implements WebAnswers {
+final class AdminPages implements WebHandler {
     private static final String TEXT = "text/plain";
     private static final String JSON = "application/json";
 
@@ -25,16 +25,16 @@ final class AdminPages implements WebAnswers {
     private final Health health;
     private final Prometheus prometheus;
     private final List<ConsolePages> pages;
-    private final SnapshotPages snapshots;
-    private final ShedPage shed;
+    private final SnapshotEndpoints snapshots;
+    private final ShedConnectionsCommand shed;
 
     AdminPages(
             ServerConfig.Admin admin,
             ServerStats stats,
             Prometheus prometheus,
             List<ConsolePages> pages,
-            SnapshotPages snapshots,
-            ShedPage shed) {
+            SnapshotEndpoints snapshots,
+            ShedConnectionsCommand shed) {
         this.pages = pages;
         this.snapshots = snapshots;
         this.shed = shed;
@@ -48,9 +48,9 @@ final class AdminPages implements WebAnswers {
     @Override
     public WebResponse answer(WebRequest request) throws IOException {
         String path = request.path();
-        for (ConsolePages more : pages) {
-            if (more.serves(path)) {
-                return more.answer(request);
+        for (ConsolePages extraPages : pages) {
+            if (extraPages.serves(path)) {
+                return extraPages.answer(request);
             }
         }
         if (path.startsWith(commandsPath + "/") && path.length() > commandsPath.length() + 1) {
@@ -63,8 +63,8 @@ final class AdminPages implements WebAnswers {
             return WebResponse.text(200, "text/html", index());
         }
         return switch (path) {
-            case "/live" -> verdict(health.isAlive(), "alive");
-            case "/ready" -> verdict(health.isReady(), "ready");
+            case "/live" -> probeResponse(health.isAlive(), "alive");
+            case "/ready" -> probeResponse(health.isReady(), "ready");
             case "/health" -> WebResponse.text(health.isReady() ? 200 : 503, JSON, health.report());
             case "/metrics" -> metrics(prometheus, request);
             default ->
@@ -77,11 +77,11 @@ final class AdminPages implements WebAnswers {
     }
 
     private WebResponse command(String name, WebRequest request) {
-        if (SnapshotPages.knows(name)) {
-            String method = SnapshotPages.method(name);
+        if (SnapshotEndpoints.handles(name)) {
+            String method = SnapshotEndpoints.method(name);
             return request.method().equals(method) ? snapshots.answer(name, request) : notAllowed(method);
         }
-        if (ShedPage.knows(name)) {
+        if (ShedConnectionsCommand.handles(name)) {
             return request.method().equals("POST") ? shed.answer(request) : notAllowed("POST");
         }
         List<String> allowed = commands.isChange(name) ? List.of("GET", "HEAD", "POST") : List.of("GET", "HEAD");
@@ -93,7 +93,7 @@ final class AdminPages implements WebAnswers {
                 guard.check(request, commands.isChange(name));
             }
             return WebResponse.text(200, JSON, commands.answer(name, request.parameters()));
-        } catch (Refusal e) {
+        } catch (CommandRejectedException e) {
             return AuthorizedCommands.json(e.status(), name, new Fields(), e.getMessage(), Map.of());
         }
     }
@@ -101,7 +101,8 @@ final class AdminPages implements WebAnswers {
     private String index() {
         StringBuilder page = new StringBuilder();
         Stream<String> names = Stream.concat(
-                commands.names().stream(), Stream.of(SnapshotPages.RESTORE, SnapshotPages.SNAPSHOT, ShedPage.NAME));
+                commands.names().stream(),
+                Stream.of(SnapshotEndpoints.RESTORE, SnapshotEndpoints.SNAPSHOT, ShedConnectionsCommand.NAME));
         for (String name : names.sorted().toList()) {
             page.append("<a href=\"")
                     .append(commandsPath)
@@ -114,8 +115,8 @@ final class AdminPages implements WebAnswers {
         return page.toString();
     }
 
-    private static WebResponse verdict(boolean good, String word) {
-        return good ? WebResponse.text(200, TEXT, word + "\n") : WebResponse.text(503, TEXT, "not " + word + "\n");
+    private static WebResponse probeResponse(boolean healthy, String word) {
+        return healthy ? WebResponse.text(200, TEXT, word + "\n") : WebResponse.text(503, TEXT, "not " + word + "\n");
     }
 
     /// Serves `/metrics`, and every request on a Prometheus port.

@@ -9,7 +9,7 @@ import io.quorate.runtime.lifecycle.ShutdownSequence;
 import io.quorate.runtime.monitoring.LiveServerStats;
 import io.quorate.transport.PortUnavailableException;
 import io.quorate.transport.tls.Encryption;
-import io.quorate.transport.web.WebAnswers;
+import io.quorate.transport.web.WebHandler;
 import io.quorate.transport.web.WebPort;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -36,7 +36,7 @@ public final class AdminPorts {
             ServerConfig config,
             LiveServerStats stats,
             RecentEvents recentEvents,
-            SnapshotPages snapshots,
+            SnapshotEndpoints snapshots,
             ShutdownSequence shutdown) {
         ServerConfig.Admin admin = config.admin();
         AdminPorts ports = new AdminPorts(shutdown);
@@ -50,7 +50,12 @@ public final class AdminPorts {
                     .toList();
             pages.forEach(more -> shutdown.add(more::close));
             AdminPages adminPages = new AdminPages(
-                    admin, stats, new Prometheus(stats, window, true), pages, snapshots, new ShedPage(config, stats));
+                    admin,
+                    stats,
+                    new Prometheus(stats, window, true),
+                    pages,
+                    snapshots,
+                    new ShedConnectionsCommand(config, stats));
             ports.open(
                     pages.isEmpty() ? "the HTTP admin server" : "the HTTP admin server and the console",
                     "admin.serverPort",
@@ -98,7 +103,7 @@ public final class AdminPorts {
         return tls.alsoPlain() ? encryption.orPlain(false) : encryption;
     }
 
-    private void open(String purpose, String key, String host, int port, Encryption encryption, WebAnswers answers) {
+    private void open(String purpose, String key, String host, int port, Encryption encryption, WebHandler answers) {
         WebPort web = new WebPort(purpose, encryption, answers);
         shutdown.add(web::close);
         try {

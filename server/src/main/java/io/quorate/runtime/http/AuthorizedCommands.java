@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// Checks the authorization of protected HTTP commands, and formats their JSON replies.
 final class AuthorizedCommands {
     /// The body of a command. It runs only for an authorized caller.
-    interface Work {
-        WebResponse answer(Tree tree) throws Refusal, InterruptedException;
+    interface Handler {
+        WebResponse answer(Tree tree) throws CommandRejectedException, InterruptedException;
     }
 
     private final BrowserGuard guard;
@@ -31,15 +31,15 @@ final class AuthorizedCommands {
     }
 
     /// @param command the command's primary name
-    WebResponse answer(String command, WebRequest request, Work work) {
+    WebResponse answer(String command, WebRequest request, Handler work) {
         try {
             Tree tree = stats.tree();
             if (tree == null) {
-                throw new Refusal(503, "This ZooKeeper instance is not currently serving requests");
+                throw new CommandRejectedException(503, "This ZooKeeper instance is not currently serving requests");
             }
             check(request, tree);
             return work.answer(tree);
-        } catch (Refusal e) {
+        } catch (CommandRejectedException e) {
             return json(e.status(), command, new Fields(), e.getMessage(), Map.of());
         } catch (InterruptedException ignored) {
             Thread.currentThread().interrupt();
@@ -54,13 +54,13 @@ final class AuthorizedCommands {
         return new WebResponse(status, "application/json; charset=utf-8", headers, out -> out.write(text));
     }
 
-    private void check(WebRequest request, Tree tree) throws Refusal {
+    private void check(WebRequest request, Tree tree) throws CommandRejectedException {
         // No cross-site check is needed: browsers send `Authorization` to another site only after a CORS preflight.
         guard.check(request, false);
         Znode root = tree.find("/");
-        HttpAuthorizer.Verdict verdict = authorizer.judge(request, root == null ? List.of() : root.acl());
-        if (verdict != HttpAuthorizer.Verdict.ENOUGH) {
-            throw new Refusal(verdict.status(), verdict.sentence());
+        HttpAuthorizer.Verdict verdict = authorizer.authorize(request, root == null ? List.of() : root.acl());
+        if (verdict != HttpAuthorizer.Verdict.AUTHORIZED) {
+            throw new CommandRejectedException(verdict.status(), verdict.message());
         }
     }
 }

@@ -22,17 +22,18 @@ final class BrowserGuard {
     }
 
     /// @param isChange whether the request changes something; a page can send it even if it cannot read the reply
-    void check(WebRequest request, boolean isChange) throws Refusal {
+    void check(WebRequest request, boolean isChange) throws CommandRejectedException {
         if (!enabled) {
             return;
         }
-        String asked = request.header("host");
-        if (asked != null && !HostHeader.isOwn(asked, host)) {
-            throw new Refusal(421, HostHeader.rejection(asked));
+        String hostHeader = request.header("host");
+        if (hostHeader != null && !HostHeader.isOwn(hostHeader, host)) {
+            throw new CommandRejectedException(421, HostHeader.rejection(hostHeader));
         }
         String site = request.header("sec-fetch-site");
         if (isChange && site != null && OTHER_SITES.contains(site)) {
-            throw new Refusal(403, "Pages of other sites cannot run this command. Open its URL directly.");
+            throw new CommandRejectedException(
+                    403, "Pages of other sites cannot run this command. Open its URL directly.");
         }
     }
 }

@@ -6,17 +6,17 @@ import java.time.Duration;
 final class CommandRateLimit {
     private final long intervalNanos;
     private long lastNanos;
-    private boolean begun;
+    private boolean used;
 
     CommandRateLimit(Duration interval) {
         intervalNanos = interval.toNanos();
     }
 
-    synchronized boolean next(long nowNanos) {
-        if (begun && nowNanos - lastNanos < intervalNanos) {
+    synchronized boolean tryAcquire(long nowNanos) {
+        if (used && nowNanos - lastNanos < intervalNanos) {
             return false;
         }
-        begun = true;
+        used = true;
         lastNanos = nowNanos;
         return true;
     }

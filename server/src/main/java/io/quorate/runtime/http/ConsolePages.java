@@ -3,12 +3,12 @@ package io.quorate.runtime.http;
 import io.quorate.admin.RecentEvents;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.monitoring.LiveServerStats;
-import io.quorate.transport.web.WebAnswers;
+import io.quorate.transport.web.WebHandler;
 import java.util.function.Supplier;
 
 /// Pages that another jar, such as the console, adds to the admin server. They are loaded with `ServiceLoader`,
 /// so a server without them needs none of their libraries.
-public interface ConsolePages extends WebAnswers, AutoCloseable {
+public interface ConsolePages extends WebHandler, AutoCloseable {
     boolean serves(String path);
 
     @Override

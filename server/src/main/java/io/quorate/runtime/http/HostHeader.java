@@ -24,14 +24,14 @@ public final class HostHeader {
 
     private HostHeader() {}
 
-    /// @param asked the value of the header `Host`
+    /// @param hostHeader the value of the header `Host`
     /// @param host the configured address of the admin server
-    public static boolean isOwn(String asked, String host) {
-        return isOwn(asked, host, HOSTS_FILE);
+    public static boolean isOwn(String hostHeader, String host) {
+        return isOwn(hostHeader, host, HOSTS_FILE);
     }
 
-    static boolean isOwn(String asked, String host, Path hostsFile) {
-        String name = DOT_AND_PORT.matcher(asked.toLowerCase(Locale.ROOT)).replaceFirst("");
+    static boolean isOwn(String hostHeader, String host, Path hostsFile) {
+        String name = DOT_AND_PORT.matcher(hostHeader.toLowerCase(Locale.ROOT)).replaceFirst("");
         return OWN_NAME.matcher(name).matches() || name.equalsIgnoreCase(host) || isLoopbackIn(hostsFile, name);
     }
 
@@ -60,8 +60,8 @@ public final class HostHeader {
     }
 
     /// The message for a request that is rejected because of this header.
-    static String rejection(String asked) {
-        return "This server does not accept the host name " + asked
+    static String rejection(String hostHeader) {
+        return "This server does not accept the host name " + hostHeader
                 + ". Use localhost or 127.0.0.1, or add the name to a loopback line of " + HOSTS_FILE + ".";
     }
 }

@@ -15,29 +15,30 @@ import java.util.List;
 final class HttpAuthorizer {
     /// The result, with ZooKeeper's status and message.
     enum Verdict {
-        ENOUGH(200, ""),
-        MISSING(401, "Auth info is missing for the command"),
-        NONE(401, "Not authenticated"),
-        TOO_LITTLE(403, "Not authorized");
+        AUTHORIZED(200, ""),
+        NO_CREDENTIALS(401, "Auth info is missing for the command"),
+        NOT_AUTHENTICATED(401, "Not authenticated"),
+        NOT_AUTHORIZED(403, "Not authorized");
 
         private final int status;
-        private final String sentence;
+        private final String message;
 
-        Verdict(int status, String sentence) {
+        Verdict(int status, String message) {
             this.status = status;
-            this.sentence = sentence;
+            this.message = message;
         }
 
         int status() {
             return status;
         }
 
-        String sentence() {
-            return sentence;
+        String message() {
+            return message;
         }
     }
 
-    private static final List<Integer> EACH = List.of(Acl.READ, Acl.WRITE, Acl.CREATE, Acl.DELETE, Acl.ADMIN);
+    private static final List<Integer> ALL_PERMISSIONS =
+            List.of(Acl.READ, Acl.WRITE, Acl.CREATE, Acl.DELETE, Acl.ADMIN);
 
     private final AuthSettings settings;
 
@@ -46,19 +47,19 @@ final class HttpAuthorizer {
     }
 
     /// @param acl the ACL of the znode that guards the command
-    Verdict judge(WebRequest request, List<Acl> acl) {
+    Verdict authorize(WebRequest request, List<Acl> acl) {
         String header = request.header("authorization");
         if (header == null) {
-            return Verdict.MISSING;
+            return Verdict.NO_CREDENTIALS;
         }
         List<Identity> identities = identities(header.strip().split("\\s+", -1), request);
         if (identities.isEmpty()) {
-            return Verdict.NONE;
+            return Verdict.NOT_AUTHENTICATED;
         }
         // Check each permission separately: a combined mask would match if any one of them is granted.
-        return EACH.stream().allMatch(permission -> settings.allows(acl, permission, identities))
-                ? Verdict.ENOUGH
-                : Verdict.TOO_LITTLE;
+        return ALL_PERMISSIONS.stream().allMatch(permission -> settings.allows(acl, permission, identities))
+                ? Verdict.AUTHORIZED
+                : Verdict.NOT_AUTHORIZED;
     }
 
     private List<Identity> identities(String[] words, WebRequest request) {
@@ -67,11 +68,13 @@ final class HttpAuthorizer {
             case "x509" -> settings.identitiesOf(request.subject());
             case "digest", "ip" -> {
                 boolean wellFormed = words.length == (words[0].equals("ip") ? 1 : 2);
-                Authentication judged = settings.authenticate(
+                Authentication authentication = settings.authenticate(
                         words[0],
                         credentials.getBytes(StandardCharsets.UTF_8),
                         request.from().getHostAddress());
-                yield wellFormed && judged instanceof Authentication.Accepted(var proved) ? proved : List.of();
+                yield wellFormed && authentication instanceof Authentication.Accepted(var accepted)
+                        ? accepted
+                        : List.of();
             }
             default -> List.of();
         };

@@ -14,14 +14,14 @@ import org.jspecify.annotations.Nullable;
 /// Passes an uploaded snapshot to the replica, and waits for the result of the restore.
 public final class SnapshotRestorer {
     /// Allows for writing a large snapshot and for the election that follows.
-    private static final int PATIENCE_MINUTES = 10;
+    private static final int TIMEOUT_MINUTES = 10;
 
     private final Consumer<Event> inbox;
     private final BlockingQueue<Effect.Restored> outcomes = new ArrayBlockingQueue<>(1);
 
     /// Not `synchronized`: in Java 21, a virtual thread that blocks inside a monitor pins its carrier, and the
     /// election after a restore needs carriers.
-    private final Lock turn = new ReentrantLock();
+    private final Lock lock = new ReentrantLock();
 
     public SnapshotRestorer(Consumer<Event> inbox) {
         this.inbox = inbox;
@@ -31,18 +31,18 @@ public final class SnapshotRestorer {
     ///
     /// @return null on timeout: no leader was elected, or the server is stopping
     Effect.@Nullable Restored restore(Tree tree) throws InterruptedException {
-        turn.lockInterruptibly();
+        lock.lockInterruptibly();
         try {
             outcomes.clear();
-            inbox.accept(new Event.RestoreWanted(tree));
-            return outcomes.poll(PATIENCE_MINUTES, TimeUnit.MINUTES);
+            inbox.accept(new Event.RestoreRequested(tree));
+            return outcomes.poll(TIMEOUT_MINUTES, TimeUnit.MINUTES);
         } finally {
-            turn.unlock();
+            lock.unlock();
         }
     }
 
     /// Called on the replica thread. Does not block.
-    public void ended(Effect.Restored outcome) {
+    public void onRestored(Effect.Restored outcome) {
         // If the queue is full, the caller has already timed out, and the result can be dropped.
         var unused = outcomes.offer(outcome);
     }

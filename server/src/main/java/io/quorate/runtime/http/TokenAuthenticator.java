@@ -2,7 +2,7 @@ package io.quorate.runtime.http;
 
 import io.quorate.runtime.lifecycle.ComponentStartException;
 import io.quorate.runtime.lifecycle.FailureKind;
-import io.quorate.transport.web.WebAnswers;
+import io.quorate.transport.web.WebHandler;
 import io.quorate.transport.web.WebRequest;
 import io.quorate.transport.web.WebResponse;
 import java.io.IOException;
@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Admits only requests with this server's token. Programs send it as a bearer token (RFC 6750). Browsers send
 /// a cookie, which they get by opening a URL with `?token=`.
-final class TokenAuthenticator implements WebAnswers {
+final class TokenAuthenticator implements WebHandler {
     /// Liveness and readiness probes need no token.
-    private static final Set<String> OPEN = Set.of("/live", "/ready");
+    private static final Set<String> PUBLIC_PATHS = Set.of("/live", "/ready");
 
     private static final String BEARER = "Bearer ";
     private static final String COOKIE = "quorate-token=";
@@ -31,16 +31,16 @@ final class TokenAuthenticator implements WebAnswers {
 
     private final Path file;
     private final String secret;
-    private final WebAnswers behind;
+    private final WebHandler delegate;
 
-    private TokenAuthenticator(Path file, String secret, WebAnswers behind) {
+    private TokenAuthenticator(Path file, String secret, WebHandler delegate) {
         this.file = file;
         this.secret = secret;
-        this.behind = behind;
+        this.delegate = delegate;
     }
 
     /// @param file the token file; if it is missing, it is created, readable only by the server's user
-    static TokenAuthenticator with(Path file, WebAnswers behind) {
+    static TokenAuthenticator with(Path file, WebHandler delegate) {
         try {
             if (!Files.exists(file)) {
                 write(file);
@@ -50,7 +50,7 @@ final class TokenAuthenticator implements WebAnswers {
                 throw new IOException(
                         file + " is empty: write the admin token into it, or delete it to generate a new token");
             }
-            return new TokenAuthenticator(file, secret, behind);
+            return new TokenAuthenticator(file, secret, delegate);
         } catch (IOException e) {
             throw new ComponentStartException(FailureKind.INVALID_CONFIGURATION, e);
         }
@@ -59,19 +59,19 @@ final class TokenAuthenticator implements WebAnswers {
     private static void write(Path file) throws IOException {
         byte[] random = new byte[SECRET_BYTES];
         new SecureRandom().nextBytes(random);
-        Path draft = Files.createTempFile(
+        Path temporary = Files.createTempFile(
                 file.toAbsolutePath().getParent(),
                 "token",
                 null,
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        Files.writeString(draft, HexFormat.of().formatHex(random) + "\n");
-        var unused = Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+        Files.writeString(temporary, HexFormat.of().formatHex(random) + "\n");
+        var unused = Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
     }
 
     @Override
     public WebResponse answer(WebRequest request) throws IOException {
-        if (OPEN.contains(request.path()) || knows(request)) {
-            return behind.answer(request);
+        if (PUBLIC_PATHS.contains(request.path()) || hasToken(request)) {
+            return delegate.answer(request);
         }
         if (isSecret(request.parameters().get("token"))) {
             String cookie = COOKIE + secret + "; Path=/; HttpOnly; SameSite=Strict";
@@ -81,14 +81,14 @@ final class TokenAuthenticator implements WebAnswers {
         if (TokenForm.isFor(request)) {
             return TokenForm.answer(request, file.toAbsolutePath().toString());
         }
-        byte[] sentence = ("This page requires the token in " + file.toAbsolutePath()
+        byte[] message = ("This page requires the token in " + file.toAbsolutePath()
                         + " on the server: send the header 'Authorization: Bearer TOKEN', or add ?token=TOKEN.\n")
                 .getBytes(StandardCharsets.UTF_8);
         return new WebResponse(
-                401, "text/plain; charset=utf-8", Map.of("www-authenticate", "Bearer"), out -> out.write(sentence));
+                401, "text/plain; charset=utf-8", Map.of("www-authenticate", "Bearer"), out -> out.write(message));
     }
 
-    private boolean knows(WebRequest request) {
+    private boolean hasToken(WebRequest request) {
         String authorization = request.header("authorization");
         if (authorization != null && authorization.startsWith(BEARER)) {
             return isSecret(authorization.substring(BEARER.length()));
@@ -101,9 +101,9 @@ final class TokenAuthenticator implements WebAnswers {
     }
 
     /// Compares in constant time.
-    private boolean isSecret(@Nullable String said) {
-        return said != null
+    private boolean isSecret(@Nullable String candidate) {
+        return candidate != null
                 && MessageDigest.isEqual(
-                        said.strip().getBytes(StandardCharsets.UTF_8), secret.getBytes(StandardCharsets.UTF_8));
+                        candidate.strip().getBytes(StandardCharsets.UTF_8), secret.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -13,7 +13,7 @@ public final class FatalErrorHandler {
     private static final Logger LOG = LoggerFactory.getLogger(FatalErrorHandler.class);
 
     private final IntConsumer halt;
-    private final AtomicBoolean ended = new AtomicBoolean();
+    private final AtomicBoolean failed = new AtomicBoolean();
 
     /// @param halt ends the process immediately with an exit code; need not return
     public FatalErrorHandler(IntConsumer halt) {
@@ -21,43 +21,43 @@ public final class FatalErrorHandler {
     }
 
     /// Returns an unstarted thread that stops the server if `work` throws.
-    public Thread thread(String name, FailureKind otherwise, Runnable work) {
-        return Thread.ofPlatform().name(name).unstarted(() -> guarded(name, otherwise, work));
+    public Thread thread(String name, FailureKind defaultCode, Runnable work) {
+        return Thread.ofPlatform().name(name).unstarted(() -> runGuarded(name, defaultCode, work));
     }
 
     /// Runs `work`, and stops the server if it throws.
     ///
-    /// @param otherwise determines the exit code, unless the failure is a `StorageFailure`
+    /// @param defaultCode determines the exit code, unless the failure is a `StorageFailure`
     @SuppressWarnings("CatchAndPrintStackTrace")
-    public void guarded(String where, FailureKind otherwise, Runnable work) {
+    public void runGuarded(String threadName, FailureKind defaultCode, Runnable work) {
         try {
             work.run();
         } catch (Throwable e) { // top of the thread: no failure may go unnoticed, especially no Error
-            end(where, otherwise, e);
+            end(threadName, defaultCode, e);
         }
     }
 
-    private void end(String where, FailureKind otherwise, Throwable cause) {
-        if (!ended.compareAndSet(false, true)) {
+    private void end(String threadName, FailureKind defaultCode, Throwable cause) {
+        if (!failed.compareAndSet(false, true)) {
             // Later failures are only consequences of the first.
             return;
         }
-        int code = cause instanceof StorageFailure failure ? failure.exitCode() : otherwise.exitCode();
+        int code = cause instanceof StorageFailure failure ? failure.exitCode() : defaultCode.exitCode();
         try {
-            explain(where, code, cause);
+            logFailure(threadName, code, cause);
         } finally {
             // Halt even if logging fails, as it can when memory has run out.
             halt.accept(code);
         }
     }
 
-    private static void explain(String where, int code, Throwable cause) {
+    private static void logFailure(String threadName, int code, Throwable cause) {
         switch (cause) {
             case StorageFailure ignored ->
                 LOG.error("Storage failure, exiting with code {}: {}", code, cause.getMessage(), cause);
-            case Invariant.Broken ignored ->
+            case Invariant.ViolationException ignored ->
                 LOG.error("Invariant violated, exiting with code {}: {}", code, cause.getMessage(), cause);
-            default -> LOG.error("Thread {} failed, exiting with code {}", where, code, cause);
+            default -> LOG.error("Thread {} failed, exiting with code {}", threadName, code, cause);
         }
     }
 }

@@ -9,12 +9,12 @@ import org.jspecify.annotations.Nullable;
 /// Tracks whether more than one client is active. With only one, an inline flush delays no other. Not thread-safe.
 final class ActiveClients {
     /// A client that has sent no request for this long counts as inactive.
-    private static final long PRESENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final long ACTIVE_WINDOW_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
     private @Nullable ConnectionId last;
     private long changedNanos;
 
-    void heard(List<Event> events, long nowNanos) {
+    void record(List<Event> events, long nowNanos) {
         for (Event event : events) {
             if (event instanceof Event.ClientRequest request
                     && !request.connection().equals(last)) {
@@ -25,7 +25,7 @@ final class ActiveClients {
     }
 
     /// Whether at most one client has sent requests recently.
-    boolean isOneAtMost(long nowNanos) {
-        return last == null || nowNanos - changedNanos > PRESENCE_NANOS;
+    boolean hasAtMostOne(long nowNanos) {
+        return last == null || nowNanos - changedNanos > ACTIVE_WINDOW_NANOS;
     }
 }

@@ -7,7 +7,7 @@ import io.quorate.runtime.clients.ClientPortBinding;
 import io.quorate.runtime.clients.SaslExchanges;
 import io.quorate.runtime.disk.StorageThread;
 import io.quorate.runtime.monitoring.LiveServerStats;
-import io.quorate.runtime.monitoring.ReplicaLog;
+import io.quorate.runtime.monitoring.ReplicaLogger;
 import io.quorate.runtime.peers.Peers;
 import io.quorate.transport.clients.ClientListener;
 import java.util.ArrayList;
@@ -24,10 +24,10 @@ public final class EffectExecutor {
     private final StorageThread storage;
     private final LiveServerStats stats;
     private final ReplicaMetrics metrics;
-    private final ReplicaLog replicaLog;
+    private final ReplicaLogger replicaLog;
 
     /// Storage commands are collected until the batch ends. Otherwise the first txn would be flushed alone.
-    private final List<Effect.StorageOrder> orders = new ArrayList<>();
+    private final List<Effect.StorageCommand> storageCommands = new ArrayList<>();
 
     /// @param peers null for a standalone server
     public EffectExecutor(
@@ -38,7 +38,7 @@ public final class EffectExecutor {
             StorageThread storage,
             LiveServerStats stats,
             ReplicaMetrics metrics,
-            ReplicaLog replicaLog) {
+            ReplicaLogger replicaLog) {
         this.clients = clients;
         this.clientPortBinding = clientPortBinding;
         this.sasl = sasl;
@@ -62,65 +62,67 @@ public final class EffectExecutor {
     /// Messages to clients and peers are flushed together at the end.
     ///
     /// @param quiet whether an inline flush would delay at most one client
-    void carryOut(List<Effect> effects, boolean quiet) {
+    void execute(List<Effect> effects, boolean quiet) {
         for (Effect effect : effects) {
-            carryOut(effect);
+            execute(effect);
         }
         metrics.endBatch();
-        boolean atOnce = quiet && storage.isWorthWaitingFor(orders);
-        if (!atOnce) {
-            storage.add(orders);
+        boolean inline = quiet && storage.canExecuteInline(storageCommands);
+        if (!inline) {
+            storage.add(storageCommands);
         }
         clients.flush();
         if (peers != null) {
             peers.quorum().flush();
             peers.quorum().pauseReading(!storage.hasRoom());
         }
-        if (atOnce) {
-            stats.diskCondition().flushOnLoop(() -> storage.carryOut(orders));
+        if (inline) {
+            stats.diskCondition().flushOnLoop(() -> storage.executeInline(storageCommands));
         }
-        orders.clear();
+        storageCommands.clear();
     }
 
-    private void carryOut(Effect effect) {
+    private void execute(Effect effect) {
         switch (effect) {
-            case Effect.Say(var connection, var message) -> {
+            case Effect.SendToClient(var connection, var message) -> {
                 if (message instanceof ServerMessage.Notification notification) {
                     metrics.notified(notification);
                 }
-                clients.say(connection, message);
+                clients.send(connection, message);
             }
-            case Effect.HangUp(var connection, var reason, var detail) -> clients.hangUp(connection, reason, detail);
+            case Effect.CloseConnection(var connection, var reason, var detail) ->
+                clients.closeConnection(connection, reason, detail);
 
-            case Effect.Negotiate negotiate -> sasl.negotiate(negotiate);
-            case Effect.EndNegotiation(var connection) -> sasl.end(connection);
+            case Effect.EvaluateSaslToken negotiate -> sasl.negotiate(negotiate);
+            case Effect.EndSaslExchange(var connection) -> sasl.end(connection);
 
-            case Effect.Notify(var to, var notification) -> peers(effect).notify(to, notification);
-            case Effect.DialLeader dial -> peers(effect).dial(dial);
+            case Effect.SendNotification(var to, var notification) ->
+                peers(effect).notify(to, notification);
+            case Effect.ConnectToLeader dial -> peers(effect).dial(dial);
             case Effect.AcceptLearners(boolean open) -> peers(effect).quorum().acceptLearners(open);
-            case Effect.DialObserverMaster dial -> peers(effect).dial(dial);
+            case Effect.ConnectToObserverMaster dial -> peers(effect).dial(dial);
             case Effect.AcceptObservers(boolean open) -> peers(effect).quorum().acceptObservers(open);
-            case Effect.Send(var link, var message) -> {
+            case Effect.SendToPeer(var link, var message) -> {
                 metrics.sent(message);
                 peers(effect).quorum().send(link, message);
             }
             case Effect.SendSnapshot(var link, var tree, var held) ->
                 peers(effect).quorum().sendSnapshot(link, tree, held);
-            case Effect.SurveyLog survey -> peers(effect).survey(survey);
+            case Effect.SearchLog scan -> peers(effect).scanLog(scan);
             case Effect.SendLog missed -> peers(effect).send(missed);
-            case Effect.DropLink(var link) -> peers(effect).quorum().drop(link);
+            case Effect.CloseLink(var link) -> peers(effect).quorum().drop(link);
 
-            case Effect.StorageOrder order -> {
-                if (order instanceof Effect.SaveConfigurations(var configurations)) {
-                    peers(effect).configured(configurations);
-                    clientPortBinding.configured(configurations.current(), peers(effect)::isStopped);
+            case Effect.StorageCommand command -> {
+                if (command instanceof Effect.SaveConfigurations(var configurations)) {
+                    peers(effect).onReconfigured(configurations);
+                    clientPortBinding.onReconfigured(configurations.current(), peers(effect)::isStopped);
                 }
-                if (order instanceof Effect.Append(var txn)) {
-                    stats.logged(txn.encoded().length);
+                if (command instanceof Effect.Append(var txn)) {
+                    stats.recordLoggedTxn(txn.encoded().length);
                     metrics.proposed(txn.zxid());
                     metrics.written(txn.txn());
                 }
-                orders.add(order);
+                storageCommands.add(command);
             }
 
             case Effect.Report report -> replicaLog.write(report);
@@ -129,7 +131,7 @@ public final class EffectExecutor {
 
     private Peers peers(Effect effect) {
         if (peers == null) {
-            throw Invariant.broken("a standalone server has no peers, but got the effect %s", effect);
+            throw Invariant.violation("a standalone server has no peers, but got the effect %s", effect);
         }
         return peers;
     }

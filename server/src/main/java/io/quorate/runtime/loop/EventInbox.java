@@ -32,18 +32,18 @@ public final class EventInbox implements Inbox {
 
     /// Producers block only this long, to avoid a deadlock: the consumer waits for an event loop when it opens
     /// or closes a port.
-    private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long MAX_BLOCK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final ReentrantLock lock = new ReentrantLock();
-    private final Condition emptied = lock.newCondition();
+    private final Condition notFull = lock.newCondition();
 
-    private List<Event> others = new ArrayList<>();
+    private List<Event> serverEvents = new ArrayList<>();
 
-    /// The queue of each connection. It exists until the last event, {@link Event.ClientGone}, has been taken.
-    private final Map<ConnectionId, PendingQueue<Event>> lines = new HashMap<>();
+    /// The queue of each connection. It exists until the last event, {@link Event.ClientDisconnected}, has been taken.
+    private final Map<ConnectionId, PendingQueue<Event>> connectionQueues = new HashMap<>();
 
     /// The non-empty connection queues, in round-robin order.
-    private final ArrayDeque<PendingQueue<Event>> turns = new ArrayDeque<>();
+    private final ArrayDeque<PendingQueue<Event>> readyQueues = new ArrayDeque<>();
 
     /// Callbacks to run when the last event of a connection has been taken.
     private final Map<ConnectionId, Runnable> afterLast = new HashMap<>();
@@ -51,30 +51,30 @@ public final class EventInbox implements Inbox {
     private int clientEvents;
     private boolean closed;
 
-    private @Nullable Runnable bell;
+    private @Nullable Runnable wakeUp;
 
     /// Whether the consumer was woken up and has not yet found the inbox empty.
-    private boolean rung;
+    private boolean wakeUpPending;
 
     /// The consumer's own thread never blocks when it posts, because it would wait for itself.
-    private @Nullable Thread taker;
+    private @Nullable Thread consumer;
 
     /// Sets the callback that wakes an idle consumer when an event arrives. It runs at once if events are
     /// already queued. It runs on the producer's thread, so it must not block.
-    void ring(Runnable newBell) {
+    void setWakeUp(Runnable callback) {
         lock.lock();
         try {
-            bell = newBell;
-            ringOnce();
+            wakeUp = callback;
+            wakeUpIfIdle();
         } finally {
             lock.unlock();
         }
     }
 
-    private void ringOnce() {
-        if (bell != null && !rung && waiting() > 0) {
-            rung = true;
-            bell.run();
+    private void wakeUpIfIdle() {
+        if (wakeUp != null && !wakeUpPending && size() > 0) {
+            wakeUpPending = true;
+            wakeUp.run();
         }
     }
 
@@ -83,7 +83,7 @@ public final class EventInbox implements Inbox {
     public void post(Event event) {
         lock.lock();
         try {
-            awaitRoom();
+            awaitCapacity();
             add(event);
         } finally {
             lock.unlock();
@@ -95,7 +95,7 @@ public final class EventInbox implements Inbox {
     public void post(List<Event> events) {
         lock.lock();
         try {
-            awaitRoom();
+            awaitCapacity();
             for (Event event : events) {
                 add(event);
             }
@@ -105,7 +105,7 @@ public final class EventInbox implements Inbox {
     }
 
     @Override
-    public void postLast(Event.ClientGone gone, Runnable taken) {
+    public void postLast(Event.ClientDisconnected gone, Runnable taken) {
         lock.lock();
         try {
             if (closed) {
@@ -119,11 +119,11 @@ public final class EventInbox implements Inbox {
         }
     }
 
-    private void awaitRoom() {
+    private void awaitCapacity() {
         try {
-            long left = Thread.currentThread().equals(taker) ? 0 : PATIENCE_NANOS;
-            while (waiting() >= LIMIT_EVENTS && !closed && left > 0) {
-                left = emptied.awaitNanos(left);
+            long left = Thread.currentThread().equals(consumer) ? 0 : MAX_BLOCK_NANOS;
+            while (size() >= LIMIT_EVENTS && !closed && left > 0) {
+                left = notFull.awaitNanos(left);
             }
         } catch (InterruptedException e) {
             throw new IllegalStateException("the threads of a server are never interrupted", e);
@@ -131,7 +131,7 @@ public final class EventInbox implements Inbox {
     }
 
     /// Posts without blocking. Storage must use this method, because the replica may be waiting for storage.
-    public void postAtOnce(Event event) {
+    public void postWithoutBlocking(Event event) {
         lock.lock();
         try {
             add(event);
@@ -140,58 +140,59 @@ public final class EventInbox implements Inbox {
         }
     }
 
-    private int waiting() {
-        return others.size() + clientEvents;
+    private int size() {
+        return serverEvents.size() + clientEvents;
     }
 
     private void add(Event event) {
         if (closed) {
             return;
         }
-        if (event instanceof Event.FromClient said) {
-            PendingQueue<Event> line = lines.computeIfAbsent(said.connection(), ignored -> new PendingQueue<>());
-            if (line.isEmpty()) {
-                turns.add(line);
+        if (event instanceof Event.FromClient fromClient) {
+            PendingQueue<Event> queue =
+                    connectionQueues.computeIfAbsent(fromClient.connection(), ignored -> new PendingQueue<>());
+            if (queue.isEmpty()) {
+                readyQueues.add(queue);
             }
-            line.add(event);
+            queue.add(event);
             clientEvents++;
         } else {
             // SASL results also go here: their connection and its queue may already be gone.
-            others.add(event);
+            serverEvents.add(event);
         }
-        ringOnce();
+        wakeUpIfIdle();
     }
 
     /// Takes the next batch. Must always be called by the same thread.
     ///
-    /// @param mostOfClients the maximum number of client events in the batch
-    List<Event> take(int mostOfClients) {
+    /// @param maxClientEvents the maximum number of client events in the batch
+    List<Event> take(int maxClientEvents) {
         lock.lock();
         try {
-            taker = Thread.currentThread();
-            List<Event> taken = others;
-            others = new ArrayList<>();
-            int most = taken.size() + mostOfClients;
-            while (taken.size() < most && clientEvents > 0) {
-                takeTurn(taken, Math.min(TURN_EVENTS, most - taken.size()));
+            consumer = Thread.currentThread();
+            List<Event> taken = serverEvents;
+            serverEvents = new ArrayList<>();
+            int max = taken.size() + maxClientEvents;
+            while (taken.size() < max && clientEvents > 0) {
+                takeTurn(taken, Math.min(TURN_EVENTS, max - taken.size()));
             }
-            emptied.signalAll();
+            notFull.signalAll();
             return taken;
         } finally {
             lock.unlock();
         }
     }
 
-    private void takeTurn(List<Event> taken, int most) {
-        PendingQueue<Event> line = turns.remove();
-        for (int i = 0; i < most && !line.isEmpty(); i++) {
-            taken.add(line.remove());
+    private void takeTurn(List<Event> taken, int max) {
+        PendingQueue<Event> queue = readyQueues.remove();
+        for (int i = 0; i < max && !queue.isEmpty(); i++) {
+            taken.add(queue.remove());
             clientEvents--;
         }
-        if (!line.isEmpty()) {
-            turns.add(line);
-        } else if (taken.getLast() instanceof Event.ClientGone(ConnectionId connection)) {
-            lines.remove(connection);
+        if (!queue.isEmpty()) {
+            readyQueues.add(queue);
+        } else if (taken.getLast() instanceof Event.ClientDisconnected(ConnectionId connection)) {
+            connectionQueues.remove(connection);
             Runnable after = afterLast.remove(connection);
             if (after != null) {
                 after.run();
@@ -208,8 +209,8 @@ public final class EventInbox implements Inbox {
     boolean hasMore(boolean ofClients) {
         lock.lock();
         try {
-            rung = !others.isEmpty() || (ofClients && clientEvents > 0);
-            return rung;
+            wakeUpPending = !serverEvents.isEmpty() || (ofClients && clientEvents > 0);
+            return wakeUpPending;
         } finally {
             lock.unlock();
         }
@@ -220,7 +221,7 @@ public final class EventInbox implements Inbox {
         lock.lock();
         try {
             closed = true;
-            emptied.signalAll();
+            notFull.signalAll();
         } finally {
             lock.unlock();
         }

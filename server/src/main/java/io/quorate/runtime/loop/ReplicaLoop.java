@@ -2,13 +2,13 @@ package io.quorate.runtime.loop;
 
 import io.quorate.replica.Effects;
 import io.quorate.replica.Event;
-import io.quorate.replica.Replica;
 import io.quorate.replica.Status;
+import io.quorate.replica.roles.Replica;
 import io.quorate.runtime.lifecycle.FailureKind;
 import io.quorate.runtime.lifecycle.FatalErrorHandler;
 import io.quorate.runtime.monitoring.LiveServerStats;
 import io.quorate.runtime.monitoring.ReplicaAccess;
-import io.quorate.transport.HomeLoop;
+import io.quorate.transport.ReplicaEventLoop;
 import io.quorate.tree.Tree;
 import java.time.Duration;
 import java.util.List;
@@ -24,34 +24,34 @@ import org.jspecify.annotations.Nullable;
 /// answered in the same iteration, without waking another thread.
 public final class ReplicaLoop implements ReplicaAccess {
     /// The maximum number of events between two clock readings, and between two flushes to clients and peers.
-    private static final int BATCH_EVENTS = BatchPace.MOST;
+    private static final int BATCH_EVENTS = BatchSizer.MAX_EVENTS;
 
     /// How many events are prefetched at a time. More would evict the data of the first ones from the CPU caches.
-    private static final int EVENTS_AHEAD = 64;
+    private static final int PREFETCH_EVENTS = 64;
 
     /// A terminated event loop never runs a query, so queries time out.
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(10);
 
     private final Replica replica;
-    private final HomeLoop home;
+    private final ReplicaEventLoop home;
     private final EventInbox inbox;
     private final EffectExecutor executor;
     private final LiveServerStats stats;
     private final ReplicaMetrics metrics;
     private final FatalErrorHandler fatalErrors;
     private final Effects effects = new Effects();
-    private final BatchPace pace = new BatchPace();
+    private final BatchSizer batchSizer = new BatchSizer();
     private final ActiveClients activeClients = new ActiveClients();
 
     /// When the next scheduled wake-up is due; `Long.MAX_VALUE` if none is scheduled.
-    private long alarmNanos = Long.MAX_VALUE;
+    private long wakeUpNanos = Long.MAX_VALUE;
 
     /// Also set during each step, so it stays set if the step throws and the replica is never used again.
     private boolean stopped;
 
     public ReplicaLoop(
             Replica replica,
-            HomeLoop home,
+            ReplicaEventLoop home,
             EventInbox inbox,
             EffectExecutor executor,
             LiveServerStats stats,
@@ -70,21 +70,21 @@ public final class ReplicaLoop implements ReplicaAccess {
         home.execute(() -> guarded(() -> {
             replica.start(now(), effects);
             finishBatch();
-            setAlarm();
-            inbox.ring(() -> home.execute(this::takeTurn));
+            scheduleWakeUp();
+            inbox.setWakeUp(() -> home.execute(this::runIteration));
         }));
     }
 
     @Override
     public void post(Event event) {
-        inbox.postAtOnce(event);
+        inbox.postWithoutBlocking(event);
     }
 
     @Override
-    public <T> @Nullable T ask(Function<Replica, T> question) {
+    public <T> @Nullable T ask(Function<Replica, T> query) {
         CompletableFuture<@Nullable T> answer = new CompletableFuture<>();
-        home.execute(() -> answer.complete(stopped ? null : question.apply(replica)));
-        return answer.completeOnTimeout(null, PATIENCE.toSeconds(), TimeUnit.SECONDS)
+        home.execute(() -> answer.complete(stopped ? null : query.apply(replica)));
+        return answer.completeOnTimeout(null, QUERY_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                 .join();
     }
 
@@ -102,17 +102,17 @@ public final class ReplicaLoop implements ReplicaAccess {
         done.await();
     }
 
-    private void takeTurn() {
+    private void runIteration() {
         guarded(this::work);
         if (!stopped && inbox.hasMore(takesRequests())) {
-            home.executeNextRound(this::takeTurn);
+            home.executeNextIteration(this::runIteration);
         }
     }
 
     private void guarded(Runnable work) {
         if (!stopped) {
             stopped = true;
-            fatalErrors.guarded("replica", FailureKind.UNEXPECTED, () -> {
+            fatalErrors.runGuarded("replica", FailureKind.UNEXPECTED, () -> {
                 work.run();
                 stopped = false;
             });
@@ -126,20 +126,20 @@ public final class ReplicaLoop implements ReplicaAccess {
     }
 
     private void work() {
-        List<Event> events = inbox.take(takesRequests() ? pace.events() : 0);
+        List<Event> events = inbox.take(takesRequests() ? batchSizer.events() : 0);
         for (int from = 0; from == 0 || from < events.size(); from += BATCH_EVENTS) {
             batch(events.subList(from, Math.min(from + BATCH_EVENTS, events.size())));
         }
-        setAlarm();
+        scheduleWakeUp();
     }
 
     private void batch(List<Event> events) {
         long began = System.nanoTime();
-        activeClients.heard(events, began);
+        activeClients.record(events, began);
         replica.step(now(), effects);
         for (int i = 0; i < events.size(); i++) {
-            if (i % EVENTS_AHEAD == 0) {
-                replica.lookAhead(events.subList(i, Math.min(i + EVENTS_AHEAD, events.size())));
+            if (i % PREFETCH_EVENTS == 0) {
+                replica.prefetch(events.subList(i, Math.min(i + PREFETCH_EVENTS, events.size())));
             }
             replica.step(events.get(i), effects);
         }
@@ -148,9 +148,9 @@ public final class ReplicaLoop implements ReplicaAccess {
         if (!events.isEmpty() && events.getFirst() instanceof Event.ClientRequest) {
             // Measure only batches of client events. Events from peers and storage come first in a batch, and
             // one of them can commit a thousand txns, which would distort the cost per request.
-            pace.took(events.size(), tookNanos);
+            batchSizer.recordBatch(events.size(), tookNanos);
         }
-        metrics.worked(events.size(), tookNanos);
+        metrics.recordBatch(events.size(), tookNanos);
     }
 
     private void finishBatch() {
@@ -159,22 +159,22 @@ public final class ReplicaLoop implements ReplicaAccess {
         Tree tree = replica.tree();
         stats.diskCondition().setStalled(replica.isDiskStalled());
         stats.publish(now, tree);
-        metrics.became(now);
-        metrics.holds(tree);
+        metrics.onStatus(now);
+        metrics.onTree(tree);
         // With learners, an inline flush would delay the processing of their acks.
-        boolean quiet = now.learners().connected() == 0 && activeClients.isOneAtMost(System.nanoTime());
-        executor.carryOut(effects.drain(), quiet);
+        boolean quiet = now.learners().connected() == 0 && activeClients.hasAtMostOne(System.nanoTime());
+        executor.execute(effects.drain(), quiet);
     }
 
     /// Schedules a wake-up only if it is earlier than the pending one. Waking too early is harmless.
-    private void setAlarm() {
+    private void scheduleWakeUp() {
         long wake = Math.min(replica.wakeAtNanos(), executor.wakeAtNanos());
-        if (wake < alarmNanos) {
-            alarmNanos = wake;
-            home.executeIn(wake - System.nanoTime(), () -> {
-                if (alarmNanos == wake) {
-                    alarmNanos = Long.MAX_VALUE;
-                    takeTurn();
+        if (wake < wakeUpNanos) {
+            wakeUpNanos = wake;
+            home.schedule(wake - System.nanoTime(), () -> {
+                if (wakeUpNanos == wake) {
+                    wakeUpNanos = Long.MAX_VALUE;
+                    runIteration();
                 }
             });
         }

@@ -39,7 +39,7 @@ public final class ReplicaMetrics {
     /// The notification that is being sent to watchers, and the number of its recipients so far.
     private ServerMessage.@Nullable Notification event;
 
-    private int told;
+    private int notifiedWatchers;
 
     public ReplicaMetrics(Measurements measurements, LongSupplier nanoClock) {
         this.measurements = measurements;
@@ -50,18 +50,18 @@ public final class ReplicaMetrics {
     // ---- status
 
     /// Called after each batch.
-    void became(Status now) {
+    void onStatus(Status now) {
         Status before = last;
         last = now;
         if (before == null || before.state() != now.state() || before.serving() != now.serving()) {
-            changed(before, now);
+            onStateChange(before, now);
         }
         if (before != null && before.serving() && !before.zxid().equals(now.zxid())) {
             committed(before.zxid(), now);
         }
     }
 
-    private void changed(@Nullable Status before, Status now) {
+    private void onStateChange(@Nullable Status before, Status now) {
         long nanos = nanoClock.getAsLong();
         ServerState state = now.state();
         if (before == null || before.state() != state) {
@@ -69,16 +69,16 @@ public final class ReplicaMetrics {
                 lookingSinceNanos = nanos;
                 measurements.count(Metric.LOOKING_COUNT);
             } else if (before != null && before.state() == ServerState.LOOKING) {
-                measurements.took(Metric.ELECTION_TIME, nanos - lookingSinceNanos);
+                measurements.recordDuration(Metric.ELECTION_TIME, nanos - lookingSinceNanos);
                 followingSinceNanos = nanos;
             }
         }
         if (now.serving() && !now.standalone()) {
-            measurements.took(Metric.UNAVAILABLE_TIME, nanos - lookingSinceNanos);
+            measurements.recordDuration(Metric.UNAVAILABLE_TIME, nanos - lookingSinceNanos);
             switch (state) {
-                case LEADING -> measurements.took(Metric.LEADER_UNAVAILABLE_TIME, nanos - lookingSinceNanos);
-                case FOLLOWING -> measurements.took(Metric.FOLLOWER_SYNC_TIME, nanos - followingSinceNanos);
-                case OBSERVING -> measurements.took(Metric.OBSERVER_SYNC_TIME, nanos - followingSinceNanos);
+                case LEADING -> measurements.recordDuration(Metric.LEADER_UNAVAILABLE_TIME, nanos - lookingSinceNanos);
+                case FOLLOWING -> measurements.recordDuration(Metric.FOLLOWER_SYNC_TIME, nanos - followingSinceNanos);
+                case OBSERVING -> measurements.recordDuration(Metric.OBSERVER_SYNC_TIME, nanos - followingSinceNanos);
                 case LOOKING -> {}
             }
         }
@@ -93,25 +93,25 @@ public final class ReplicaMetrics {
         if (timed != null && timed.isAtMost(zxid)) {
             long nanos = nanoClock.getAsLong() - timedSinceNanos;
             timed = null;
-            measurements.took(Metric.PROPOSAL_LATENCY, nanos);
-            measurements.took(Metric.QUORUM_ACK_LATENCY, nanos);
+            measurements.recordDuration(Metric.PROPOSAL_LATENCY, nanos);
+            measurements.recordDuration(Metric.QUORUM_ACK_LATENCY, nanos);
         }
     }
 
     /// Called after each batch.
-    void holds(Tree tree) {
+    void onTree(Tree tree) {
         if (tree.ttlsCreated() != ttlsCreated) {
-            measurements.count(Metric.TTL_NODE_CREATED_COUNT, growth(ttlsCreated, tree.ttlsCreated()));
+            measurements.count(Metric.TTL_NODE_CREATED_COUNT, increase(ttlsCreated, tree.ttlsCreated()));
             ttlsCreated = tree.ttlsCreated();
         }
         if (tree.ttlsDeleted() != ttlsDeleted) {
-            measurements.count(Metric.TTL_NODE_DELETED_COUNT, growth(ttlsDeleted, tree.ttlsDeleted()));
+            measurements.count(Metric.TTL_NODE_DELETED_COUNT, increase(ttlsDeleted, tree.ttlsDeleted()));
             ttlsDeleted = tree.ttlsDeleted();
         }
     }
 
     /// The counters restart at 0 when the tree is loaded from a snapshot.
-    private static long growth(long before, long now) {
+    private static long increase(long before, long now) {
         return now < before ? now : now - before;
     }
 
@@ -172,7 +172,7 @@ public final class ReplicaMetrics {
             finishEvent();
             event = notification;
         }
-        told++;
+        notifiedWatchers++;
     }
 
     /// Called after the last effect of a batch.
@@ -188,10 +188,10 @@ public final class ReplicaMetrics {
 
     private void finishEvent() {
         if (event != null) {
-            measurements.add(watchers(event.type()), told);
+            measurements.add(watchers(event.type()), notifiedWatchers);
         }
         event = null;
-        told = 0;
+        notifiedWatchers = 0;
     }
 
     private static Metric watchers(EventType type) {
@@ -205,8 +205,8 @@ public final class ReplicaMetrics {
 
     // ---- batches
 
-    void worked(int events, long nanos) {
+    void recordBatch(int events, long nanos) {
         measurements.add(Metric.PREP_PROCESSOR_QUEUE_SIZE, events);
-        measurements.took(Metric.PREP_PROCESS_TIME, nanos);
+        measurements.recordDuration(Metric.PREP_PROCESS_TIME, nanos);
     }
 }

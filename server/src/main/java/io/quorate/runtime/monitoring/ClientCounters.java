@@ -16,7 +16,7 @@ public final class ClientCounters {
         Map<String, Object> counters = new LinkedHashMap<>();
         ConnectionTable.Volume volume = table.totals().volume();
         total(counters, "bytes_received_count", volume.requests());
-        total(counters, "response_bytes", volume.answers());
+        total(counters, "response_bytes", volume.replies());
         total(counters, "watch_bytes", volume.notifications());
         ConnectionTable.Limits limits = table.limits();
         total(counters, "connection_request_count", limits.handshakes());

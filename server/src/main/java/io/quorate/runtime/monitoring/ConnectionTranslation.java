@@ -18,9 +18,9 @@ public final class ConnectionTranslation {
                 table.totals().outstanding(),
                 table.totals().latencies(),
                 new Sizes(
-                        table.totals().answers().last(),
-                        table.totals().answers().min(),
-                        table.totals().answers().max()),
+                        table.totals().replies().last(),
+                        table.totals().replies().min(),
+                        table.totals().replies().max()),
                 ClientCounters.of(table));
     }
 
@@ -34,7 +34,7 @@ public final class ConnectionTranslation {
                 row.received(),
                 row.sent(),
                 row.establishedMillis(),
-                dueMillis(row),
+                expiryMillis(row),
                 row.last().op(),
                 row.last().xid(),
                 row.last().zxid(),
@@ -44,12 +44,12 @@ public final class ConnectionTranslation {
                 row.encrypted());
     }
 
-    private static long dueMillis(ConnectionTable.Row row) {
+    private static long expiryMillis(ConnectionTable.Row row) {
         long answeredNanos = row.last().answeredNanos();
-        long heardMillis = answeredNanos == 0
+        long lastActiveMillis = answeredNanos == 0
                 ? row.establishedMillis()
                 : System.currentTimeMillis() - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - answeredNanos);
-        return heardMillis + row.timeoutMillis();
+        return lastActiveMillis + row.timeoutMillis();
     }
 
     private static Connections.Latency translate(Latency latency) {

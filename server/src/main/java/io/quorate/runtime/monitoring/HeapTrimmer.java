@@ -12,18 +12,18 @@ import org.jspecify.annotations.Nullable;
 /// Keeps the process's memory small under G1. By default, G1 lets old objects fill nearly half of the heap
 /// before it collects them, and keeps all memory that it has once used.
 public final class HeapTrimmer {
-    private static final long SECONDS_BETWEEN_LOOKS = 10;
+    private static final long CHECK_INTERVAL_SECONDS = 10;
 
     /// The free heap after a trim. Without it, G1 would have to grow the heap step by step when load returns.
-    private static final long ROOM_BYTES = 256L << 20;
+    private static final long HEADROOM_BYTES = 256L << 20;
 
     /// G1 starts to return memory after 100 ms, and pauses for 10 ms after each 128 MB. It does not report completion.
     private static final long RETURN_MILLIS = 2000;
 
     private static final long RETURN_MILLIS_PER_GIGABYTE = 250;
 
-    private static final String LEAST_FREE = "MinHeapFreeRatio";
-    private static final String MOST_FREE = "MaxHeapFreeRatio";
+    private static final String MIN_FREE_RATIO = "MinHeapFreeRatio";
+    private static final String MAX_FREE_RATIO = "MaxHeapFreeRatio";
 
     private final HotSpotDiagnosticMXBean jvm;
     private final GarbageCollectorMXBean young;
@@ -43,7 +43,7 @@ public final class HeapTrimmer {
     private static void watch() {
         try {
             // Sleep first, so that loading the management classes does not slow down the start.
-            TimeUnit.SECONDS.sleep(SECONDS_BETWEEN_LOOKS);
+            TimeUnit.SECONDS.sleep(CHECK_INTERVAL_SECONDS);
             HeapTrimmer trimmer = ofThisJvm();
             var schedule = new TrimSchedule();
             while (trimmer != null) {
@@ -54,7 +54,7 @@ public final class HeapTrimmer {
                     case COLLECT -> System.gc();
                     case TRIM -> trimmer.trim();
                 }
-                TimeUnit.SECONDS.sleep(SECONDS_BETWEEN_LOOKS);
+                TimeUnit.SECONDS.sleep(CHECK_INTERVAL_SECONDS);
             }
         } catch (InterruptedException ignored) {
             // This thread is never interrupted, and the server does not depend on it.
@@ -93,24 +93,24 @@ public final class HeapTrimmer {
     /// collection, according to the free ratios. The first collection shrinks the heap to about the live data.
     /// The second grows it again, which takes no physical memory until the space is used.
     void trim() throws InterruptedException {
-        String least = jvm.getVMOption(LEAST_FREE).getValue();
-        String most = jvm.getVMOption(MOST_FREE).getValue();
+        String min = jvm.getVMOption(MIN_FREE_RATIO).getValue();
+        String max = jvm.getVMOption(MAX_FREE_RATIO).getValue();
         long gigabytes = Runtime.getRuntime().totalMemory() >> 30;
-        limitFree("0", "20");
+        setFreeRatios("0", "20");
         System.gc();
         // G1 returns the memory later, in the background, and keeps it if the heap grows before that.
         TimeUnit.MILLISECONDS.sleep(RETURN_MILLIS + gigabytes * RETURN_MILLIS_PER_GIGABYTE);
         long live = Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
-        limitFree(Long.toString(100 * ROOM_BYTES / (ROOM_BYTES + live)), "100");
+        setFreeRatios(Long.toString(100 * HEADROOM_BYTES / (HEADROOM_BYTES + live)), "100");
         System.gc();
-        limitFree(least, most);
+        setFreeRatios(min, max);
     }
 
     /// Sets the minimum and maximum free ratio, in percent of the heap.
-    private void limitFree(String least, String most) {
+    private void setFreeRatios(String min, String max) {
         // The JVM rejects a minimum above the maximum, even temporarily.
-        jvm.setVMOption(LEAST_FREE, "0");
-        jvm.setVMOption(MOST_FREE, most);
-        jvm.setVMOption(LEAST_FREE, least);
+        jvm.setVMOption(MIN_FREE_RATIO, "0");
+        jvm.setVMOption(MAX_FREE_RATIO, max);
+        jvm.setVMOption(MIN_FREE_RATIO, min);
     }
 }

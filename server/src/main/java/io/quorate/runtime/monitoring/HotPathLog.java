@@ -1,7 +1,7 @@
 package io.quorate.runtime.monitoring;
 
 import io.quorate.admin.ServerStats;
-import io.quorate.metrics.PathUses;
+import io.quorate.metrics.MergedPathStats;
 import io.quorate.runtime.configuration.ServerConfig;
 import java.util.List;
 import java.util.Locale;
@@ -18,7 +18,7 @@ final class HotPathLog {
 
     private final ServerConfig.PathReports settings;
     private final ServerStats stats;
-    private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(
+    private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("path-report").factory());
 
     HotPathLog(ServerConfig.PathReports settings, ServerStats stats) {
@@ -27,17 +27,17 @@ final class HotPathLog {
     }
 
     void start() {
-        var unused = clock.scheduleWithFixedDelay(
-                this::tell, settings.firstMinutes(), settings.everyMinutes(), TimeUnit.MINUTES);
+        var unused = scheduler.scheduleWithFixedDelay(
+                this::logReport, settings.firstMinutes(), settings.everyMinutes(), TimeUnit.MINUTES);
     }
 
-    private void tell() {
+    private void logReport() {
         LOG.info("Most read paths, per second: {}", text(stats.reads()));
         LOG.info("Most written paths, per second: {}", text(stats.writes()));
     }
 
-    private String text(PathUses uses) {
-        List<PathUses.Hot> hottest = uses.hottest(settings.paths());
+    private String text(MergedPathStats uses) {
+        List<MergedPathStats.PathRate> hottest = uses.hottest(settings.paths());
         return hottest.isEmpty()
                 ? "nothing"
                 : hottest.stream()
@@ -46,6 +46,6 @@ final class HotPathLog {
     }
 
     void stop() {
-        clock.shutdownNow();
+        scheduler.shutdownNow();
     }
 }

@@ -7,18 +7,18 @@ import io.quorate.admin.Secrets;
 import io.quorate.admin.ServerStats;
 import io.quorate.metrics.LearnerTimes;
 import io.quorate.metrics.Measurements;
-import io.quorate.metrics.PathUses;
+import io.quorate.metrics.MergedPathStats;
 import io.quorate.model.SessionId;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Event;
-import io.quorate.replica.Replica;
+import io.quorate.replica.SessionsAndWatches;
 import io.quorate.replica.Status;
-import io.quorate.replica.Survey;
-import io.quorate.runtime.configuration.Revision;
+import io.quorate.replica.roles.Replica;
+import io.quorate.runtime.configuration.ConfigReload;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.peers.ObserverLinks;
 import io.quorate.transport.clients.ClientListener;
-import io.quorate.transport.clients.OwnConnections;
+import io.quorate.transport.clients.InternalConnections;
 import io.quorate.tree.Tree;
 import io.quorate.zab.quorum.Member;
 import java.io.IOException;
@@ -45,16 +45,16 @@ import org.jspecify.annotations.Nullable;
 /// any thread may read it.
 public final class LiveServerStats implements ServerStats {
     /// ZooKeeper's default trace mask.
-    private static final long USUAL_TRACE_MASK = 0b1_0011_0010;
+    private static final long DEFAULT_TRACE_MASK = 0b1_0011_0010;
 
-    private static final int USUAL_CLIENT_PORT = 2181;
+    private static final int DEFAULT_CLIENT_PORT = 2181;
 
     private volatile ServerConfig config;
     private volatile SortedMap<String, String> changedSettings = Collections.emptySortedMap();
     private final String version;
     private final long startedNanos = System.nanoTime();
 
-    private final AtomicLong traceMask = new AtomicLong(USUAL_TRACE_MASK);
+    private final AtomicLong traceMask = new AtomicLong(DEFAULT_TRACE_MASK);
     private final Measurements measurements;
     private final RecentEvents recentEvents;
     private final String initialConfiguration;
@@ -76,19 +76,19 @@ public final class LiveServerStats implements ServerStats {
             String version,
             Measurements measurements,
             RecentEvents recentEvents,
-            Replica initially) {
+            Replica initialReplica) {
         this.config = config;
         this.version = version;
         this.measurements = measurements;
         this.recentEvents = recentEvents;
-        this.initialConfiguration = Secrets.without(text(config.file()));
+        this.initialConfiguration = Secrets.redactFile(text(config.file()));
         this.disk = new DiskUsage(config);
         this.diskCondition = new DiskCondition(
                 Duration.ofMillis(
                         (long) config.timing().tickMillis() * config.timing().syncLimitTicks()),
                 System::nanoTime);
-        this.status = initially.status();
-        this.tree = initially.tree();
+        this.status = initialReplica.status();
+        this.tree = initialReplica.tree();
     }
 
     private static String text(@Nullable Path file) {
@@ -107,30 +107,30 @@ public final class LiveServerStats implements ServerStats {
         }
         tree = applied;
         status = now;
-        recentEvents.became(now);
+        recentEvents.onStatus(now);
     }
 
-    public void revised(Revision revision) {
-        SortedMap<String, String> changed = new TreeMap<>(revision.changed());
+    public void onReload(ConfigReload reload) {
+        SortedMap<String, String> changed = new TreeMap<>(reload.changed());
         // configured() already reports this key.
         changed.remove("maxClientCnxns");
         changedSettings = changed;
-        config = revision.config();
+        config = reload.config();
     }
 
     /// Sets the access to the replica, for state that is not published after each batch.
-    public void asks(ReplicaAccess loop) {
+    public void attach(ReplicaAccess loop) {
         replica = loop;
     }
 
     /// Sets the source of statistics about learners.
-    public void asks(ObserverLinks all) {
+    public void attach(ObserverLinks all) {
         observers = all;
     }
 
     /// Called on the replica thread for each txn that is passed to the log.
     @SuppressWarnings("NonAtomicOperationOnVolatileField") // one writer
-    public void logged(int bytes) {
+    public void recordLoggedTxn(int bytes) {
         if (status.state() == ServerState.LEADING) {
             proposalSizes = proposalSizes.and(bytes);
         }
@@ -140,18 +140,18 @@ public final class LiveServerStats implements ServerStats {
     ///
     /// @param port the plain port; -1 for none
     /// @param securePort the TLS-only port; -1 for none
-    public void listens(ClientListener listener, int port, int securePort) {
+    public void setClientListener(ClientListener listener, int port, int securePort) {
         clients = listener;
         clientPort = port;
         secureClientPort = securePort;
     }
 
     /// Records the client port after a reconfiguration; -1 for none.
-    public void listensAt(int port) {
+    public void setClientPort(int port) {
         clientPort = port;
     }
 
-    public void listensSecurelyAt(int port) {
+    public void setSecureClientPort(int port) {
         secureClientPort = port;
     }
 
@@ -160,7 +160,7 @@ public final class LiveServerStats implements ServerStats {
         String host = clientHost();
         int port = hasPlainPort() ? clientPort : secureClientPort;
         // Without any port, the address only labels the connections that `connect` opens.
-        return (host.contains(":") ? "[" + host + "]" : host) + ":" + (port < 0 ? USUAL_CLIENT_PORT : port);
+        return (host.contains(":") ? "[" + host + "]" : host) + ":" + (port < 0 ? DEFAULT_CLIENT_PORT : port);
     }
 
     private String clientHost() {
@@ -174,13 +174,14 @@ public final class LiveServerStats implements ServerStats {
         return clientPort >= 0;
     }
 
-    /// Opens a client connection to this server from the host of {@link #clientAddress}; see {@link OwnConnections}.
+    /// Opens a client connection to this server from the host of {@link #clientAddress}; see {@link
+    /// InternalConnections}.
     public Socket connect(int timeoutMillis) throws IOException {
         ClientListener listener = clients;
         if (listener == null) {
             throw new ConnectException("the server is starting");
         }
-        return OwnConnections.open(listener, InetAddress.getAllByName(clientHost())[0], timeoutMillis);
+        return InternalConnections.open(listener, InetAddress.getAllByName(clientHost())[0], timeoutMillis);
     }
 
     private static boolean isLeader(Status status) {
@@ -228,8 +229,8 @@ public final class LiveServerStats implements ServerStats {
     }
 
     @Override
-    public @Nullable Survey survey() {
-        return ask(Replica::survey);
+    public @Nullable SessionsAndWatches sessionsAndWatches() {
+        return ask(Replica::sessionsAndWatches);
     }
 
     /// Returns the committed tree; null if the server is not in Zab's broadcast phase, or is stopping.
@@ -324,14 +325,14 @@ public final class LiveServerStats implements ServerStats {
     }
 
     @Override
-    public PathUses reads() {
+    public MergedPathStats reads() {
         ClientListener listener = clients;
-        return listener == null ? new PathUses(List.of()) : listener.reads();
+        return listener == null ? new MergedPathStats(List.of()) : listener.reads();
     }
 
     @Override
-    public PathUses writes() {
-        return new PathUses(List.of(measurements.writes()));
+    public MergedPathStats writes() {
+        return new MergedPathStats(List.of(measurements.writes()));
     }
 
     @Override
@@ -354,9 +355,9 @@ public final class LiveServerStats implements ServerStats {
         return ask(ignored -> true) != null;
     }
 
-    private <T> @Nullable T ask(Function<Replica, T> question) {
+    private <T> @Nullable T ask(Function<Replica, T> query) {
         ReplicaAccess loop = replica;
-        return loop == null ? null : loop.ask(question);
+        return loop == null ? null : loop.ask(query);
     }
 
     @Override
@@ -417,7 +418,7 @@ public final class LiveServerStats implements ServerStats {
     @Override
     public List<Observer> observers() {
         ObserverLinks all = observers;
-        return all == null ? List.of() : all.inStep(status);
+        return all == null ? List.of() : all.synchronizedObservers(status);
     }
 
     @Override

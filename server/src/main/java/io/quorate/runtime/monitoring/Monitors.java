@@ -27,14 +27,14 @@ public final class Monitors {
     }
 
     public void start(ClientListener clients) {
-        showBeans();
+        registerBeans();
         watchPauses();
         reportPaths();
         traceSlowRequests(clients);
     }
 
     /// JMX is always on, because an agent or a local tool can attach at any time.
-    private void showBeans() {
+    private void registerBeans() {
         Beans beans = new Beans(stats, ManagementFactory::getPlatformMBeanServer);
         shutdown.add(beans::close);
         beans.start();
@@ -67,11 +67,11 @@ public final class Monitors {
             Traces traces = new Traces(
                     endpoint, config.membership().self(), stats.measurements().txnTimes());
             shutdown.add(traces::close);
-            clients.tellSlowRequests(traces);
+            clients.setSlowRequestListener(traces);
         } catch (NoClassDefFoundError e) {
             LOG.warn(
                     "No traces are sent to {}: OpenTelemetry's SDK and OTLP exporter are not on the class path",
-                    Secrets.shownUrl(endpoint.toString()));
+                    Secrets.redactUrl(endpoint.toString()));
         }
     }
 }

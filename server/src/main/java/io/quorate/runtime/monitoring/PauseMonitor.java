@@ -43,7 +43,7 @@ final class PauseMonitor {
                 long tookNanos = System.nanoTime() - began;
                 long collectedBefore = collectedMillis;
                 collectedMillis = collectedMillis();
-                overslept(
+                recordPause(
                         tookNanos - TimeUnit.MILLISECONDS.toNanos(settings.sleepMillis()),
                         collectedMillis - collectedBefore);
             }
@@ -53,8 +53,8 @@ final class PauseMonitor {
     }
 
     /// @param collectingMillis the time spent in garbage collection during the sleep
-    void overslept(long nanos, long collectingMillis) {
-        measurements.took(Metric.JVM_PAUSE_TIME_MS, nanos);
+    void recordPause(long nanos, long collectingMillis) {
+        measurements.recordDuration(Metric.JVM_PAUSE_TIME_MS, nanos);
         long millis = TimeUnit.NANOSECONDS.toMillis(nanos);
         if (millis > settings.infoMillis()) {
             LOG.atLevel(millis > settings.warnMillis() ? Level.WARN : Level.INFO)

@@ -1,7 +1,7 @@
 package io.quorate.runtime.monitoring;
 
 import io.quorate.replica.Event;
-import io.quorate.replica.Replica;
+import io.quorate.replica.roles.Replica;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 

@@ -18,7 +18,7 @@ public final class ObserverLinks {
     }
 
     /// Returns the synchronized observers, ordered by id.
-    public List<ServerStats.Observer> inStep(Status status) {
+    public List<ServerStats.Observer> synchronizedObservers(Status status) {
         List<ServerStats.Observer> observers = new ArrayList<>();
         status.learners().observing().forEach((link, server) -> {
             LearnerConnection connection = port.connection(link);

@@ -20,30 +20,30 @@ public final class OracleFile {
     private static final Logger LOG = LoggerFactory.getLogger(OracleFile.class);
 
     private final Path file;
-    private final Consumer<Event> told;
+    private final Consumer<Event> listener;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("oracle").factory());
     private boolean readable = true;
 
-    /// @param told receives each result; must not block
-    public OracleFile(Path file, Consumer<Event> told) {
+    /// @param listener receives each result; must not block
+    public OracleFile(Path file, Consumer<Event> listener) {
         this.file = file;
-        this.told = told;
+        this.listener = listener;
     }
 
     /// Reads the file once before it returns, so that the replica has a result before its first decision.
-    public void askEvery(long millis) {
-        ask();
-        var unused = thread.scheduleWithFixedDelay(this::ask, millis, millis, TimeUnit.MILLISECONDS);
+    public void pollEvery(long millis) {
+        poll();
+        var unused = thread.scheduleWithFixedDelay(this::poll, millis, millis, TimeUnit.MILLISECONDS);
     }
 
-    private void ask() {
+    private void poll() {
         // Take the time first, so that the result is at least as recent as its timestamp.
-        long askedAtNanos = System.nanoTime();
-        told.accept(new Event.OracleSpoke(mayGoOnAlone(), askedAtNanos));
+        long polledAtNanos = System.nanoTime();
+        listener.accept(new Event.OracleRead(mayContinueAlone(), polledAtNanos));
     }
 
-    private boolean mayGoOnAlone() {
+    private boolean mayContinueAlone() {
         try (InputStream answer = Files.newInputStream(file)) {
             boolean permitted = answer.read() == '1';
             readable = true;

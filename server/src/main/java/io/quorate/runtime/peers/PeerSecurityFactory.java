@@ -7,7 +7,7 @@ import io.quorate.sasl.Login;
 import io.quorate.sasl.LoginFailure;
 import io.quorate.sasl.LoginListener;
 import io.quorate.transport.PeerSecurity;
-import io.quorate.transport.sasl.PeerProof;
+import io.quorate.transport.sasl.PeerAuthentication;
 import io.quorate.transport.tls.Certificates;
 import io.quorate.transport.tls.Encryption;
 import io.quorate.transport.tls.UnusableKeysException;
@@ -24,7 +24,7 @@ public final class PeerSecurityFactory {
     public static PeerSecurity of(
             @Nullable PeerTls tls, @Nullable PeerSasl sasl, Predicate<String> knownHosts, LoginListener listener)
             throws UnusableKeysException, LoginFailure {
-        return new PeerSecurity(encryption(tls), proof(sasl, knownHosts, listener));
+        return new PeerSecurity(encryption(tls), saslSetup(sasl, knownHosts, listener));
     }
 
     private static Encryption encryption(@Nullable PeerTls tls) throws UnusableKeysException {
@@ -35,13 +35,13 @@ public final class PeerSecurityFactory {
         return tls.unified() ? encryption.orPlain(!tls.encrypted()) : encryption;
     }
 
-    private static PeerProof proof(@Nullable PeerSasl sasl, Predicate<String> knownHosts, LoginListener listener)
-            throws LoginFailure {
+    private static PeerAuthentication saslSetup(
+            @Nullable PeerSasl sasl, Predicate<String> knownHosts, LoginListener listener) throws LoginFailure {
         if (sasl == null) {
-            return PeerProof.NONE;
+            return PeerAuthentication.NONE;
         }
         String learner = sasl.learner();
-        return new PeerProof(
+        return new PeerAuthentication(
                 learner == null ? null : Login.of(learner, sasl.renewal(), listener),
                 Login.of(sasl.server(), sasl.renewal(), listener),
                 sasl.required(),

@@ -7,7 +7,7 @@ import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.runtime.configuration.ServerConfig;
-import io.quorate.runtime.disk.LogSurveyor;
+import io.quorate.runtime.disk.LogScanner;
 import io.quorate.runtime.disk.TreeReceiver;
 import io.quorate.runtime.lifecycle.ComponentStartException;
 import io.quorate.runtime.lifecycle.FailureKind;
@@ -51,7 +51,7 @@ public final class Peers {
     private final ElectionPort election;
     private final QuorumPort quorum;
     private final PeerSecurity security;
-    private final LogSurveyor surveyor;
+    private final LogScanner scanner;
     private Configurations configurations;
 
     /// This server's addresses.
@@ -69,10 +69,10 @@ public final class Peers {
             SocketLoops loops,
             Inbox inbox,
             Consumer<Event> ownVotes,
-            LogSurveyor surveyor,
+            LogScanner scanner,
             RecentEvents recent,
             LoginListener logins) {
-        this.surveyor = surveyor;
+        this.scanner = scanner;
         this.membership = config.membership();
         configurations = membership.configurations();
         ServerConfig.PeerTiming timing = config.peers();
@@ -92,22 +92,22 @@ public final class Peers {
                 security,
                 event -> {
                     if (event instanceof Event.PeerLost(ServerId peer)) {
-                        recent.lost(peer);
+                        recent.onPeerLost(peer);
                     } else if (event instanceof Event.NotificationReceived(ServerId peer, var ignored)) {
-                        recent.heard(peer);
+                        recent.onPeerMessage(peer);
                     }
                     inbox.post(event);
                 });
-        List<InetSocketAddress> doors = listening(PeerAddress::quorumPort);
-        QuorumSettings bounds = QuorumSettings.listeningOn(doors.getFirst());
+        List<InetSocketAddress> quorumAddresses = listening(PeerAddress::quorumPort);
+        QuorumSettings defaults = QuorumSettings.listeningOn(quorumAddresses.getFirst());
         quorum = new QuorumPort(
                 loops,
                 new QuorumSettings(
-                        doors,
+                        quorumAddresses,
                         listeningForObservers(),
                         config.storage().maxRecordBytes(),
-                        bounds.maxOutboundBytes(),
-                        bounds.maxLearners(),
+                        defaults.maxOutboundBytes(),
+                        defaults.maxLearners(),
                         timing.betweenDialsMillis()),
                 security,
                 inbox,
@@ -124,12 +124,12 @@ public final class Peers {
 
     /// @throws io.quorate.transport.PortUnavailableException if the election port is in use
     public void start() {
-        tellWhere();
+        logAddresses();
         election.start();
-        configured(configurations);
+        onReconfigured(configurations);
     }
 
-    private void tellWhere() {
+    private void logAddresses() {
         LOG.info(
                 "Election address {}, quorum address {} (used while leading)",
                 listening(PeerAddress::electionPort),
@@ -137,25 +137,25 @@ public final class Peers {
     }
 
     /// Rebinds the election and quorum ports if the current configuration has changed this server's addresses.
-    private void move(@Nullable Member self) {
+    private void rebind(@Nullable Member self) {
         List<PeerAddress> next = self == null ? own : ownAddresses(self);
         if (!next.equals(own)) {
             own = next;
-            tellWhere();
+            logAddresses();
             election.listenAt(listening(PeerAddress::electionPort), advertised());
             quorum.listenAt(listening(PeerAddress::quorumPort), listeningForObservers());
         }
     }
 
     /// Updates the addresses of the other servers. Members of a proposed configuration must be reachable too.
-    public void configured(Configurations next) {
+    public void onReconfigured(Configurations next) {
         configurations = next;
         hosts = Stream.of(next.lastSeen(), next.current())
                 .flatMap(config -> config.members().values().stream())
                 .flatMap(member -> member.addresses().stream())
                 .map(PeerAddress::host)
                 .collect(Collectors.toUnmodifiableSet());
-        move(next.current().member(membership.self()));
+        rebind(next.current().member(membership.self()));
         election.members(electionAddresses(next));
     }
 
@@ -185,8 +185,8 @@ public final class Peers {
         stopped = true;
         election.close();
         quorum.close();
-        surveyor.stop();
-        security.proof().close();
+        scanner.stop();
+        security.sasl().close();
     }
 
     public boolean isStopped() {
@@ -205,12 +205,12 @@ public final class Peers {
         }
     }
 
-    public void dial(Effect.DialLeader dial) {
+    public void dial(Effect.ConnectToLeader dial) {
         quorum.dial(dial.link(), addresses(dial.leader(), PeerAddress::quorumPort), dial.timeoutMillis());
     }
 
     /// Assumes that all followers use the same `observerMasterPort` as this server.
-    public void dial(Effect.DialObserverMaster dial) {
+    public void dial(Effect.ConnectToObserverMaster dial) {
         quorum.dial(
                 dial.link(),
                 addresses(dial.master(), ignored -> membership.observerMasterPort()),
@@ -218,18 +218,18 @@ public final class Peers {
     }
 
     /// Checks whether the log files hold the txns that a learner has missed.
-    public void survey(Effect.SurveyLog order) {
-        surveyor.survey(order, () -> quorum.has(order.link()));
+    public void scanLog(Effect.SearchLog command) {
+        scanner.scan(command, () -> quorum.has(command.link()));
     }
 
-    public void send(Effect.SendLog order) {
-        quorum.send(order.link(), surveyor.read(order));
+    public void send(Effect.SendLog command) {
+        quorum.send(command.link(), scanner.read(command));
     }
 
     private List<InetSocketAddress> addresses(ServerId server, ToIntFunction<PeerAddress> port) {
         Member member = configurations.member(server);
         if (member == null) {
-            throw Invariant.broken("cannot follow server %s: it is not in the ensemble", server);
+            throw Invariant.violation("cannot follow server %s: it is not in the ensemble", server);
         }
         return member.addresses().stream()
                 .map(address -> unresolved(address.host(), port.applyAsInt(address)))

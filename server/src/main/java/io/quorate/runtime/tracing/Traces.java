@@ -35,10 +35,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Exports a trace of each slow request by OTLP, with one span per stage. Drops traces if the export cannot keep up.
 public final class Traces implements Consumer<SlowRequest>, AutoCloseable {
-    private static final int MOST_WAITING = 1000;
-    private static final int MOST_SPANS = 8192;
-    private static final Duration BETWEEN_EXPORTS = Duration.ofSeconds(1);
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final int MAX_QUEUED = 1000;
+    private static final int MAX_SPANS = 8192;
+    private static final Duration EXPORT_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration EXPORT_TIMEOUT = Duration.ofSeconds(3);
 
     private final TxnTimes times;
     private final SdkTracerProvider provider;
@@ -48,7 +48,7 @@ public final class Traces implements Consumer<SlowRequest>, AutoCloseable {
             1,
             0,
             TimeUnit.SECONDS,
-            new ArrayBlockingQueue<>(MOST_WAITING),
+            new ArrayBlockingQueue<>(MAX_QUEUED),
             Thread.ofPlatform().daemon().name("traces").factory(),
             new ThreadPoolExecutor.DiscardPolicy());
 
@@ -56,7 +56,7 @@ public final class Traces implements Consumer<SlowRequest>, AutoCloseable {
     ///     sent as basic authentication
     public Traces(URI endpoint, ServerId self, TxnTimes times) {
         this.times = times;
-        times.want();
+        times.enable();
         provider = SdkTracerProvider.builder()
                 .setResource(Resource.getDefault()
                         .merge(Resource.create(Attributes.of(
@@ -65,8 +65,8 @@ public final class Traces implements Consumer<SlowRequest>, AutoCloseable {
                                 AttributeKey.stringKey("service.instance.id"),
                                 self.toString()))))
                 .addSpanProcessor(BatchSpanProcessor.builder(exporter(endpoint))
-                        .setMaxQueueSize(MOST_SPANS)
-                        .setScheduleDelay(BETWEEN_EXPORTS)
+                        .setMaxQueueSize(MAX_SPANS)
+                        .setScheduleDelay(EXPORT_INTERVAL)
                         .build())
                 .build();
         tracer = provider.get("io.quorate");
@@ -85,7 +85,7 @@ public final class Traces implements Consumer<SlowRequest>, AutoCloseable {
         return OtlpHttpSpanExporter.builder()
                 .setEndpoint(url)
                 .setHeaders(() -> headers)
-                .setTimeout(PATIENCE)
+                .setTimeout(EXPORT_TIMEOUT)
                 .setRetryPolicy(null)
                 .build();
     }
@@ -101,7 +101,7 @@ public final class Traces implements Consumer<SlowRequest>, AutoCloseable {
                 slow.client(),
                 slow.zxid(),
                 slow.arrivedNanos(),
-                slow.saidNanos(),
+                slow.repliedNanos(),
                 slow.answeredNanos());
         thread.execute(new Trace(withoutData, path == null ? null : LongPaths.shortened(path))::send);
     }
@@ -110,7 +110,7 @@ public final class Traces implements Consumer<SlowRequest>, AutoCloseable {
     @Override
     public void close() {
         thread.close();
-        var unused = provider.shutdown().join(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        var unused = provider.shutdown().join(EXPORT_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
 
     private final class Trace {
@@ -118,7 +118,7 @@ public final class Traces implements Consumer<SlowRequest>, AutoCloseable {
         private final @Nullable String path;
 
         /// The offset that converts monotonic time to wall-clock time.
-        private final long sinceEpochNanos =
+        private final long wallClockOffsetNanos =
                 TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()) - System.nanoTime();
 
         Trace(SlowRequest slow, @Nullable String path) {
@@ -139,16 +139,16 @@ public final class Traces implements Consumer<SlowRequest>, AutoCloseable {
             if (path != null) {
                 var unused = builder.setAttribute("zookeeper.path", path);
             }
-            Span whole = builder.startSpan();
-            Context within = Context.root().with(whole);
+            Span root = builder.startSpan();
+            Context parent = Context.root().with(root);
             OptionalLong logged = op.kind() == OpCode.Kind.READ ? OptionalLong.empty() : reached(Stage.LOGGED);
-            part("waiting", slow.arrivedNanos(), logged.orElse(slow.saidNanos()), within);
+            addSpan("waiting", slow.arrivedNanos(), logged.orElse(slow.repliedNanos()), parent);
             if (logged.isPresent()) {
-                reached(Stage.FLUSHED).ifPresent(end -> part("log flush", logged.getAsLong(), end, within));
-                reached(Stage.COMMITTED).ifPresent(end -> part("quorum", logged.getAsLong(), end, within));
+                reached(Stage.FLUSHED).ifPresent(end -> addSpan("log flush", logged.getAsLong(), end, parent));
+                reached(Stage.COMMITTED).ifPresent(end -> addSpan("quorum", logged.getAsLong(), end, parent));
             }
-            part("reply", slow.saidNanos(), slow.answeredNanos(), within);
-            end(whole, slow.answeredNanos());
+            addSpan("reply", slow.repliedNanos(), slow.answeredNanos(), parent);
+            end(root, slow.answeredNanos());
         }
 
         /// Also empty if the stage was reached before the request arrived: the request then produced no txn.
@@ -159,16 +159,16 @@ public final class Traces implements Consumer<SlowRequest>, AutoCloseable {
             return when.isPresent() && when.getAsLong() - slow.arrivedNanos() >= 0 ? when : OptionalLong.empty();
         }
 
-        private void part(String name, long fromNanos, long toNanos, Context within) {
-            end(begin(name, fromNanos).setParent(within).startSpan(), toNanos);
+        private void addSpan(String name, long fromNanos, long toNanos, Context parent) {
+            end(begin(name, fromNanos).setParent(parent).startSpan(), toNanos);
         }
 
         private SpanBuilder begin(String name, long nanos) {
-            return tracer.spanBuilder(name).setStartTimestamp(sinceEpochNanos + nanos, TimeUnit.NANOSECONDS);
+            return tracer.spanBuilder(name).setStartTimestamp(wallClockOffsetNanos + nanos, TimeUnit.NANOSECONDS);
         }
 
         private void end(Span span, long nanos) {
-            span.end(sinceEpochNanos + nanos, TimeUnit.NANOSECONDS);
+            span.end(wallClockOffsetNanos + nanos, TimeUnit.NANOSECONDS);
         }
     }
 }

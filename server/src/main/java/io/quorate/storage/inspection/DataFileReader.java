@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 /// directories, its newest txns may be missing.
 public final class DataFileReader {
     /// The record limit for tools, which do not know the server's `jute.maxbuffer`.
-    public static final int LONGEST_RECORD_BYTES = LogReader.TOOL_MAX_RECORD_BYTES;
+    public static final int MAX_RECORD_BYTES = LogReader.TOOL_MAX_RECORD_BYTES;
 
     private final Disk disk;
 
@@ -37,14 +37,14 @@ public final class DataFileReader {
 
     /// How a log file ends.
     ///
-    /// @param complaint a message for the user; empty if the file ends cleanly
-    public record End(LogTail tail, String complaint) {
-        private static final End PROPER = new End(LogTail.CLEAN, "");
+    /// @param problem a message for the user; empty if the file ends cleanly
+    public record End(LogTail tail, String problem) {
+        private static final End CLEAN = new End(LogTail.CLEAN, "");
     }
 
     /// Passes each txn of a log file to `reader`, in order.
     public End read(Path log, Consumer<LoggedTxn> reader) throws IOException {
-        try (LogReader records = LogReader.open(disk, new LogFile(Zxid.ZERO, log), LONGEST_RECORD_BYTES)) {
+        try (LogReader records = LogReader.open(disk, new LogFile(Zxid.ZERO, log), MAX_RECORD_BYTES)) {
             for (Entry entry = records.next(); entry != null; entry = records.next()) {
                 try {
                     reader.accept(TxnCodec.decode(entry.bytes()));
@@ -54,10 +54,10 @@ public final class DataFileReader {
                             log + ": the txn " + entry.zxid() + " cannot be read: " + malformed.getMessage());
                 }
             }
-            LogTail tail = LogTail.judge(disk, records, LONGEST_RECORD_BYTES);
+            LogTail tail = LogTail.classify(disk, records, MAX_RECORD_BYTES);
             return tail == LogTail.CLEAN
-                    ? End.PROPER
-                    : new End(tail, log + ": at byte " + records.goodUntil() + ", " + records.complaint());
+                    ? End.CLEAN
+                    : new End(tail, log + ": at byte " + records.validBytes() + ", " + records.problem());
         }
     }
 
@@ -69,17 +69,17 @@ public final class DataFileReader {
         String name = snapshot.getFileName().toString();
         SnapshotFile named = SnapshotFile.of(snapshot.resolveSibling(""), SnapshotFile.PREFIX, name);
         Zxid zxid = named == null ? Zxid.ZERO : named.zxid();
-        new SnapshotFile(zxid, snapshot, SnapshotForm.Compression.of(name)).read(disk, LONGEST_RECORD_BYTES, sink);
+        new SnapshotFile(zxid, snapshot, SnapshotForm.Compression.of(name)).read(disk, MAX_RECORD_BYTES, sink);
         return zxid;
     }
 
     /// Reads the newest complete snapshot of `directory` that is not after `zxid`.
     ///
     /// @return the zxid of that snapshot; empty if there is none
-    public Optional<Zxid> before(Path directory, Zxid zxid, SnapshotSink sink) throws IOException {
+    public Optional<Zxid> readSnapshotAtOrBefore(Path directory, Zxid zxid, SnapshotSink sink) throws IOException {
         for (SnapshotFile file : SnapshotFile.in(disk, directory)) {
-            if (file.zxid().isAtMost(zxid) && file.wasFinished(disk)) {
-                file.read(disk, LONGEST_RECORD_BYTES, sink);
+            if (file.zxid().isAtMost(zxid) && file.isComplete(disk)) {
+                file.read(disk, MAX_RECORD_BYTES, sink);
                 return Optional.of(file.zxid());
             }
         }

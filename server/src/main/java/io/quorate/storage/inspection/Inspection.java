@@ -6,14 +6,14 @@ import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.snapshot.SnapshotSink;
 import io.quorate.protocol.snapshot.ZnodeImage;
 import io.quorate.protocol.txn.TxnDigest;
-import io.quorate.storage.DataDirectory;
 import io.quorate.storage.Disk;
-import io.quorate.storage.EpochFiles;
-import io.quorate.storage.Installation;
-import io.quorate.storage.NumberFile;
-import io.quorate.storage.ReadersFile;
-import io.quorate.storage.StartTimes;
 import io.quorate.storage.StorageFailure;
+import io.quorate.storage.directory.DataDirectory;
+import io.quorate.storage.directory.EpochFiles;
+import io.quorate.storage.directory.NumberFile;
+import io.quorate.storage.directory.PeerLimitsFile;
+import io.quorate.storage.directory.SnapshotInstallation;
+import io.quorate.storage.directory.StartTimes;
 import io.quorate.storage.log.LogFile;
 import io.quorate.storage.log.LogReader;
 import io.quorate.storage.log.LogReader.Entry;
@@ -57,7 +57,7 @@ public final class Inspection {
             Optional<Zxid> first = Optional.empty();
             Optional<Zxid> last = Optional.empty();
             long records = 0;
-            long offset = reader.goodUntil();
+            long offset = reader.validBytes();
             for (Entry entry = reader.next(); entry != null; entry = reader.next()) {
                 Zxid zxid = entry.zxid();
                 if (last.isPresent() && !zxid.follows(last.get())) {
@@ -76,9 +76,9 @@ public final class Inspection {
                     first,
                     last,
                     records,
-                    reader.goodUntil(),
-                    LogTail.judge(disk, reader, maxRecordBytes),
-                    reader.complaint(),
+                    reader.validBytes(),
+                    LogTail.classify(disk, reader, maxRecordBytes),
+                    reader.problem(),
                     jumps);
         }
     }
@@ -95,7 +95,7 @@ public final class Inspection {
     /// The newest complete snapshot of `directory`. Its content is not verified.
     public Optional<SnapshotFile> newestSnapshot(Path directory) throws IOException {
         for (SnapshotFile file : SnapshotFile.in(disk, directory)) {
-            if (file.wasFinished(disk)) {
+            if (file.isComplete(disk)) {
                 return Optional.of(file);
             }
         }
@@ -103,18 +103,18 @@ public final class Inspection {
     }
 
     private SnapshotSummary summary(SnapshotFile file) throws IOException {
-        Reach reach = new Reach(file.zxid());
-        boolean finished = file.wasFinished(disk);
-        Optional<String> complaint = Optional.empty();
+        HighestZxidSink sink = new HighestZxidSink(file.zxid());
+        boolean finished = file.isComplete(disk);
+        Optional<String> problem = Optional.empty();
         if (finished) {
             try {
-                file.read(disk, maxRecordBytes, reach);
+                file.read(disk, maxRecordBytes, sink);
             } catch (MalformedException | IOException failure) {
-                complaint = Optional.of(String.valueOf(failure.getMessage()));
+                problem = Optional.of(String.valueOf(failure.getMessage()));
             }
         }
         return new SnapshotSummary(
-                file.path(), file.zxid(), disk.size(file.path()), finished, complaint, reach.reaches());
+                file.path(), file.zxid(), disk.size(file.path()), finished, problem, sink.highestZxid());
     }
 
     /// The highest epoch that the server has promised.
@@ -140,7 +140,7 @@ public final class Inspection {
     public List<String> leftovers(Path directory) throws IOException {
         TreeSet<String> names = new TreeSet<>();
         for (String name : disk.list(directory)) {
-            if (name.endsWith(".tmp") || name.startsWith(DataDirectory.UNFINISHED)) {
+            if (name.endsWith(".tmp") || name.startsWith(DataDirectory.UNFINISHED_PREFIX)) {
                 names.add(name);
             }
         }
@@ -151,21 +151,21 @@ public final class Inspection {
     public static boolean isKnown(String name) {
         return isLog(name)
                 || isSnapshot(name)
-                || name.startsWith(DataDirectory.UNFINISHED)
+                || name.startsWith(DataDirectory.UNFINISHED_PREFIX)
                 || isInstallation(name)
                 || isReplaced(name)
                 || List.of(
                                 EpochFiles.ACCEPTED,
                                 EpochFiles.CURRENT,
                                 StartTimes.NAME,
-                                ReadersFile.NAME,
+                                PeerLimitsFile.NAME,
                                 DataDirectory.LOCK)
                         .contains(name.endsWith(".tmp") ? name.substring(0, name.length() - 4) : name);
     }
 
     /// Whether `name` is a snapshot whose installation is not complete.
     public static boolean isInstallation(String name) {
-        return Installation.isUnderWay(name);
+        return SnapshotInstallation.isInProgress(name);
     }
 
     public static boolean isLog(String name) {
@@ -178,7 +178,7 @@ public final class Inspection {
 
     /// Whether `name` is an old file that was kept when an operator restored a snapshot.
     public static boolean isReplaced(String name) {
-        return Installation.isReplaced(name);
+        return SnapshotInstallation.isReplaced(name);
     }
 
     /// The file that a running Quorate server locks.
@@ -197,15 +197,15 @@ public final class Inspection {
     }
 
     /// Finds the highest zxid whose changes a snapshot may contain.
-    private static final class Reach implements SnapshotSink {
-        private Zxid reaches;
+    private static final class HighestZxidSink implements SnapshotSink {
+        private Zxid highestZxid;
 
-        Reach(Zxid zxid) {
-            reaches = zxid;
+        HighestZxidSink(Zxid zxid) {
+            highestZxid = zxid;
         }
 
-        Zxid reaches() {
-            return reaches;
+        Zxid highestZxid() {
+            return highestZxid;
         }
 
         @Override
@@ -216,7 +216,7 @@ public final class Inspection {
 
         @Override
         public void digest(Zxid zxid, TxnDigest digest) {
-            reaches = Zxid.max(reaches, zxid);
+            highestZxid = Zxid.max(highestZxid, zxid);
         }
     }
 }

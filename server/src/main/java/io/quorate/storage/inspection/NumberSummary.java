@@ -7,9 +7,9 @@ import java.util.OptionalLong;
 /// The content of a file that holds one number.
 ///
 /// @param number empty if the file is missing or damaged
-/// @param complaint the damage, if any
-public record NumberSummary(Path file, OptionalLong number, Optional<String> complaint) {
+/// @param problem the damage, if any
+public record NumberSummary(Path file, OptionalLong number, Optional<String> problem) {
     public boolean isMissing() {
-        return number.isEmpty() && complaint.isEmpty();
+        return number.isEmpty() && problem.isEmpty();
     }
 }

@@ -24,10 +24,10 @@ import org.jspecify.annotations.Nullable;
 /// Recovery writes little: an initial snapshot, the epochs, and the end of the log.
 public final class OverlayDisk implements Disk {
     /// A modified file: the first `kept` bytes of `base`, then `added`, then the rest of `base`, up to `size`.
-    private record Version(@Nullable Path base, long kept, byte[] added, long size) {}
+    private record FileVersion(@Nullable Path base, long kept, byte[] added, long size) {}
 
     private final Disk real;
-    private final Map<Path, Version> versions = new HashMap<>();
+    private final Map<Path, FileVersion> versions = new HashMap<>();
     private final Set<Path> deleted = new HashSet<>();
     private final Set<Path> created = new HashSet<>();
 
@@ -62,20 +62,20 @@ public final class OverlayDisk implements Disk {
         return version(file).size();
     }
 
-    private Version version(Path file) throws IOException {
-        Version version = versions.get(file);
+    private FileVersion version(Path file) throws IOException {
+        FileVersion version = versions.get(file);
         if (version != null) {
             return version;
         }
         if (!exists(file)) {
             throw new FileNotFoundException(file.toString());
         }
-        return new Version(file, Long.MAX_VALUE, new byte[0], real.size(file));
+        return new FileVersion(file, Long.MAX_VALUE, new byte[0], real.size(file));
     }
 
     @Override
     public InputStream read(Path file, long offset) throws IOException {
-        Version version = version(file);
+        FileVersion version = version(file);
         Path base = version.base();
         if (base == null) {
             byte[] all = version.added();
@@ -83,13 +83,13 @@ public final class OverlayDisk implements Disk {
             return new ByteArrayInputStream(all, from, all.length - from);
         }
         if (version.kept() >= version.size()) {
-            return new Limited(real.read(base, offset), version.size() - offset);
+            return new LimitedInputStream(real.read(base, offset), version.size() - offset);
         }
-        InputStream before = new Limited(real.read(base, 0), version.kept());
+        InputStream before = new LimitedInputStream(real.read(base, 0), version.kept());
         InputStream between = new ByteArrayInputStream(version.added());
         long end = version.kept() + version.added().length;
-        InputStream behind = new Limited(real.read(base, end), version.size() - end);
-        InputStream whole = new SequenceInputStream(Collections.enumeration(List.of(before, between, behind)));
+        InputStream after = new LimitedInputStream(real.read(base, end), version.size() - end);
+        InputStream whole = new SequenceInputStream(Collections.enumeration(List.of(before, between, after)));
         whole.skipNBytes(offset);
         return whole;
     }
@@ -97,22 +97,22 @@ public final class OverlayDisk implements Disk {
     @Override
     public Output create(Path file) {
         deleted.remove(file);
-        versions.put(file, new Version(null, 0, new byte[0], 0));
-        return new Writing(file, null, 0);
+        versions.put(file, new FileVersion(null, 0, new byte[0], 0));
+        return new OverlayOutput(file, null, 0);
     }
 
     @Override
     public Output open(Path file, long offset) throws IOException {
-        Version version = version(file);
+        FileVersion version = version(file);
         if (version.base() == null || version.kept() < version.size()) {
             throw new IOException(file + " is changed a second time, which a dry run does not support");
         }
-        return new Writing(file, version.base(), offset);
+        return new OverlayOutput(file, version.base(), offset);
     }
 
     @Override
     public void rename(Path from, Path to) throws IOException {
-        Version version = version(from);
+        FileVersion version = version(from);
         delete(from);
         deleted.remove(to);
         versions.put(to, version);
@@ -134,46 +134,46 @@ public final class OverlayDisk implements Disk {
         return () -> {};
     }
 
-    private final class Writing implements Output {
+    private final class OverlayOutput implements Output {
         private final Path file;
         private final @Nullable Path base;
         private final long from;
         private final ByteArrayOutputStream added = new ByteArrayOutputStream();
         private long size;
 
-        Writing(Path file, @Nullable Path base, long from) {
+        OverlayOutput(Path file, @Nullable Path base, long from) {
             this.file = file;
             this.base = base;
             this.from = from;
-            Version before = versions.get(file);
+            FileVersion before = versions.get(file);
             this.size = before == null ? -1 : before.size();
         }
 
         @Override
         public void write(byte[] bytes, int offset, int length) throws IOException {
             added.write(bytes, offset, length);
-            keep();
+            store();
         }
 
         @Override
         public void extendTo(long sizeBytes) throws IOException {
             size = Math.max(size(), sizeBytes);
-            keep();
+            store();
         }
 
         @Override
         public void truncateTo(long sizeBytes) throws IOException {
             size = sizeBytes;
-            keep();
+            store();
         }
 
         private long size() throws IOException {
             return size >= 0 ? size : real.size(file);
         }
 
-        private void keep() throws IOException {
+        private void store() throws IOException {
             size = Math.max(size(), from + added.size());
-            versions.put(file, new Version(base, from, added.toByteArray(), size));
+            versions.put(file, new FileVersion(base, from, added.toByteArray(), size));
         }
 
         @Override
@@ -188,11 +188,11 @@ public final class OverlayDisk implements Disk {
     }
 
     /// The first bytes of a stream.
-    private static final class Limited extends InputStream {
+    private static final class LimitedInputStream extends InputStream {
         private final InputStream in;
         private long left;
 
-        Limited(InputStream in, long left) {
+        LimitedInputStream(InputStream in, long left) {
             this.in = in;
             this.left = left;
         }

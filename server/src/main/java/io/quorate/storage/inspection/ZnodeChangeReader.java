@@ -19,14 +19,14 @@ import org.jspecify.annotations.Nullable;
 /// Turns txns into changes of selected znodes, with the data before and after. It keeps the current data of
 /// each selected znode, starting from a snapshot.
 public final class ZnodeChangeReader implements SnapshotSink {
-    private final Predicate<String> concerns;
-    private final Consumer<ZnodeChange> reader;
+    private final Predicate<String> filter;
+    private final Consumer<ZnodeChange> consumer;
     private final Map<String, byte[]> data = new HashMap<>();
 
-    /// @param concerns selects the paths
-    public ZnodeChangeReader(Predicate<String> concerns, Consumer<ZnodeChange> reader) {
-        this.concerns = concerns;
-        this.reader = reader;
+    /// @param filter selects the paths
+    public ZnodeChangeReader(Predicate<String> filter, Consumer<ZnodeChange> consumer) {
+        this.filter = filter;
+        this.consumer = consumer;
     }
 
     @Override
@@ -35,8 +35,8 @@ public final class ZnodeChangeReader implements SnapshotSink {
     @Override
     public void znode(ZnodeImage znode) {
         String path = znode.path().isEmpty() ? "/" : znode.path();
-        if (concerns.test(path)) {
-            keep(path, znode.data());
+        if (filter.test(path)) {
+            updateData(path, znode.data());
         }
     }
 
@@ -52,13 +52,13 @@ public final class ZnodeChangeReader implements SnapshotSink {
             case Txn.Create create -> created(header, create);
             case Txn.Delete(var ignored, String path) -> deleted(header, path, "");
             case Txn.SetData(var ignored, String path, byte[] after, int version) -> {
-                if (concerns.test(path)) {
-                    tell(header, path, ZnodeChange.Kind.DATA_CHANGED, after, null, "version " + version);
+                if (filter.test(path)) {
+                    emit(header, path, ZnodeChange.Kind.DATA_CHANGED, after, null, "version " + version);
                 }
             }
             case Txn.SetAcl(String path, var acl, int ignored) -> {
-                if (concerns.test(path)) {
-                    tell(header, path, ZnodeChange.Kind.ACL_CHANGED, data.get(path), acl, acl.toString());
+                if (filter.test(path)) {
+                    emit(header, path, ZnodeChange.Kind.ACL_CHANGED, data.get(path), acl, acl.toString());
                 }
             }
             case Txn.Multi(List<Txn> members) -> {
@@ -79,33 +79,33 @@ public final class ZnodeChangeReader implements SnapshotSink {
     }
 
     private void created(TxnHeader header, Txn.Create create) {
-        if (concerns.test(create.path())) {
+        if (filter.test(create.path())) {
             String kind = create.ephemeral()
                     ? "ephemeral"
                     : create.ttlMillis() > 0 ? "for " + create.ttlMillis() + " ms without a change" : "";
-            tell(header, create.path(), ZnodeChange.Kind.CREATED, create.data(), create.acl(), kind);
+            emit(header, create.path(), ZnodeChange.Kind.CREATED, create.data(), create.acl(), kind);
         }
     }
 
-    private void deleted(TxnHeader header, String path, String why) {
-        if (concerns.test(path)) {
-            tell(header, path, ZnodeChange.Kind.DELETED, null, null, why);
+    private void deleted(TxnHeader header, String path, String reason) {
+        if (filter.test(path)) {
+            emit(header, path, ZnodeChange.Kind.DELETED, null, null, reason);
             data.remove(path);
         }
     }
 
-    private void tell(
+    private void emit(
             TxnHeader header,
             String path,
             ZnodeChange.Kind kind,
             byte @Nullable [] after,
             @Nullable List<Acl> acl,
             String detail) {
-        reader.accept(new ZnodeChange(header, path, kind, data.get(path), after, acl, detail));
-        keep(path, after);
+        consumer.accept(new ZnodeChange(header, path, kind, data.get(path), after, acl, detail));
+        updateData(path, after);
     }
 
-    private void keep(String path, byte @Nullable [] now) {
+    private void updateData(String path, byte @Nullable [] now) {
         if (now == null) {
             data.remove(path);
         } else {

@@ -14,11 +14,11 @@ public final class ZnodeHistory {
     /// The latest changes of a znode, newest first. Reads all log files.
     ///
     /// @param logs the directory of the log files
-    /// @param most the maximum number of changes
-    public static List<ZnodeChange> of(Path logs, String path, int most) throws IOException {
+    /// @param max the maximum number of changes
+    public static List<ZnodeChange> of(Path logs, String path, int max) throws IOException {
         Deque<ZnodeChange> last = new ArrayDeque<>();
         ZnodeChangeReader reader = new ZnodeChangeReader(path::equals, change -> {
-            if (last.size() == most) {
+            if (last.size() == max) {
                 last.removeLast();
             }
             last.addFirst(change);

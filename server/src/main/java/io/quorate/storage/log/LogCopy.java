@@ -17,12 +17,12 @@ public final class LogCopy implements Closeable {
     }
 
     /// @throws java.nio.file.FileAlreadyExistsException if `file` exists
-    public static LogCopy create(Path file, LogRecords like) throws IOException {
+    public static LogCopy create(Path file, LogRecords source) throws IOException {
         DataOutputStream out = new DataOutputStream(
                 new BufferedOutputStream(Files.newOutputStream(file, StandardOpenOption.CREATE_NEW)));
         out.writeInt(LogFile.MAGIC);
-        out.writeInt(like.version());
-        out.writeLong(like.database());
+        out.writeInt(source.version());
+        out.writeLong(source.dbid());
         return new LogCopy(out);
     }
 

@@ -26,7 +26,7 @@ public record LogFile(Zxid first, Path path) {
     public static final int HEADER_BYTES = 16;
 
     /// The checksum and the length that precede an entry.
-    public static final int RECORD_HEAD_BYTES = 12;
+    public static final int RECORD_HEADER_BYTES = 12;
 
     public static final byte END_OF_RECORD = 0x42;
 
@@ -42,7 +42,7 @@ public record LogFile(Zxid first, Path path) {
     public static List<LogFile> in(Disk disk, Path directory) throws IOException {
         List<LogFile> files = new ArrayList<>();
         for (String name : disk.list(directory)) {
-            Zxid first = zxidBehind(PREFIX, name);
+            Zxid first = parseZxid(PREFIX, name);
             if (first != null) {
                 files.add(new LogFile(first, directory.resolve(name)));
             }
@@ -53,12 +53,12 @@ public record LogFile(Zxid first, Path path) {
 
     /// The maximum size of a torn tail.
     static long maxTornBytes(int maxRecordBytes) {
-        return (long) HEADER_BYTES + BATCH_BYTES + RECORD_HEAD_BYTES + maxRecordBytes + 1;
+        return (long) HEADER_BYTES + BATCH_BYTES + RECORD_HEADER_BYTES + maxRecordBytes + 1;
     }
 
     /// Parses the hexadecimal zxid after `prefix`; null if `name` has another form. The highest epoch is 2^31 -
     /// 1, so a value with the top bit set is not a zxid. ZooKeeper ignores such names too.
-    public static @Nullable Zxid zxidBehind(String prefix, String name) {
+    public static @Nullable Zxid parseZxid(String prefix, String name) {
         if (!name.startsWith(prefix)) {
             return null;
         }

@@ -37,10 +37,10 @@ public final class LogReader implements Closeable {
     private final LogFile file;
     private final int maxRecordBytes;
     private final InputStream in;
-    private long goodUntil;
+    private long validBytes;
     private Zxid previous = Zxid.ZERO;
     private int version;
-    private @Nullable String complaint;
+    private @Nullable String problem;
     private boolean malformed;
 
     // The header of the current record.
@@ -72,8 +72,8 @@ public final class LogReader implements Closeable {
     }
 
     /// The offset after the last record that {@link #next} has returned; 0 if the header is invalid.
-    public long goodUntil() {
-        return goodUntil;
+    public long validBytes() {
+        return validBytes;
     }
 
     /// The last zxid before this file; {@link Zxid#ZERO} if the header does not have it.
@@ -81,9 +81,9 @@ public final class LogReader implements Closeable {
         return previous;
     }
 
-    /// Why there is no record at {@link #goodUntil()}, for error messages.
-    public String complaint() {
-        return complaint == null ? "nothing is wrong" : complaint;
+    /// Why there is no record at {@link #validBytes()}, for error messages.
+    public String problem() {
+        return problem == null ? "nothing is wrong" : problem;
     }
 
     /// The next valid record; null if there is none.
@@ -95,17 +95,17 @@ public final class LogReader implements Closeable {
         Adler32 adler = new Adler32();
         adler.update(bytes);
         if (adler.getValue() != checksum) {
-            complaint = "the checksum of the record of " + length + " bytes is 0x" + Long.toHexString(adler.getValue())
+            problem = "the checksum of the record of " + length + " bytes is 0x" + Long.toHexString(adler.getValue())
                     + ", expected 0x" + Long.toHexString(checksum);
             return null;
         }
-        goodUntil += LogFile.RECORD_HEAD_BYTES + length + 1;
-        return new Entry(new Zxid(ByteBuffer.wrap(bytes).getLong(TxnCodec.ZXID_AT)), bytes, goodUntil);
+        validBytes += LogFile.RECORD_HEADER_BYTES + length + 1;
+        return new Entry(new Zxid(ByteBuffer.wrap(bytes).getLong(TxnCodec.ZXID_OFFSET)), bytes, validBytes);
     }
 
     /// The txn of the next complete record, without verifying its {@link #checksum()}; null if there is none.
     byte @Nullable [] nextUnverified() throws IOException {
-        if (complaint != null) {
+        if (problem != null) {
             return null;
         }
         if (!readRecordHeader()) {
@@ -163,8 +163,8 @@ public final class LogReader implements Closeable {
     }
 
     private boolean readRecordHeader() throws IOException {
-        byte[] head = in.readNBytes(LogFile.RECORD_HEAD_BYTES);
-        if (head.length < LogFile.RECORD_HEAD_BYTES) {
+        byte[] head = in.readNBytes(LogFile.RECORD_HEADER_BYTES);
+        if (head.length < LogFile.RECORD_HEADER_BYTES) {
             return false;
         }
         checksum = ByteBuffer.wrap(head).getLong();
@@ -175,20 +175,20 @@ public final class LogReader implements Closeable {
     private void readHeader() throws IOException {
         byte[] header = in.readNBytes(LogFile.HEADER_BYTES);
         if (header.length < LogFile.HEADER_BYTES) {
-            complaint = "the header has " + header.length + " bytes, expected " + LogFile.HEADER_BYTES;
+            problem = "the header has " + header.length + " bytes, expected " + LogFile.HEADER_BYTES;
         } else if (ByteBuffer.wrap(header).getInt() != LogFile.MAGIC) {
-            complaint = "the header begins with 0x"
+            problem = "the header begins with 0x"
                     + Integer.toHexString(ByteBuffer.wrap(header).getInt()) + ", expected 0x"
                     + Integer.toHexString(LogFile.MAGIC);
         } else {
-            goodUntil = LogFile.HEADER_BYTES;
+            validBytes = LogFile.HEADER_BYTES;
             version = ByteBuffer.wrap(header).getInt(Integer.BYTES);
             previous = new Zxid(ByteBuffer.wrap(header).getLong(Long.BYTES));
         }
     }
 
-    private byte @Nullable [] end(String why) {
-        complaint = why;
+    private byte @Nullable [] end(String reason) {
+        problem = reason;
         return null;
     }
 

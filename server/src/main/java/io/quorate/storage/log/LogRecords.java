@@ -15,15 +15,15 @@ import org.jspecify.annotations.Nullable;
 public final class LogRecords implements Closeable {
     /// @param checksum the checksum that is stored in the file
     public record Entry(long checksum, byte[] txn) {
-        public boolean isSound() {
-            return checksum == rightChecksum();
+        public boolean hasValidChecksum() {
+            return checksum == computeChecksum();
         }
 
         public Zxid zxid() {
-            return new Zxid(ByteBuffer.wrap(txn).getLong(TxnCodec.ZXID_AT));
+            return new Zxid(ByteBuffer.wrap(txn).getLong(TxnCodec.ZXID_OFFSET));
         }
 
-        public long rightChecksum() {
+        public long computeChecksum() {
             Adler32 adler = new Adler32();
             adler.update(txn);
             return adler.getValue();
@@ -40,9 +40,9 @@ public final class LogRecords implements Closeable {
     public static LogRecords open(Path file) throws IOException {
         LogReader reader =
                 LogReader.open(new RealDisk(), new LogFile(Zxid.ZERO, file), LogReader.TOOL_MAX_RECORD_BYTES);
-        if (reader.goodUntil() == 0) {
+        if (reader.validBytes() == 0) {
             reader.close();
-            throw new MalformedException(reader.complaint());
+            throw new MalformedException(reader.problem());
         }
         return new LogRecords(reader);
     }
@@ -52,7 +52,7 @@ public final class LogRecords implements Closeable {
     }
 
     /// The header field that ZooKeeper calls `dbid`; see {@link LogFile}.
-    public long database() {
+    public long dbid() {
         return reader.previous().value();
     }
 
@@ -62,7 +62,7 @@ public final class LogRecords implements Closeable {
     public @Nullable Entry next() throws IOException {
         byte[] txn = reader.nextUnverified();
         if (reader.isMalformed()) {
-            throw new MalformedException(reader.complaint());
+            throw new MalformedException(reader.problem());
         }
         return txn == null ? null : new Entry(reader.checksum(), txn);
     }

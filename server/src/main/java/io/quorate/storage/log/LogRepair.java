@@ -28,7 +28,7 @@ public final class LogRepair {
     public void repair() throws IOException {
         List<LogFile> files = LogFile.in(disk, directory);
         for (LogFile newest : files.reversed()) {
-            if (holdsRecords(newest)) {
+            if (repairIfNotEmpty(newest)) {
                 return;
             }
             LOG.warn("The log file {} holds no txn and is removed", newest);
@@ -37,45 +37,45 @@ public final class LogRepair {
         }
     }
 
-    private boolean holdsRecords(LogFile file) throws IOException {
-        long goodUntil;
+    private boolean repairIfNotEmpty(LogFile file) throws IOException {
+        long validBytes;
         LogTail tail;
         try (LogReader reader = LogReader.open(disk, file, settings.maxRecordBytes())) {
             Entry entry = reader.next();
             while (entry != null) {
                 entry = reader.next();
             }
-            goodUntil = reader.goodUntil();
-            tail = LogTail.judge(disk, reader, settings.maxRecordBytes());
+            validBytes = reader.validBytes();
+            tail = LogTail.classify(disk, reader, settings.maxRecordBytes());
             if (tail == LogTail.DAMAGED) {
-                throw LogWalk.damaged(reader);
+                throw LogReplayer.damaged(reader);
             }
         }
-        if (goodUntil <= LogFile.HEADER_BYTES) {
+        if (validBytes <= LogFile.HEADER_BYTES) {
             return false;
         }
         if (tail != LogTail.CLEAN) {
             LOG.warn(
                     "The log file {} was being written when the server stopped; truncating it at byte {}",
                     file,
-                    goodUntil);
+                    validBytes);
         }
-        settle(file, goodUntil, tail != LogTail.CLEAN);
+        rewriteTail(file, validBytes, tail != LogTail.CLEAN);
         return true;
     }
 
     /// Makes the records that were read durable, since recovery reports them as such. After a failed sync, the
     /// page cache may treat unwritten pages as clean, so only a rewrite is sure to reach the disk. The bytes
     /// are the same, so a crash during the rewrite is harmless.
-    private void settle(LogFile file, long goodUntil, boolean cut) throws IOException {
-        long from = Math.max(0, goodUntil - LogFile.maxTornBytes(settings.maxRecordBytes()));
+    private void rewriteTail(LogFile file, long validBytes, boolean truncate) throws IOException {
+        long from = Math.max(0, validBytes - LogFile.maxTornBytes(settings.maxRecordBytes()));
         byte[] end;
         try (InputStream in = disk.read(file.path(), from)) {
-            end = in.readNBytes((int) (goodUntil - from));
+            end = in.readNBytes((int) (validBytes - from));
         }
         try (Disk.Output output = disk.open(file.path(), from)) {
-            if (cut) {
-                output.truncateTo(goodUntil);
+            if (truncate) {
+                output.truncateTo(validBytes);
             }
             output.write(end, 0, end.length);
             output.sync();

@@ -7,24 +7,24 @@ import java.util.Optional;
 
 /// Describes one log file, intact or not.
 ///
-/// @param named the zxid in the file name
+/// @param nameZxid the zxid in the file name
 /// @param previous the last zxid before this file; {@link Zxid#ZERO} if the header does not have it
 /// @param first the zxid of the first readable record; empty if there is none
-/// @param goodUntil the offset after the last readable record; 0 if the header is unreadable
+/// @param validBytes the offset after the last readable record; 0 if the header is unreadable
 /// @param tail what follows that offset
-/// @param complaint why there is no record at that offset
+/// @param problem why there is no record at that offset
 /// @param jumps the places where a record does not follow the previous one
 public record LogSummary(
         Path file,
-        Zxid named,
+        Zxid nameZxid,
         long sizeBytes,
         Zxid previous,
         Optional<Zxid> first,
         Optional<Zxid> last,
         long records,
-        long goodUntil,
+        long validBytes,
         LogTail tail,
-        String complaint,
+        String problem,
         List<Jump> jumps) {
     public LogSummary {
         jumps = List.copyOf(jumps);

@@ -25,8 +25,8 @@ public enum LogTail {
     private static final int SCAN_BYTES = 64 * 1024;
 
     /// Classifies the bytes from {@link LogReader#validBytes()} on. The reader must have returned its last record.
-    public static LogTail judge(Disk disk, LogReader reader, int maxRecordBytes) throws IOException {
-        long from = reader.goodUntil();
+    public static LogTail classify(Disk disk, LogReader reader, int maxRecordBytes) throws IOException {
+        long from = reader.validBytes();
         long window = LogFile.maxTornBytes(maxRecordBytes);
         try (InputStream in = disk.read(reader.file().path(), from)) {
             byte[] tail = in.readNBytes((int) window);
@@ -37,11 +37,11 @@ public enum LogTail {
             if (used == 0) {
                 return CLEAN;
             }
-            return from == 0 ? judgeHeader(tail, used) : judgeRecord(tail, used, from, maxRecordBytes);
+            return from == 0 ? classifyHeader(tail, used) : classifyRecord(tail, used, from, maxRecordBytes);
         }
     }
 
-    private static LogTail judgeHeader(byte[] tail, int used) {
+    private static LogTail classifyHeader(byte[] tail, int used) {
         byte[] header = ByteBuffer.allocate(Long.BYTES)
                 .putInt(LogFile.MAGIC)
                 .putInt(LogFile.VERSION)
@@ -53,35 +53,35 @@ public enum LogTail {
         return usedBytes(tail, Math.min(SECTOR_BYTES, tail.length)) == 0 ? SCATTERED : DAMAGED;
     }
 
-    private static LogTail judgeRecord(byte[] tail, int used, long from, int maxRecordBytes) {
-        if (tail.length < LogFile.RECORD_HEAD_BYTES) {
+    private static LogTail classifyRecord(byte[] tail, int used, long from, int maxRecordBytes) {
+        if (tail.length < LogFile.RECORD_HEADER_BYTES) {
             return CUT;
         }
         int length = ByteBuffer.wrap(tail).getInt(Long.BYTES);
         if (length < 0 || length > maxRecordBytes) {
             return DAMAGED;
         }
-        int end = LogFile.RECORD_HEAD_BYTES + length;
+        int end = LogFile.RECORD_HEADER_BYTES + length;
         if (used <= end) {
-            return holdsRecord(tail, used, maxRecordBytes) ? DAMAGED : CUT;
+            return containsRecord(tail, used, maxRecordBytes) ? DAMAGED : CUT;
         }
-        boolean scattered = missesSector(tail, Math.min(end + 1, tail.length), from)
-                && !isWholeWithAnotherLength(tail, used)
+        boolean scattered = hasZeroedSector(tail, Math.min(end + 1, tail.length), from)
+                && !checksumMatchesOtherLength(tail, used)
                 && !SingleBitError.explains(tail, length);
         return scattered ? SCATTERED : DAMAGED;
     }
 
     /// Whether the tail contains a complete record, at its start or later. If so, the length field is
     /// corrupted, and truncating the tail would lose txns.
-    private static boolean holdsRecord(byte[] tail, int used, int maxRecordBytes) {
-        if (isWholeWithAnotherLength(tail, used)) {
+    private static boolean containsRecord(byte[] tail, int used, int maxRecordBytes) {
+        if (checksumMatchesOtherLength(tail, used)) {
             return true;
         }
         ByteBuffer bytes = ByteBuffer.wrap(tail);
-        AdlerOfParts checksums = new AdlerOfParts(tail, used);
-        for (int begin = 1; begin + LogFile.RECORD_HEAD_BYTES < used; begin++) {
-            int longest = Math.min(maxRecordBytes, used - begin - LogFile.RECORD_HEAD_BYTES - 1);
-            if (isRecord(bytes, begin, longest, checksums)) {
+        RangeAdler32 checksums = new RangeAdler32(tail, used);
+        for (int begin = 1; begin + LogFile.RECORD_HEADER_BYTES < used; begin++) {
+            int maxLength = Math.min(maxRecordBytes, used - begin - LogFile.RECORD_HEADER_BYTES - 1);
+            if (isRecord(bytes, begin, maxLength, checksums)) {
                 return true;
             }
         }
@@ -89,10 +89,10 @@ public enum LogTail {
     }
 
     /// Whether the checksum at the start of `tail` matches an entry of a different length.
-    private static boolean isWholeWithAnotherLength(byte[] tail, int used) {
+    private static boolean checksumMatchesOtherLength(byte[] tail, int used) {
         long expected = ByteBuffer.wrap(tail).getLong();
         Adler32 adler = new Adler32();
-        int summed = LogFile.RECORD_HEAD_BYTES;
+        int summed = LogFile.RECORD_HEADER_BYTES;
         for (int end = summed; end < used; end++) {
             if (tail[end] == LogFile.END_OF_RECORD) {
                 adler.update(tail, summed, end - summed);
@@ -106,21 +106,21 @@ public enum LogTail {
     }
 
     /// Runs in constant time, because a client's data can resemble a record header every few bytes.
-    private static boolean isRecord(ByteBuffer bytes, int begin, int longest, AdlerOfParts checksums) {
+    private static boolean isRecord(ByteBuffer bytes, int begin, int maxLength, RangeAdler32 checksums) {
         long checksum = bytes.getLong(begin);
         int length = bytes.getInt(begin + Long.BYTES);
         // The upper 32 bits of the checksum field are zero, which rules out most offsets.
-        if (checksum >>> Integer.SIZE != 0 || length <= 0 || length > longest) {
+        if (checksum >>> Integer.SIZE != 0 || length <= 0 || length > maxLength) {
             return false;
         }
-        int entry = begin + LogFile.RECORD_HEAD_BYTES;
+        int entry = begin + LogFile.RECORD_HEADER_BYTES;
         return bytes.get(entry + length) == LogFile.END_OF_RECORD && checksums.of(entry, entry + length) == checksum;
     }
 
     /// Whether any sector that overlaps the first `length` bytes of `tail` is all zeros. `tail` starts at
     /// `offset` in the file, and bytes before it are ignored. A record always starts with four zero bytes, so a
     /// sector with nothing else of the record is skipped.
-    private static boolean missesSector(byte[] tail, int length, long offset) {
+    private static boolean hasZeroedSector(byte[] tail, int length, long offset) {
         int inFirst = SECTOR_BYTES - (int) (offset % SECTOR_BYTES);
         int begin = inFirst <= Integer.BYTES ? inFirst : 0;
         while (begin < length) {

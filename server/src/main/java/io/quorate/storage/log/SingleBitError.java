@@ -19,10 +19,10 @@ final class SingleBitError {
         }
         long expected = ByteBuffer.wrap(tail).getLong();
         Adler32 adler = new Adler32();
-        adler.update(tail, LogFile.RECORD_HEAD_BYTES, length);
+        adler.update(tail, LogFile.RECORD_HEADER_BYTES, length);
         long found = adler.getValue();
         if (found == expected) {
-            int last = tail[LogFile.RECORD_HEAD_BYTES + length];
+            int last = tail[LogFile.RECORD_HEADER_BYTES + length];
             return Integer.bitCount((last ^ LogFile.END_OF_RECORD) & 0xFF) == 1;
         }
         return Long.bitCount(expected ^ found) == 1 || inEntry(tail, length, found, expected);
@@ -30,14 +30,14 @@ final class SingleBitError {
 
     /// Adler-32 adds each byte once to its first sum, and weighted by its distance from the end to its second.
     private static boolean inEntry(byte[] tail, int length, long found, long expected) {
-        long missingOnce = Math.floorMod((expected & 0xFFFF) - (found & 0xFFFF), (long) MODULUS);
-        long missingOften = Math.floorMod((expected >>> 16) - (found >>> 16), (long) MODULUS);
+        long firstSumDelta = Math.floorMod((expected & 0xFFFF) - (found & 0xFFFF), (long) MODULUS);
+        long secondSumDelta = Math.floorMod((expected >>> 16) - (found >>> 16), (long) MODULUS);
         for (int i = 0; i < length; i++) {
-            int value = tail[LogFile.RECORD_HEAD_BYTES + i];
+            int value = tail[LogFile.RECORD_HEADER_BYTES + i];
             for (int bit = 0; bit < Byte.SIZE; bit++) {
                 long change = (value >>> bit & 1) == 0 ? 1L << bit : -(1L << bit);
-                if (Math.floorMod(change, (long) MODULUS) == missingOnce
-                        && Math.floorMod(change * (length - i), (long) MODULUS) == missingOften) {
+                if (Math.floorMod(change, (long) MODULUS) == firstSumDelta
+                        && Math.floorMod(change * (length - i), (long) MODULUS) == secondSumDelta) {
                     return true;
                 }
             }

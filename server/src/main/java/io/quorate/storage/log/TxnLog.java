@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// never appended to. The first disk failure is permanent: all later calls fail too.
 public final class TxnLog {
     /// ZooKeeper extends a file when fewer bytes than this remain.
-    private static final int ROOM_BYTES = 4096;
+    private static final int MIN_FREE_BYTES = 4096;
 
     private static final int INITIAL_BUFFER_BYTES = 4 * 1024;
 
@@ -40,7 +40,7 @@ public final class TxnLog {
     private @Nullable StorageFailure failure;
 
     /// The first file of the history, if this process created it. Read by any thread.
-    private volatile @Nullable Path beginning;
+    private volatile @Nullable Path firstFile;
 
     /// Work that must be durable before the next log file is created.
     public interface Precondition {
@@ -106,7 +106,7 @@ public final class TxnLog {
         try {
             Disk.Output output = file;
             if (output == null) {
-                output = begin(first);
+                output = createFile(first);
                 write(output);
                 sync(output);
                 // The records of a new file are durable only once its directory entry is.
@@ -141,7 +141,7 @@ public final class TxnLog {
     /// Opens the txns after `from`, up to `upTo`. `from` need not be in the log; `upTo` must be a later,
     /// durable txn. Any thread may call this.
     public HistoryReader history(Zxid from, Zxid upTo) throws IOException {
-        return HistoryReader.open(disk, directory, settings.maxRecordBytes(), beginning, from, upTo);
+        return HistoryReader.open(disk, directory, settings.maxRecordBytes(), firstFile, from, upTo);
     }
 
     /// The bytes written to the current file; 0 if the next txn starts a new file.
@@ -165,7 +165,7 @@ public final class TxnLog {
     }
 
     /// Undoes {@link #stop}, if the files have not changed since.
-    public void goOn() {
+    public void resume() {
         last = durable;
     }
 
@@ -179,15 +179,15 @@ public final class TxnLog {
         return failure != null;
     }
 
-    private Disk.Output begin(Zxid first) throws IOException {
-        LogFile begun = LogFile.named(directory, first);
-        filePath = begun.path();
+    private Disk.Output createFile(Zxid first) throws IOException {
+        LogFile newFile = LogFile.named(directory, first);
+        filePath = newFile.path();
         if (precondition != null) {
             precondition.establish();
             precondition = null;
         }
-        Invariant.check(!disk.exists(begun.path()), "%s exists although %s is new", begun, first);
-        Disk.Output output = disk.create(begun.path());
+        Invariant.check(!disk.exists(newFile.path()), "%s exists although %s is new", newFile, first);
+        Disk.Output output = disk.create(newFile.path());
         file = output;
         JuteWriter header = new JuteWriter(LogFile.HEADER_BYTES);
         header.writeInt(LogFile.MAGIC);
@@ -195,7 +195,7 @@ public final class TxnLog {
         Zxid previous = Zxid.max(durable, Zxid.ZERO);
         header.writeLong(previous.value());
         if (previous.equals(Zxid.ZERO)) {
-            beginning = begun.path();
+            firstFile = newFile.path();
         }
         fileUsedBytes = 0;
         fileSizeBytes = LogFile.HEADER_BYTES;
@@ -215,10 +215,10 @@ public final class TxnLog {
     }
 
     private void preallocate(Disk.Output output, long neededBytes) throws IOException {
-        if (settings.preallocBytes() <= 0 || neededBytes + ROOM_BYTES < fileSizeBytes) {
+        if (settings.preallocBytes() <= 0 || neededBytes + MIN_FREE_BYTES < fileSizeBytes) {
             return;
         }
-        while (neededBytes + ROOM_BYTES >= fileSizeBytes) {
+        while (neededBytes + MIN_FREE_BYTES >= fileSizeBytes) {
             fileSizeBytes += settings.preallocBytes();
         }
         output.extendTo(fileSizeBytes);
@@ -258,8 +258,8 @@ public final class TxnLog {
         }
     }
 
-    private StorageFailure fail(String what, IOException cause) {
-        failure = new StorageFailure(Kind.LOG, what, cause);
+    private StorageFailure fail(String message, IOException cause) {
+        failure = new StorageFailure(Kind.LOG, message, cause);
         return failure;
     }
 }

@@ -17,7 +17,7 @@ public enum DiskOperation {
 
     /// Whether the operation accesses the content of a file, not a directory. The storage thread and the
     /// snapshot thread may interleave at these operations; directory changes are mutually exclusive.
-    public boolean isOfContent() {
+    public boolean accessesContent() {
         return this == READ || this == CREATE || this == WRITE || this == RESIZE || this == SYNC;
     }
 }

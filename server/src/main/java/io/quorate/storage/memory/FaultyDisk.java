@@ -35,7 +35,7 @@ public final class FaultyDisk implements Disk {
 
     private long powerLostAt = NEVER;
     private long killedAt = NEVER;
-    private RandomGenerator tear = new SplittableRandom(0);
+    private RandomGenerator killRandom = new SplittableRandom(0);
     private long failsFrom = NEVER;
     private final Set<DiskOperation> failing = EnumSet.noneOf(DiskOperation.class);
     private @Nullable Stopped stopped;
@@ -104,15 +104,15 @@ public final class FaultyDisk implements Disk {
     // ---- fault injection
 
     /// Cuts the power during the `number`th operation from now. Its effect is unsynced; a sync does not complete.
-    public void loseInsideOperation(long number) {
+    public void losePowerDuringOperation(long number) {
         powerLostAt = fromNow(number);
     }
 
     /// Kills the process during the `number`th operation from now. A write may stop at any byte; other
     /// operations happen completely or not at all.
-    public void killInsideOperation(long number, RandomGenerator random) {
+    public void killDuringOperation(long number, RandomGenerator random) {
         killedAt = fromNow(number);
-        tear = random;
+        killRandom = random;
     }
 
     /// Fails the `number`th operation from now, and all later ones.
@@ -145,8 +145,8 @@ public final class FaultyDisk implements Disk {
     }
 
     /// Flips a random bit in one of the files that `filter` accepts.
-    public @Nullable BitFlip flip(RandomGenerator random, Predicate<Path> which) {
-        return tree.flip(random, which);
+    public @Nullable BitFlip flip(RandomGenerator random, Predicate<Path> filter) {
+        return tree.flip(random, filter);
     }
 
     /// Deletes everything, like a replaced disk. The process must not be running.
@@ -216,7 +216,7 @@ public final class FaultyDisk implements Disk {
 
     @Override
     public List<String> list(Path directory) throws IOException {
-        look(DiskOperation.LIST, directory);
+        beginRead(DiskOperation.LIST, directory);
         return tree.directory(directory).list();
     }
 
@@ -240,7 +240,7 @@ public final class FaultyDisk implements Disk {
 
     @Override
     public InputStream read(Path path, long offset) throws IOException {
-        look(DiskOperation.READ, path);
+        beginRead(DiskOperation.READ, path);
         StoredFile file = tree.file(path);
         int from = (int) Math.min(offset, file.size());
         return new ByteArrayInputStream(file.bytes(), from, file.size() - from);
@@ -248,8 +248,8 @@ public final class FaultyDisk implements Disk {
 
     @Override
     public Output create(Path path) throws IOException {
-        tree.around(path);
-        operate(DiskOperation.CREATE, path, () -> tree.createOrEmpty(path));
+        tree.parentOf(path);
+        operate(DiskOperation.CREATE, path, () -> tree.createOrTruncate(path));
         return new FaultyOutput(path, tree.file(path), 0);
     }
 
@@ -261,7 +261,7 @@ public final class FaultyDisk implements Disk {
 
     @Override
     public void rename(Path from, Path to) throws IOException {
-        if (tree.around(from) != tree.around(to)) {
+        if (tree.parentOf(from) != tree.parentOf(to)) {
             throw new IllegalArgumentException(from + " and " + to + " are not in one directory");
         }
         tree.file(from);
@@ -286,32 +286,32 @@ public final class FaultyDisk implements Disk {
     @Override
     public @Nullable Closeable lock(Path file) throws IOException {
         checkRunning();
-        tree.around(file);
+        tree.parentOf(file);
         return locked.add(file) ? () -> locked.remove(file) : null;
     }
 
     // ---- each operation
 
-    private interface Deed {
-        void carryOut() throws IOException;
+    private interface Action {
+        void run() throws IOException;
     }
 
-    private void operate(DiskOperation operation, Path path, Deed deed) throws IOException {
+    private void operate(DiskOperation operation, Path path, Action action) throws IOException {
         begin(operation, path);
         if (operations >= powerLostAt) {
             // The crash decides later whether this unsynced change survives.
             if (operation != DiskOperation.SYNC && operation != DiskOperation.SYNC_DIRECTORY) {
-                deed.carryOut();
+                action.run();
             }
             throw stop(new PowerLost());
         }
         if (operations >= killedAt) {
-            if (tear.nextBoolean()) {
-                deed.carryOut();
+            if (killRandom.nextBoolean()) {
+                action.run();
             }
             throw stop(new ProcessKilled());
         }
-        deed.carryOut();
+        action.run();
     }
 
     /// Counts the operation, unless the process is stopped first.
@@ -323,7 +323,7 @@ public final class FaultyDisk implements Disk {
         }
     }
 
-    private void look(DiskOperation operation, Path path) throws IOException {
+    private void beginRead(DiskOperation operation, Path path) throws IOException {
         interrupt(operation, path);
         if (operations + 1 >= failsFrom && failing.contains(operation)) {
             throw new IOException("input/output error");
@@ -379,9 +379,9 @@ public final class FaultyDisk implements Disk {
         public void write(byte[] bytes, int offset, int length) throws IOException {
             begin(DiskOperation.WRITE, path);
             int growth = Math.max(0, position + length - file.size());
-            int missing = file.isNamed() ? (int) Math.max(0, growth - freeBytes()) : 0;
+            int missing = file.isLinked() ? (int) Math.max(0, growth - freeBytes()) : 0;
             boolean killed = operations >= killedAt;
-            put(bytes, offset, killed ? tear.nextInt(length - missing + 1) : length - missing);
+            put(bytes, offset, killed ? killRandom.nextInt(length - missing + 1) : length - missing);
             if (killed) {
                 throw stop(new ProcessKilled());
             }
@@ -405,7 +405,7 @@ public final class FaultyDisk implements Disk {
         public void extendTo(long sizeBytes) throws IOException {
             if (sizeBytes > file.size()) {
                 operate(DiskOperation.RESIZE, path, () -> {
-                    if (file.isNamed() && sizeBytes - file.size() > freeBytes()) {
+                    if (file.isLinked() && sizeBytes - file.size() > freeBytes()) {
                         throw full();
                     }
                     tree.resize(file, (int) sizeBytes);

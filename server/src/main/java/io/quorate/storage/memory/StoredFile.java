@@ -21,7 +21,7 @@ final class StoredFile {
     private final BitSet dirty = new BitSet();
 
     /// Whether the file has a directory entry. A deleted file uses no capacity.
-    private boolean named = true;
+    private boolean linked = true;
 
     int size() {
         return size;
@@ -31,12 +31,12 @@ final class StoredFile {
         return durableSize;
     }
 
-    boolean isNamed() {
-        return named;
+    boolean isLinked() {
+        return linked;
     }
 
-    void named(boolean hasName) {
-        named = hasName;
+    void setLinked(boolean hasName) {
+        linked = hasName;
     }
 
     /// The live backing array, of which the first {@link #size} bytes are valid.
@@ -61,25 +61,25 @@ final class StoredFile {
             resize(position + length);
         }
         System.arraycopy(bytes, offset, content, position, length);
-        touch(position, position + length);
+        markDirty(position, position + length);
     }
 
     void resize(int newSize) {
         if (newSize < size) {
             Arrays.fill(content, newSize, size, (byte) 0);
         } else {
-            content = withRoom(content, newSize);
-            touch(size, newSize);
+            content = ensureCapacity(content, newSize);
+            markDirty(size, newSize);
         }
         size = newSize;
     }
 
-    private void touch(int from, int to) {
+    private void markDirty(int from, int to) {
         dirty.set(from / SECTOR_BYTES, (to + SECTOR_BYTES - 1) / SECTOR_BYTES);
     }
 
     void sync() {
-        settle(size);
+        setDurableSize(size);
         for (int sector = dirty.nextSetBit(0); sector >= 0; sector = dirty.nextSetBit(sector + 1)) {
             copySector(sector);
         }
@@ -93,7 +93,7 @@ final class StoredFile {
 
     void crash(RandomGenerator random, Unsynced unsynced) {
         int seenSize = size;
-        settle(unsynced.keeps(random) ? seenSize : durableSize);
+        setDurableSize(unsynced.keeps(random) ? seenSize : durableSize);
         for (int sector = dirty.nextSetBit(0); sector >= 0; sector = dirty.nextSetBit(sector + 1)) {
             if (unsynced.keeps(random)) {
                 copySector(sector);
@@ -111,16 +111,16 @@ final class StoredFile {
         copy.size = size;
         copy.durableSize = durableSize;
         copy.dirty.or(dirty);
-        copy.named = named;
+        copy.linked = linked;
         return copy;
     }
 
     /// Sets the durable size. New sectors read as zeros until they are synced.
-    private void settle(int newSize) {
+    private void setDurableSize(int newSize) {
         if (newSize < durableSize) {
             Arrays.fill(durable, newSize, durableSize, (byte) 0);
         } else {
-            durable = withRoom(durable, newSize);
+            durable = ensureCapacity(durable, newSize);
         }
         durableSize = newSize;
     }
@@ -133,7 +133,7 @@ final class StoredFile {
         }
     }
 
-    private static byte[] withRoom(byte[] bytes, int needed) {
+    private static byte[] ensureCapacity(byte[] bytes, int needed) {
         return needed <= bytes.length ? bytes : Arrays.copyOf(bytes, Math.max(needed, bytes.length * 2));
     }
 }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /// All directories and files, and their total size. Directories are durable as soon as they exist.
 final class StoredTree {
-    private final TreeMap<Path, StoredNames> directories = new TreeMap<>();
+    private final TreeMap<Path, StoredDirectory> directories = new TreeMap<>();
     private long bytesUsed;
 
     long bytesUsed() {
@@ -31,8 +31,8 @@ final class StoredTree {
         return directories.containsKey(path);
     }
 
-    StoredNames directory(Path path) throws IOException {
-        StoredNames names = directories.get(path);
+    StoredDirectory directory(Path path) throws IOException {
+        StoredDirectory names = directories.get(path);
         if (names == null) {
             throw findFile(path) == null
                     ? new NoSuchFileException(path.toString())
@@ -51,14 +51,14 @@ final class StoredTree {
 
     private @Nullable StoredFile findFile(Path path) {
         Path directory = path.getParent();
-        StoredNames names = directory == null ? null : directories.get(directory);
+        StoredDirectory names = directory == null ? null : directories.get(directory);
         return names == null ? null : names.find(name(path));
     }
 
     /// The directory that contains `file`. The file itself need not exist.
-    StoredNames around(Path file) throws NoSuchFileException {
+    StoredDirectory parentOf(Path file) throws NoSuchFileException {
         Path directory = file.getParent();
-        StoredNames names = directory == null ? null : directories.get(directory);
+        StoredDirectory names = directory == null ? null : directories.get(directory);
         if (names == null) {
             throw new NoSuchFileException(file.toString());
         }
@@ -70,14 +70,14 @@ final class StoredTree {
         if (findFile(directory) != null) {
             throw new FileAlreadyExistsException(directory.toString());
         }
-        directories.put(directory, new StoredNames());
+        directories.put(directory, new StoredDirectory());
     }
 
     /// Creates a file, or truncates an existing one.
-    void createOrEmpty(Path path) throws NoSuchFileException {
+    void createOrTruncate(Path path) throws NoSuchFileException {
         StoredFile file = findFile(path);
         if (file == null) {
-            around(path).create(name(path), new StoredFile());
+            parentOf(path).create(name(path), new StoredFile());
         } else {
             resize(file, 0);
         }
@@ -87,16 +87,16 @@ final class StoredTree {
         file(from);
         StoredFile replaced = findFile(to);
         bytesUsed -= replaced == null ? 0 : replaced.size();
-        around(from).rename(name(from), name(to));
+        parentOf(from).rename(name(from), name(to));
     }
 
     void delete(Path path) throws NoSuchFileException {
         bytesUsed -= file(path).size();
-        around(path).delete(name(path));
+        parentOf(path).delete(name(path));
     }
 
     void resize(StoredFile file, int newSize) {
-        if (file.isNamed()) {
+        if (file.isLinked()) {
             bytesUsed += newSize - file.size();
         }
         file.resize(newSize);
@@ -109,25 +109,25 @@ final class StoredTree {
             throw new IllegalArgumentException(path + " is in no directory");
         }
         for (Path above = directory.getParent(); above != null; above = above.getParent()) {
-            directories.putIfAbsent(above, new StoredNames());
+            directories.putIfAbsent(above, new StoredDirectory());
         }
-        StoredNames names = directories.computeIfAbsent(directory, unused -> new StoredNames());
+        StoredDirectory names = directories.computeIfAbsent(directory, unused -> new StoredDirectory());
         StoredFile stored = new StoredFile();
         stored.write(0, content, 0, content.length);
         stored.sync();
         StoredFile replaced = names.find(name(path));
         bytesUsed += content.length - (replaced == null ? 0 : replaced.size());
         if (replaced != null) {
-            replaced.named(false);
+            replaced.setLinked(false);
         }
         names.put(name(path), stored);
     }
 
     @Nullable
-    BitFlip flip(RandomGenerator random, Predicate<Path> which) {
+    BitFlip flip(RandomGenerator random, Predicate<Path> filter) {
         List<Map.Entry<Path, StoredFile>> files = new ArrayList<>();
         directories.forEach((directory, names) -> names.durable().forEach((name, file) -> {
-            if (file.durableSize() > 0 && which.test(directory.resolve(name))) {
+            if (file.durableSize() > 0 && filter.test(directory.resolve(name))) {
                 files.add(Map.entry(directory.resolve(name), file));
             }
         }));
@@ -148,7 +148,7 @@ final class StoredTree {
 
     void crash(RandomGenerator random, Unsynced unsynced) {
         bytesUsed = 0;
-        for (StoredNames names : directories.values()) {
+        for (StoredDirectory names : directories.values()) {
             names.crash(random, unsynced);
             names.files().forEach(file -> bytesUsed += file.size());
         }

@@ -15,13 +15,13 @@ final class SnappyOutput extends OutputStream {
     private static final int BLOCK_BYTES = 32 * 1024;
 
     /// The maximum overhead of an incompressible block: its length, and a tag of 3 bytes.
-    private static final int MOST_GROWTH_BYTES = 16;
+    private static final int MAX_OVERHEAD_BYTES = 16;
 
     private static final int VERSION = 1;
     private static final int TABLE_BITS = 13;
-    private static final int LEAST_MATCH = 4;
-    private static final int LONGEST_COPY = 64;
-    private static final int LONGEST_LENGTH_IN_TAG = 60;
+    private static final int MIN_MATCH = 4;
+    private static final int MAX_COPY = 64;
+    private static final int MAX_LENGTH_IN_TAG = 60;
 
     private static final int LITERAL_IN_ONE_BYTE = 60 << 2;
     private static final int LITERAL_IN_TWO_BYTES = 61 << 2;
@@ -31,9 +31,9 @@ final class SnappyOutput extends OutputStream {
     private final byte[] block = new byte[BLOCK_BYTES];
 
     /// Sized for the worst case: copies of 4 bytes (encoded in 3) alternate with literals of 1 byte (encoded in 2).
-    private final byte[] compressed = new byte[BLOCK_BYTES + BLOCK_BYTES / 4 + MOST_GROWTH_BYTES];
+    private final byte[] compressed = new byte[BLOCK_BYTES + BLOCK_BYTES / 4 + MAX_OVERHEAD_BYTES];
 
-    private final short[] places = new short[1 << TABLE_BITS];
+    private final short[] hashTable = new short[1 << TABLE_BITS];
     private int filled;
     private int written;
     private boolean closed;
@@ -57,10 +57,10 @@ final class SnappyOutput extends OutputStream {
         int from = offset;
         int end = offset + length;
         while (from < end) {
-            int some = Math.min(end - from, BLOCK_BYTES - filled);
-            System.arraycopy(bytes, from, block, filled, some);
-            filled += some;
-            from += some;
+            int count = Math.min(end - from, BLOCK_BYTES - filled);
+            System.arraycopy(bytes, from, block, filled, count);
+            filled += count;
+            from += count;
             if (filled == BLOCK_BYTES) {
                 writeBlock();
             }
@@ -94,14 +94,14 @@ final class SnappyOutput extends OutputStream {
             length >>= 7;
         }
         put(length);
-        Arrays.fill(places, (short) 0);
+        Arrays.fill(hashTable, (short) 0);
         int literal = 0;
         int at = 0;
-        while (at + LEAST_MATCH <= filled) {
+        while (at + MIN_MATCH <= filled) {
             int bytes = fourBytes(at);
             int slot = (bytes * 0x9E3779B1) >>> (Integer.SIZE - TABLE_BITS);
-            int candidate = places[slot];
-            places[slot] = (short) at;
+            int candidate = hashTable[slot];
+            hashTable[slot] = (short) at;
             if (candidate < at && fourBytes(candidate) == bytes) {
                 literal(literal, at);
                 int match = matchLength(candidate, at);
@@ -123,7 +123,7 @@ final class SnappyOutput extends OutputStream {
     }
 
     private int matchLength(int earlier, int at) {
-        int length = LEAST_MATCH;
+        int length = MIN_MATCH;
         while (at + length < filled && block[earlier + length] == block[at + length]) {
             length++;
         }
@@ -135,7 +135,7 @@ final class SnappyOutput extends OutputStream {
         if (length == 0) {
             return;
         }
-        if (length <= LONGEST_LENGTH_IN_TAG) {
+        if (length <= MAX_LENGTH_IN_TAG) {
             put((length - 1) << 2);
         } else if (length <= 0x100) {
             put(LITERAL_IN_ONE_BYTE);
@@ -152,11 +152,11 @@ final class SnappyOutput extends OutputStream {
     private void copy(int distance, int length) {
         int left = length;
         while (left > 0) {
-            int some = Math.min(left, LONGEST_COPY);
-            put(((some - 1) << 2) | COPY_FROM_TWO_BYTES);
+            int count = Math.min(left, MAX_COPY);
+            put(((count - 1) << 2) | COPY_FROM_TWO_BYTES);
             put(distance);
             put(distance >> 8);
-            left -= some;
+            left -= count;
         }
     }
 

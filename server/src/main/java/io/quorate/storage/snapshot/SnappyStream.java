@@ -23,12 +23,12 @@ public final class SnappyStream extends InputStream {
     private static final int VERSIONS_BYTES = 8;
 
     /// Writers use blocks of 32 KiB by default.
-    private static final int MOST_BLOCK_BYTES = 64 << 20;
+    private static final int MAX_BLOCK_BYTES = 64 << 20;
 
     /// The best possible ratio: 3 bytes encode a copy of 64. A block that claims more is rejected before allocation.
-    private static final int MOST_GROWTH = 22;
+    private static final int MAX_RATIO = 22;
 
-    private static final int LONGEST_LENGTH_IN_TAG = 60;
+    private static final int MAX_LENGTH_IN_TAG = 60;
 
     private static final int LITERAL = 0;
     private static final int NEAR_COPY = 1;
@@ -72,8 +72,8 @@ public final class SnappyStream extends InputStream {
             return false;
         }
         int length = head.length < Integer.BYTES ? 0 : ByteBuffer.wrap(head).getInt();
-        if (length <= 0 || length > MOST_BLOCK_BYTES) {
-            throw new IOException("a snappy block announces " + length + " bytes, expected 1 to " + MOST_BLOCK_BYTES);
+        if (length <= 0 || length > MAX_BLOCK_BYTES) {
+            throw new IOException("a snappy block announces " + length + " bytes, expected 1 to " + MAX_BLOCK_BYTES);
         }
         byte[] compressed = in.readNBytes(length);
         if (compressed.length < length) {
@@ -98,9 +98,9 @@ public final class SnappyStream extends InputStream {
             shift += 7;
             more = from[at++] < 0;
         }
-        int most = (int) Math.min(MOST_BLOCK_BYTES, (long) MOST_GROWTH * from.length);
-        if (size < 0 || size > most) {
-            throw new IOException("a snappy block decompresses to " + size + " bytes, expected 0 to " + most);
+        int max = (int) Math.min(MAX_BLOCK_BYTES, (long) MAX_RATIO * from.length);
+        if (size < 0 || size > max) {
+            throw new IOException("a snappy block decompresses to " + size + " bytes, expected 0 to " + max);
         }
         byte[] to = new byte[size];
         int filled = 0;
@@ -109,7 +109,7 @@ public final class SnappyStream extends InputStream {
             int kind = tag & 3;
             if (kind == LITERAL) {
                 int length = (tag >> 2) + 1;
-                int lengthBytes = Math.max(0, length - LONGEST_LENGTH_IN_TAG);
+                int lengthBytes = Math.max(0, length - MAX_LENGTH_IN_TAG);
                 if (lengthBytes > 0) {
                     length = littleEndian(from, at, lengthBytes) + 1;
                     at += lengthBytes;

@@ -32,7 +32,7 @@ public record SnapshotFile(Zxid zxid, Path path, Compression compression) {
     public static final String PREFIX = "snapshot.";
 
     /// Discards the content, for verifying a snapshot.
-    private static final SnapshotSink NOWHERE = new SnapshotSink() {
+    private static final SnapshotSink DISCARDING_SINK = new SnapshotSink() {
         @Override
         public void session(SessionId session, int timeoutMillis) {}
 
@@ -51,12 +51,12 @@ public record SnapshotFile(Zxid zxid, Path path, Compression compression) {
     private static final int SYNC_BYTES = 1 << 20;
 
     /// The string "/", which ends each section of an uncompressed snapshot.
-    private static final byte[] SEAL = {0, 0, 0, 1, '/'};
+    private static final byte[] SECTION_END = {0, 0, 0, 1, '/'};
 
     private static final byte[] GZIP_MAGIC = {0x1F, (byte) 0x8B};
 
     /// ZooKeeper's minimum size of a complete snapshot.
-    private static final int LEAST_BYTES = 10;
+    private static final int MIN_BYTES = 10;
 
     /// The snapshot that would be written for `zxid`.
     public static SnapshotFile named(Path directory, Zxid zxid, Compression compression) {
@@ -71,8 +71,8 @@ public record SnapshotFile(Zxid zxid, Path path, Compression compression) {
     /// Parses a file name; null if it is not the name of a snapshot.
     public static @Nullable SnapshotFile of(Path directory, String prefix, String name) {
         Compression compression = Compression.of(name);
-        String core = name.substring(0, name.length() - compression.suffix().length());
-        Zxid zxid = LogFile.zxidBehind(prefix, core);
+        String baseName = name.substring(0, name.length() - compression.suffix().length());
+        Zxid zxid = LogFile.parseZxid(prefix, baseName);
         return zxid == null ? null : new SnapshotFile(zxid, directory.resolve(name), compression);
     }
 
@@ -91,13 +91,13 @@ public record SnapshotFile(Zxid zxid, Path path, Compression compression) {
 
     /// ZooKeeper's quick check of whether a snapshot was written completely. A snapshot that fails it was being
     /// written when a ZooKeeper server stopped, and can be ignored.
-    public boolean wasFinished(Disk disk) throws IOException {
+    public boolean isComplete(Disk disk) throws IOException {
         long size = disk.size(path);
-        if (size < LEAST_BYTES) {
+        if (size < MIN_BYTES) {
             return false;
         }
         return switch (compression) {
-            case NONE -> Arrays.equals(bytesAt(disk, size - SEAL.length, SEAL.length), SEAL);
+            case NONE -> Arrays.equals(bytesAt(disk, size - SECTION_END.length, SECTION_END.length), SECTION_END);
             case GZIP -> Arrays.equals(bytesAt(disk, 0, GZIP_MAGIC.length), GZIP_MAGIC);
             case SNAPPY -> Arrays.equals(bytesAt(disk, 0, SnappyStream.MAGIC.length), SnappyStream.MAGIC);
         };
@@ -117,7 +117,7 @@ public record SnapshotFile(Zxid zxid, Path path, Compression compression) {
             // For the tiny files of tests and simulations, full-size buffers are a third of all allocation.
             int chunkBytes = Math.clamp(raw.available(), MIN_CHUNK_BYTES, CHUNK_BYTES);
             InputStream in = decompressed(new BufferedInputStream(raw, chunkBytes), compression);
-            SnapshotDecoder decoder = SnapshotDecoder.file(sink, maxBufferBytes);
+            SnapshotDecoder decoder = SnapshotDecoder.forFile(sink, maxBufferBytes);
             byte[] chunk = new byte[chunkBytes];
             for (int read = in.read(chunk); read >= 0; read = in.read(chunk)) {
                 int consumed = decoder.feed(chunk, 0, read);
@@ -125,7 +125,7 @@ public record SnapshotFile(Zxid zxid, Path path, Compression compression) {
                     break;
                 }
             }
-            if (!decoder.finished()) {
+            if (!decoder.isComplete()) {
                 throw new MalformedException("it is truncated");
             }
         }
@@ -139,14 +139,14 @@ public record SnapshotFile(Zxid zxid, Path path, Compression compression) {
     public static Zxid read(InputStream raw, int maxBufferBytes, SnapshotSink sink) throws IOException {
         BufferedInputStream buffered = new BufferedInputStream(raw, CHUNK_BYTES);
         InputStream in = decompressed(buffered, compression(buffered));
-        SnapshotDecoder decoder = SnapshotDecoder.file(sink, maxBufferBytes);
+        SnapshotDecoder decoder = SnapshotDecoder.forFile(sink, maxBufferBytes);
         byte[] chunk = new byte[CHUNK_BYTES];
         for (int read = in.read(chunk); read >= 0; read = in.read(chunk)) {
             if (decoder.feed(chunk, 0, read) < read) {
                 throw new MalformedException("it has extra bytes after its end");
             }
         }
-        if (!decoder.finished()) {
+        if (!decoder.isComplete()) {
             throw new MalformedException("it is truncated");
         }
         Zxid last = decoder.lastZxid();
@@ -179,7 +179,7 @@ public record SnapshotFile(Zxid zxid, Path path, Compression compression) {
 
     /// @throws MalformedException if it cannot be read from beginning to end
     public void verify(Disk disk, int maxBufferBytes) throws IOException {
-        read(disk, maxBufferBytes, NOWHERE);
+        read(disk, maxBufferBytes, DISCARDING_SINK);
     }
 
     /// Writes `source` to `path` and syncs the content. The caller must sync the directory.
@@ -187,7 +187,7 @@ public record SnapshotFile(Zxid zxid, Path path, Compression compression) {
         try (Disk.Output output = disk.create(path)) {
             // Closing the compressor writes its last block, but does not close the file.
             try (OutputStream compressor = compressor(form.compression(), new DiskStream(output))) {
-                SnapshotEncoder chunks = SnapshotEncoder.file(source, form.sections());
+                SnapshotEncoder chunks = SnapshotEncoder.forFile(source, form.sections());
                 while (chunks.hasNext()) {
                     JuteWriter chunk = chunks.nextInPlace();
                     compressor.write(chunk.buffer(), 0, chunk.size());

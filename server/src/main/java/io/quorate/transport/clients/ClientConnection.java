@@ -17,8 +17,8 @@ import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.replica.ConnectionId;
+import io.quorate.replica.DisconnectReason;
 import io.quorate.replica.Event;
-import io.quorate.replica.HangUpReason;
 import io.quorate.transport.EventLoops;
 import io.quorate.transport.clients.statistics.CloseReason;
 import io.quorate.transport.clients.statistics.ConnectionTable;
@@ -39,11 +39,11 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     /// The state of the connection.
     private enum Phase {
         /// Waiting for a four-letter word or a handshake.
-        GREETING,
+        FIRST_MESSAGE,
         /// A four-letter word is being answered.
         WORD,
         /// The handshake was passed to the replica, and its reply is pending.
-        ADMISSION,
+        AWAITING_SESSION,
         OPEN,
         /// The connection is being closed; further input is discarded.
         CLOSING
@@ -63,14 +63,14 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     private final Outbox outbox;
     private final ConnectionLimits limits;
 
-    private Phase phase = Phase.GREETING;
-    private boolean handshakePassedOn;
+    private Phase phase = Phase.FIRST_MESSAGE;
+    private boolean handshakeDispatched;
 
     /// Whether this connection has yielded, and its next turn is scheduled.
-    private boolean turnComes;
+    private boolean turnScheduled;
 
     /// Whether the connection closes once the outbox is empty.
-    private boolean leaving;
+    private boolean closeWhenFlushed;
     /// The timeout for the first frame; canceled when that frame arrives.
     private @Nullable Future<?> deadline;
     private volatile SessionId session = SessionId.NONE;
@@ -103,14 +103,14 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         if (open == null) {
             open = new ResponseBatch(this, System.nanoTime());
             batch = open;
-            listener.touched(this);
+            listener.markPending(this);
         }
         return open;
     }
 
     /// Whether more replies are pending than `batch` holds, and nothing in it is urgent.
-    boolean isOwedMoreThan(ResponseBatch batch) {
-        return batch.holdsOnlyAnswers()
+    boolean expectsMoreRepliesThan(ResponseBatch batch) {
+        return batch.hasOnlyReplies()
                 && traffic.outstanding() > batch.messages().size();
     }
 
@@ -164,10 +164,10 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     /// The client has shut down its output. The reply to a four-letter word is still sent; a session needs both
     /// directions.
     private void inputEnded() {
-        boolean lastWordsUnderWay =
-                phase == Phase.WORD || leaving || (phase == Phase.CLOSING && !channel.isOutputShutdown());
-        if (!lastWordsUnderWay) {
-            shut();
+        boolean finalOutputPending =
+                phase == Phase.WORD || closeWhenFlushed || (phase == Phase.CLOSING && !channel.isOutputShutdown());
+        if (!finalOutputPending) {
+            closeNow();
         }
     }
 
@@ -184,20 +184,20 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     }
 
     private void advance() {
-        if (!turnComes && (write() || passOn())) {
-            takeAnotherTurn();
+        if (!turnScheduled && (write() || dispatch())) {
+            scheduleNextTurn();
         }
-        boolean read = (!turnComes && mayPassOn()) || phase == Phase.CLOSING;
+        boolean read = (!turnScheduled && mayDispatch()) || phase == Phase.CLOSING;
         if (channel.config().isAutoRead() != read) {
             channel.config().setAutoRead(read);
         }
     }
 
-    private void takeAnotherTurn() {
-        if (!turnComes) {
-            turnComes = true;
-            EventLoops.nextRound(channel.eventLoop(), () -> {
-                turnComes = false;
+    private void scheduleNextTurn() {
+        if (!turnScheduled) {
+            turnScheduled = true;
+            EventLoops.executeNextIteration(channel.eventLoop(), () -> {
+                turnScheduled = false;
                 proceed();
             });
         }
@@ -206,63 +206,63 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     /// Returns whether more can be written.
     private boolean write() {
         boolean more = outbox.write(delivery.writer());
-        if (leaving && outbox.isEmpty()) {
-            leaving = false;
-            GracefulClose.bid(channel);
+        if (closeWhenFlushed && outbox.isEmpty()) {
+            closeWhenFlushed = false;
+            GracefulClose.close(channel);
         }
         return more;
     }
 
     /// Returns whether more requests may be buffered.
-    private boolean passOn() {
-        if (!incoming.tellsLength()) {
+    private boolean dispatch() {
+        if (!incoming.hasLength()) {
             return false;
         }
-        int passed = 0;
-        delivery.heard().begin();
+        int dispatched = 0;
+        delivery.requestBatch().begin();
         try {
-            while (passed < TURN_REQUESTS && mayPassOn() && passOnOne()) {
-                passed++;
+            while (dispatched < TURN_REQUESTS && mayDispatch() && dispatchOne()) {
+                dispatched++;
             }
         } finally {
-            delivery.heard().passOn(listener.inbox());
+            delivery.requestBatch().dispatch(listener.inbox());
         }
-        return passed == TURN_REQUESTS;
+        return dispatched == TURN_REQUESTS;
     }
 
-    private boolean mayPassOn() {
-        return (phase == Phase.GREETING || phase == Phase.OPEN)
+    private boolean mayDispatch() {
+        return (phase == Phase.FIRST_MESSAGE || phase == Phase.OPEN)
                 && outbox.isEmpty()
                 && channel.isWritable()
                 && limits.allowsMore(traffic.outstanding());
     }
 
     /// Returns whether a complete frame was consumed.
-    private boolean passOnOne() {
-        return incoming.tellsLength()
-                && (phase == Phase.GREETING
-                        ? listener.greeting().read(this, incoming)
+    private boolean dispatchOne() {
+        return incoming.hasLength()
+                && (phase == Phase.FIRST_MESSAGE
+                        ? listener.firstMessageReader().read(this, incoming)
                         : listener.requests().read(this, incoming));
     }
 
     /// A handshake has arrived. Nothing more is read until the replica replies to it.
-    void awaitAdmission() {
-        phase = Phase.ADMISSION;
-        handshakePassedOn = true;
+    void awaitSession() {
+        phase = Phase.AWAITING_SESSION;
+        handshakeDispatched = true;
         cancelDeadline();
     }
 
     /// Counts a request as in flight.
-    void heard(Request request, int xid, int bytes) {
-        traffic.heard(request, xid, bytes, delivery.heard().atNanos());
-        listener.underWay().incrementAndGet();
-        delivery.traffic().heard(bytes);
+    void onRequest(Request request, int xid, int bytes) {
+        traffic.onRequest(request, xid, bytes, delivery.requestBatch().atNanos());
+        listener.inFlight().incrementAndGet();
+        delivery.traffic().onRequest(bytes);
     }
 
     /// Resumes a throttled connection. Thread-safe.
     void wake() {
         onLoop(() -> {
-            limits.leaveLine();
+            limits.markDequeued();
             if (phase == Phase.OPEN) {
                 proceed();
             } else {
@@ -282,7 +282,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     // ---- four-letter words
 
-    /// A four-letter word has arrived; {@link #sayWord} will be called.
+    /// A four-letter word has arrived; {@link #sendWordReply} will be called.
     void awaitWord() {
         phase = Phase.WORD;
         cancelDeadline();
@@ -291,7 +291,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     /// Thread-safe.
     ///
     /// @param answer null if the word is unknown
-    void sayWord(int letters, @Nullable String answer) {
+    void sendWordReply(int letters, @Nullable String answer) {
         onLoop(() -> writeWord(letters, answer));
     }
 
@@ -304,7 +304,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             return;
         }
         var unused = channel.write(Unpooled.copiedBuffer(answer, StandardCharsets.UTF_8));
-        endAfterLastWords();
+        flushAndClose();
     }
 
     // ---- writing
@@ -321,37 +321,37 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
                 close(CloseReason.SLOW_READER, outbox.waitingBytes() + " bytes wait to be read");
                 return;
             }
-            long bytes = Outbox.weigh(message);
+            long bytes = Outbox.estimateBytes(message);
             outbox.add(message, bytes);
-            said(message, bytes, delivered.openedNanos(), nowNanos);
+            onMessageQueued(message, bytes, delivered.openedNanos(), nowNanos);
         }
-        HangUpReason ending = delivered.ending();
+        DisconnectReason ending = delivered.closeReason();
         if (ending != null) {
-            remember(CloseReason.of(ending), delivered.detail());
-            leave();
+            recordClose(CloseReason.of(ending), delivered.detail());
+            beginClose();
         }
-        outbox.count();
+        outbox.updateTotal();
         listener.requestThrottle().wake();
     }
 
-    private void said(ServerMessage message, long bytes, long saidNanos, long nowNanos) {
+    private void onMessageQueued(ServerMessage message, long bytes, long repliedNanos, long nowNanos) {
         switch (message) {
             case ServerMessage.Handshake(var response) -> {
                 session = response.session();
                 timeoutMillis = response.timeoutMillis();
-                if (phase == Phase.ADMISSION) {
+                if (phase == Phase.AWAITING_SESSION) {
                     phase = Phase.OPEN;
                 }
-                answered(traffic.last().zxid(), new Response.Empty(), saidNanos, nowNanos);
+                onReply(traffic.last().zxid(), new Response.Empty(), repliedNanos, nowNanos);
             }
             case ServerMessage.Reply reply -> {
-                limits.answered(traffic.oldestBytes(), bytes);
+                limits.onReply(traffic.oldestBytes(), bytes);
                 countFailure(reply.error());
-                answered(reply.zxid(), reply.body(), saidNanos, nowNanos);
+                onReply(reply.zxid(), reply.body(), repliedNanos, nowNanos);
             }
             case ServerMessage.Notification ignored -> {
-                traffic.said();
-                delivery.traffic().said();
+                traffic.onNotification();
+                delivery.traffic().onNotification();
             }
         }
     }
@@ -364,38 +364,38 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    private void answered(Zxid zxid, Response answer, long saidNanos, long nowNanos) {
+    private void onReply(Zxid zxid, Response answer, long repliedNanos, long nowNanos) {
         Request request = traffic.oldest();
-        long nanos = traffic.answered(zxid, nowNanos);
-        listener.underWay().decrementAndGet();
+        long nanos = traffic.onReply(zxid, nowNanos);
+        listener.inFlight().decrementAndGet();
         if (request != null) {
-            delivery.traffic().answered(request.op(), nanos);
+            delivery.traffic().onReply(request.op(), nanos);
             delivery.traffic().reads().count(request, answer);
             if (listener.slowRequests().isSlow(nanos)) {
                 listener.slowRequests()
-                        .add(new SlowRequest(request, session, remote, zxid, nowNanos - nanos, saidNanos, nowNanos));
+                        .add(new SlowRequest(request, session, remote, zxid, nowNanos - nanos, repliedNanos, nowNanos));
             }
         }
     }
 
     // ---- ending
 
-    private void endAfterLastWords() {
-        leave();
+    private void flushAndClose() {
+        beginClose();
         proceed();
     }
 
     /// Discards further input, but still writes the queued messages.
-    private void leave() {
+    private void beginClose() {
         phase = Phase.CLOSING;
-        leaving = true;
+        closeWhenFlushed = true;
         cancelDeadline();
-        incoming.forget();
-        GracefulClose.prepare(channel);
+        incoming.discard();
+        GracefulClose.startTimeout(channel);
     }
 
     /// A failure to close needs no handling: the channel's close future reports the end in any case.
-    private void shut() {
+    private void closeNow() {
         var unused = channel.close();
     }
 
@@ -412,13 +412,13 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     void close(CloseReason reason, String detail) {
         if (phase != Phase.CLOSING) {
             phase = Phase.CLOSING;
-            remember(reason, detail);
+            recordClose(reason, detail);
         }
-        shut();
+        closeNow();
     }
 
     /// @param reason null if the close is not to be counted or logged
-    private void remember(@Nullable CloseReason reason, String detail) {
+    private void recordClose(@Nullable CloseReason reason, String detail) {
         if (reason != null) {
             listener.closeLog().count(reason, remote, detail);
         }
@@ -428,24 +428,24 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     void closed() {
         phase = Phase.CLOSING;
         cancelDeadline();
-        incoming.forget();
-        leaving = false;
-        outbox.forget();
+        incoming.discard();
+        closeWhenFlushed = false;
+        outbox.discard();
         int[] abandoned = traffic.outstandingBytes();
-        if (handshakePassedOn) {
+        if (handshakeDispatched) {
             // Post the requests of the current turn before the disconnect.
-            delivery.heard().passOn(listener.inbox());
+            delivery.requestBatch().dispatch(listener.inbox());
             // Queued requests still use memory. Otherwise clients that send and disconnect could fill the heap.
-            listener.inbox().postLast(new Event.ClientGone(id), () -> giveRoomBack(abandoned));
+            listener.inbox().postLast(new Event.ClientDisconnected(id), () -> releaseCapacity(abandoned));
         } else {
-            giveRoomBack(abandoned);
+            releaseCapacity(abandoned);
         }
     }
 
     /// Releases the capacity of unanswered requests after the close. Thread-safe.
-    private void giveRoomBack(int[] abandoned) {
-        limits.giveUp(abandoned);
-        listener.underWay().addAndGet(-abandoned.length);
+    private void releaseCapacity(int[] abandoned) {
+        limits.release(abandoned);
+        listener.inFlight().addAndGet(-abandoned.length);
         listener.requestThrottle().wake();
     }
 

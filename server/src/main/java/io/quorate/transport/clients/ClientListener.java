@@ -10,11 +10,11 @@ import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.util.concurrent.EventExecutor;
 import io.quorate.metrics.Distribution;
-import io.quorate.metrics.PathUses;
+import io.quorate.metrics.MergedPathStats;
 import io.quorate.model.OpCode;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.replica.ConnectionId;
-import io.quorate.replica.HangUpReason;
+import io.quorate.replica.DisconnectReason;
 import io.quorate.transport.Inbox;
 import io.quorate.transport.ListenSockets;
 import io.quorate.transport.PortUnavailableException;
@@ -53,25 +53,25 @@ public final class ClientListener implements AutoCloseable {
     private final FourLetterWords words;
     private final EventLoopGroup loops;
     private final List<ListeningPort> ports = new CopyOnWriteArrayList<>();
-    private final ListeningPort usual;
+    private final ListeningPort defaultPort;
 
     private final AtomicLong lastId = new AtomicLong();
     private final Map<ConnectionId, ClientConnection> connections = new ConcurrentHashMap<>();
     private final Map<InetAddress, Integer> perAddress = new ConcurrentHashMap<>();
-    private final AtomicInteger inAll = new AtomicInteger();
+    private final AtomicInteger total = new AtomicInteger();
 
     /// The number of unanswered requests of all clients.
-    private final AtomicInteger underWay = new AtomicInteger();
+    private final AtomicInteger inFlight = new AtomicInteger();
 
     private final CloseLog closeLog = new CloseLog();
     private final SlowRequestLog slowRequests;
     private final RequestThrottle requestThrottle;
-    private final Handshakes handshakes;
-    private final Greeting greeting = new Greeting(this);
+    private final HandshakeLimiter handshakes;
+    private final FirstMessageReader firstMessageReader = new FirstMessageReader(this);
     private final RequestReader requests = new RequestReader(this);
     private final AtomicLong waitingOutput = new AtomicLong();
 
-    private final ResponseDispatcher dispatch = new ResponseDispatcher();
+    private final ResponseDispatcher dispatcher = new ResponseDispatcher();
 
     /// One for each event loop.
     private final IdentityHashMap<EventExecutor, ResponseDelivery> deliveries = new IdentityHashMap<>();
@@ -87,34 +87,34 @@ public final class ClientListener implements AutoCloseable {
         this.settings = settings;
         this.inbox = inbox;
         this.words = words;
-        this.requestThrottle = new RequestThrottle(settings, underWay);
+        this.requestThrottle = new RequestThrottle(settings, inFlight);
         this.slowRequests = new SlowRequestLog(settings.slowMillis());
-        this.handshakes = new Handshakes(settings.connectionThrottle());
+        this.handshakes = new HandshakeLimiter(settings.connectionThrottle());
         this.loops = loops.forClients();
         this.loops.forEach(loop -> deliveries.put(loop, new ResponseDelivery((EventLoop) loop)));
-        this.usual = port(encryption);
+        this.defaultPort = port(encryption);
     }
 
     /// Applies new limits; existing connections stay open. The limits on frames and memory, and the threshold
     /// for large requests, must not change, since other components use them too.
-    public void limit(TransportSettings next) {
+    public void setLimits(TransportSettings next) {
         if (!next.connectionThrottle().equals(settings.connectionThrottle())) {
-            handshakes.limit(next.connectionThrottle());
+            handshakes.setLimits(next.connectionThrottle());
         }
-        slowRequests.limit(next.slowMillis());
+        slowRequests.setLimit(next.slowMillis());
         settings = next;
-        requestThrottle.limit(next.requests());
+        requestThrottle.setLimits(next.requests());
     }
 
     /// Listens on one more address and returns the bound port, which is useful if the address has port 0.
     ///
     /// @throws PortUnavailableException if the port cannot be bound
     public int start(InetSocketAddress address) {
-        return usual.open(address);
+        return defaultPort.open(address);
     }
 
-    public ListeningPort usual() {
-        return usual;
+    public ListeningPort defaultPort() {
+        return defaultPort;
     }
 
     /// Adds a port with its own TLS mode. It is not open yet.
@@ -126,16 +126,16 @@ public final class ClientListener implements AutoCloseable {
 
     /// @param accepted receives each connection, on the connection's event loop
     Channel bind(InetSocketAddress address, Consumer<SocketChannel> accepted) {
-        ServerBootstrap door = ListenSockets.bootstrap(loops, loops, accepted)
+        ServerBootstrap bootstrap = ListenSockets.bootstrap(loops, loops, accepted)
                 .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
                 .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, UNREAD_OUTPUT);
         if (settings.backlog() >= 0) {
-            door.option(ChannelOption.SO_BACKLOG, settings.backlog());
+            bootstrap.option(ChannelOption.SO_BACKLOG, settings.backlog());
         }
-        ChannelFuture bound = ListenSockets.bind(door, address);
+        ChannelFuture bound = ListenSockets.bind(bootstrap, address);
         if (!bound.isSuccess()) {
             throw new PortUnavailableException(
-                    ListenSockets.complaint("clients", address, bound.cause()), bound.cause());
+                    ListenSockets.bindFailureMessage("clients", address, bound.cause()), bound.cause());
         }
         return bound.channel();
     }
@@ -143,20 +143,20 @@ public final class ClientListener implements AutoCloseable {
     // ---- sending
 
     /// Queues `message` for the next `flush`, after all earlier messages. Does nothing if the connection is closed.
-    public void say(ConnectionId connection, ServerMessage message) {
-        ClientConnection known = connections.get(connection);
-        if (known != null) {
-            known.openBatch().add(message);
+    public void send(ConnectionId connection, ServerMessage message) {
+        ClientConnection target = connections.get(connection);
+        if (target != null) {
+            target.openBatch().add(message);
         }
     }
 
     /// Closes the connection after the next `flush`, once all earlier messages have been written.
     ///
     /// @param detail the exact cause, for the log
-    public void hangUp(ConnectionId connection, HangUpReason reason, String detail) {
-        ClientConnection known = connections.get(connection);
-        if (known != null) {
-            known.openBatch().hangUp(reason, detail);
+    public void closeConnection(ConnectionId connection, DisconnectReason reason, String detail) {
+        ClientConnection target = connections.get(connection);
+        if (target != null) {
+            target.openBatch().closeAfter(reason, detail);
         }
     }
 
@@ -166,16 +166,16 @@ public final class ClientListener implements AutoCloseable {
     }
 
     void flush(long nowNanos) {
-        dispatch.send(underWay.get(), nowNanos);
+        dispatcher.send(inFlight.get(), nowNanos);
     }
 
     /// The `System.nanoTime` by which {@link #flush} must be called again; `Long.MAX_VALUE` if nothing is delayed.
     public long wakeAtNanos() {
-        return dispatch.wakeAtNanos();
+        return dispatcher.wakeAtNanos();
     }
 
-    void touched(ClientConnection connection) {
-        dispatch.add(connection);
+    void markPending(ClientConnection connection) {
+        dispatcher.add(connection);
     }
 
     // ---- accepting
@@ -184,22 +184,22 @@ public final class ClientListener implements AutoCloseable {
         admit(channel, Encryption.NONE);
     }
 
-    private void admit(SocketChannel channel, Encryption ofPort) {
+    private void admit(SocketChannel channel, Encryption encryption) {
         InetSocketAddress remote = channel.remoteAddress();
         if (remote == null) {
             // The client has already disconnected.
-            shut(channel);
+            closeNow(channel);
             return;
         }
         InetAddress address = remote.getAddress();
         int fromAddress = perAddress.merge(address, 1, Integer::sum);
-        int all = inAll.incrementAndGet();
+        int all = total.incrementAndGet();
         ResponseDelivery delivery = Objects.requireNonNull(deliveries.get(channel.eventLoop()), "of one of our loops");
         ClientConnection connection =
                 new ClientConnection(this, new ConnectionId(lastId.incrementAndGet()), channel, delivery, remote);
         var unused = channel.closeFuture().addListener(ignored -> {
             connections.remove(connection.id());
-            inAll.decrementAndGet();
+            total.decrementAndGet();
             perAddress.computeIfPresent(address, (client, count) -> count == 1 ? null : count - 1);
             connection.closed();
         });
@@ -207,25 +207,25 @@ public final class ClientListener implements AutoCloseable {
         String shortage = DescriptorReserve.shortage(channel, all);
         if (shortage != null) {
             closeLog.count(CloseReason.TOO_FEW_DESCRIPTORS, remote, shortage);
-            shut(channel);
-            ListenSockets.rest(channel.parent());
-        } else if (limits.inAll() > 0 && all > limits.inAll()) {
-            closeLog.count(CloseReason.TOO_MANY, remote, "Too many connections - max is " + limits.inAll());
-            shut(channel);
+            closeNow(channel);
+            ListenSockets.pauseAccepting(channel.parent());
+        } else if (limits.total() > 0 && all > limits.total()) {
+            closeLog.count(CloseReason.TOO_MANY, remote, "Too many connections - max is " + limits.total());
+            closeNow(channel);
         } else if (limits.perAddress() > 0 && fromAddress > limits.perAddress()) {
             closeLog.count(
                     CloseReason.TOO_MANY_FROM_ADDRESS,
                     remote,
                     "Too many connections from " + address + " - max is " + limits.perAddress());
-            shut(channel);
+            closeNow(channel);
         } else {
             connections.put(connection.id(), connection);
-            ofPort.accept(channel);
+            encryption.accept(channel);
             channel.pipeline().addLast(connection);
         }
     }
 
-    private static void shut(SocketChannel channel) {
+    private static void closeNow(SocketChannel channel) {
         var unused = channel.close();
     }
 
@@ -253,26 +253,26 @@ public final class ClientListener implements AutoCloseable {
         return new ConnectionTable.Totals(
                 loopsTraffic.stream().mapToLong(LoopTraffic::received).sum(),
                 loopsTraffic.stream().mapToLong(LoopTraffic::sent).sum(),
-                underWay.get(),
+                inFlight.get(),
                 clients,
                 latencies,
                 LoopTraffic.operations(loopsTraffic, latencies),
                 writers.stream()
-                        .map(writer -> writer.answers().sizes())
-                        .reduce(ConnectionTable.Sizes.NONE, ConnectionTable.Sizes::and),
+                        .map(writer -> writer.replySizes().sizes())
+                        .reduce(ConnectionTable.Sizes.NONE, ConnectionTable.Sizes::merge),
                 new ConnectionTable.Volume(
                         loopsTraffic.stream()
                                 .mapToLong(LoopTraffic::receivedBytes)
                                 .sum(),
                         writers.stream()
-                                .mapToLong(writer -> writer.answers().sum())
+                                .mapToLong(writer -> writer.replySizes().sum())
                                 .sum(),
                         writers.stream().mapToLong(FrameWriter::notifiedBytes).sum()));
     }
 
     /// Read statistics by path.
-    public PathUses reads() {
-        return new PathUses(deliveries.values().stream()
+    public MergedPathStats reads() {
+        return new MergedPathStats(deliveries.values().stream()
                 .map(delivery -> delivery.traffic().reads().paths())
                 .toList());
     }
@@ -314,9 +314,9 @@ public final class ClientListener implements AutoCloseable {
     /// @param percentage from 0 to 100
     /// @return the number of connections that are closed
     public int shed(int percentage) {
-        List<ClientConnection> some = GradualClose.share(List.copyOf(connections.values()), percentage);
-        GradualClose.of(some, connection -> connection.disconnect("by shed_connections"));
-        return some.size();
+        List<ClientConnection> selected = GradualClose.sample(List.copyOf(connections.values()), percentage);
+        GradualClose.closeAll(selected, connection -> connection.disconnect("by shed_connections"));
+        return selected.size();
     }
 
     /// Resets the statistics of the connection from `remote`.
@@ -339,14 +339,14 @@ public final class ClientListener implements AutoCloseable {
     @Override
     public void close() {
         stopListening();
-        GradualClose.of(
+        GradualClose.closeAll(
                 List.copyOf(connections.values()),
                 connection -> connection.channel().close().awaitUninterruptibly());
     }
 
     /// Sets the listener for slow requests. It runs on the event loops and must not block.
-    public void tellSlowRequests(Consumer<SlowRequest> other) {
-        slowRequests.tell(other);
+    public void setSlowRequestListener(Consumer<SlowRequest> listener) {
+        slowRequests.setListener(listener);
     }
 
     // ---- for its connections
@@ -364,8 +364,8 @@ public final class ClientListener implements AutoCloseable {
     }
 
     /// The number of unanswered requests of all clients.
-    AtomicInteger underWay() {
-        return underWay;
+    AtomicInteger inFlight() {
+        return inFlight;
     }
 
     CloseLog closeLog() {
@@ -385,12 +385,12 @@ public final class ClientListener implements AutoCloseable {
         return waitingOutput;
     }
 
-    Handshakes handshakes() {
+    HandshakeLimiter handshakes() {
         return handshakes;
     }
 
-    Greeting greeting() {
-        return greeting;
+    FirstMessageReader firstMessageReader() {
+        return firstMessageReader;
     }
 
     RequestReader requests() {

@@ -6,8 +6,8 @@ import java.util.concurrent.TimeUnit;
 /// One connection's share of the global request limits. Owned by the connection's event loop.
 final class ConnectionLimits {
     /// The decision on the next request.
-    enum Verdict {
-        GO_ON,
+    enum Decision {
+        PROCEED,
         /// Wait until there is capacity.
         WAIT,
         /// The request would exceed `largeRequestMaxBytes`.
@@ -16,17 +16,17 @@ final class ConnectionLimits {
 
     /// The target size of one client's outstanding replies. Their size is estimated from recent replies: the
     /// larger those were, the fewer requests may be in flight.
-    private static final int ANSWER_WINDOW_BYTES = 8 << 20;
+    private static final int REPLY_WINDOW_BYTES = 8 << 20;
 
     private static final int FIRST_EXPECTED_BYTES = 256 << 10;
 
     private final RequestThrottle requestThrottle;
 
-    private long expectedAnswerBytes = FIRST_EXPECTED_BYTES;
+    private long expectedReplyBytes = FIRST_EXPECTED_BYTES;
     private boolean throttled;
 
     /// Whether the connection is in the wait queue of the {@link RequestThrottle}.
-    private boolean inLine;
+    private boolean queued;
 
     /// The memory reserved for the next request, if it is large.
     private int reservedBytes;
@@ -40,11 +40,11 @@ final class ConnectionLimits {
 
     /// Whether another request may be read while `outstanding` requests are unanswered.
     boolean allowsMore(int outstanding) {
-        if (inLine) {
+        if (queued) {
             return false;
         }
         int limit = Math.clamp(
-                ANSWER_WINDOW_BYTES / expectedAnswerBytes,
+                REPLY_WINDOW_BYTES / expectedReplyBytes,
                 1,
                 requestThrottle.limits().outstandingPerConnection());
         // Resume at half the limit, so that a busy connection does not toggle reading for each request.
@@ -53,31 +53,31 @@ final class ConnectionLimits {
     }
 
     /// @param whole whether the request has arrived completely
-    Verdict judge(int length, boolean whole) {
+    Decision decide(int length, boolean whole) {
         if (requestThrottle.exceedsLarge(length)) {
-            return Verdict.TOO_LARGE;
+            return Decision.TOO_LARGE;
         }
         if (length > RequestThrottle.LARGE_BYTES && reservedBytes == 0) {
             if (!requestThrottle.reserve(length)) {
-                return Verdict.WAIT;
+                return Decision.WAIT;
             }
             reservedBytes = length;
         }
         if (whole && requestThrottle.isFull()) {
             waitingSinceNanos = waitingSinceNanos == 0 ? System.nanoTime() : waitingSinceNanos;
-            return Verdict.WAIT;
+            return Decision.WAIT;
         }
-        return Verdict.GO_ON;
+        return Decision.PROCEED;
     }
 
     /// Queues `connection` until there may be capacity for its next request, which has `length` bytes.
-    void standInLine(ClientConnection connection, int length) {
-        inLine = true;
+    void enqueue(ClientConnection connection, int length) {
+        queued = true;
         requestThrottle.queue(connection, length > RequestThrottle.LARGE_BYTES && reservedBytes == 0 ? length : 0);
     }
 
-    void leaveLine() {
-        inLine = false;
+    void markDequeued() {
+        queued = false;
     }
 
     /// Counts the request as in flight.
@@ -95,23 +95,23 @@ final class ConnectionLimits {
                 && op != OpCode.CLOSE_SESSION;
         waitingSinceNanos = 0;
         if (late) {
-            requestThrottle.refused();
+            requestThrottle.countRefusal();
         }
         return late;
     }
 
     /// A request of this length has been answered.
-    void answered(int length, long answerBytes) {
-        expectedAnswerBytes = Math.max(answerBytes, expectedAnswerBytes - expectedAnswerBytes / 8);
-        requestThrottle.exchanged(length + answerBytes);
+    void onReply(int length, long replyBytes) {
+        expectedReplyBytes = Math.max(replyBytes, expectedReplyBytes - expectedReplyBytes / 8);
+        requestThrottle.recordExchange(length + replyBytes);
         requestThrottle.end(length);
     }
 
     /// Releases the capacity of a closed connection.
     ///
     /// @param abandoned the lengths of its unanswered requests
-    void giveUp(int... abandoned) {
-        requestThrottle.leave(reservedBytes);
+    void release(int... abandoned) {
+        requestThrottle.releaseReservation(reservedBytes);
         reservedBytes = 0;
         for (int length : abandoned) {
             requestThrottle.end(length);

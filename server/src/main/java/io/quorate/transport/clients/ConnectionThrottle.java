@@ -36,17 +36,17 @@ public final class ConnectionThrottle {
 
     private final Settings settings;
     private final LongSupplier nanoClock;
-    private final DoubleSupplier chance;
+    private final DoubleSupplier random;
     private double tokens;
     private long filledNanos;
     private long changedNanos;
     private double dropProbability;
 
-    /// @param chance supplies numbers that are uniform between 0 and 1
-    ConnectionThrottle(Settings settings, LongSupplier nanoClock, DoubleSupplier chance) {
+    /// @param random supplies numbers that are uniform between 0 and 1
+    ConnectionThrottle(Settings settings, LongSupplier nanoClock, DoubleSupplier random) {
         this.settings = settings;
         this.nanoClock = nanoClock;
-        this.chance = chance;
+        this.random = random;
         tokens = settings.tokens();
         filledNanos = nanoClock.getAsLong();
         changedNanos = filledNanos;
@@ -60,8 +60,8 @@ public final class ConnectionThrottle {
         long now = nanoClock.getAsLong();
         fill(now);
         if (settings.blue().freezeMillis() > 0) {
-            changeChance(now);
-            if (chance.getAsDouble() < dropProbability) {
+            updateDropProbability(now);
+            if (random.getAsDouble() < dropProbability) {
                 return false;
             }
         }
@@ -88,7 +88,7 @@ public final class ConnectionThrottle {
         filledNanos = now;
     }
 
-    private void changeChance(long now) {
+    private void updateDropProbability(long now) {
         Blue blue = settings.blue();
         if (now - changedNanos < TimeUnit.MILLISECONDS.toNanos(blue.freezeMillis())) {
             return;

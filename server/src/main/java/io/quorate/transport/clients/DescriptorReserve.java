@@ -9,13 +9,13 @@ import org.jspecify.annotations.Nullable;
 /// Reserves file descriptors that clients may not use: a server that cannot open its next log file has to stop.
 final class DescriptorReserve {
     /// Enough for logs, snapshots, connections to other servers, monitoring and the JVM's own files.
-    private static final long MOST_RESERVED = 128;
+    private static final long MAX_RESERVED = 128;
 
     /// With a low limit, only a quarter is reserved, so that clients still get most descriptors.
-    private static final int RESERVED_PART = 4;
+    private static final int RESERVED_DIVISOR = 4;
 
     /// A server cannot even start with fewer descriptors, so lower numbers need no check.
-    private static final int FEW = 64;
+    private static final int MIN_DESCRIPTORS = 64;
 
     private DescriptorReserve() {}
 
@@ -25,13 +25,13 @@ final class DescriptorReserve {
     static @Nullable String shortage(SocketChannel accepted, int connections) {
         // The OS assigns the lowest free number, so the number shows how many descriptors are in use.
         int number = accepted instanceof UnixChannel unix ? unix.fd().intValue() : connections;
-        if (number < FEW
+        if (number < MIN_DESCRIPTORS
                 || !(ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system)) {
             return null;
         }
         // Read each time, since the operator may raise the limit.
         long limit = system.getMaxFileDescriptorCount();
-        long reserved = Math.min(MOST_RESERVED, limit / RESERVED_PART);
+        long reserved = Math.min(MAX_RESERVED, limit / RESERVED_DIVISOR);
         return limit <= 0 || number < limit - reserved
                 ? null
                 : "this process may have " + limit + " open files (ulimit -n), and the last " + reserved

@@ -13,7 +13,7 @@ final class FrameWindow {
 
     private static final int INITIAL_BYTES = 4096;
 
-    private final JuteWriter jute = new JuteWriter(INITIAL_BYTES, BYTES, this::pass);
+    private final JuteWriter jute = new JuteWriter(INITIAL_BYTES, BYTES, this::copyOverlap);
 
     /// The window of a long frame; empty until one occurs.
     private byte[] part = {};
@@ -22,7 +22,7 @@ final class FrameWindow {
     private int from;
 
     /// The number of encoded bytes that have already left `jute`.
-    private long passed;
+    private long flushedBytes;
 
     private int frameBytes;
 
@@ -30,25 +30,25 @@ final class FrameWindow {
     void encode(ServerMessage message, int start) {
         jute.reset();
         from = start;
-        passed = 0;
+        flushedBytes = 0;
         ClientCodec.writeMessage(message, jute);
-        if (passed > 0 || start > 0) {
-            pass(jute.buffer(), 0, jute.size());
+        if (flushedBytes > 0 || start > 0) {
+            copyOverlap(jute.buffer(), 0, jute.size());
             jute.reset();
         }
-        frameBytes = Math.toIntExact(passed + jute.size());
+        frameBytes = Math.toIntExact(flushedBytes + jute.size());
     }
 
-    private void pass(byte[] bytes, int at, int length) {
-        long begin = Math.max(passed, from);
-        long end = Math.min(passed + length, (long) from + BYTES);
+    private void copyOverlap(byte[] bytes, int at, int length) {
+        long begin = Math.max(flushedBytes, from);
+        long end = Math.min(flushedBytes + length, (long) from + BYTES);
         if (begin < end) {
             if (part.length == 0) {
                 part = new byte[BYTES];
             }
-            System.arraycopy(bytes, (int) (at + begin - passed), part, (int) (begin - from), (int) (end - begin));
+            System.arraycopy(bytes, (int) (at + begin - flushedBytes), part, (int) (begin - from), (int) (end - begin));
         }
-        passed += length;
+        flushedBytes += length;
     }
 
     /// The length of the whole frame.
@@ -57,18 +57,18 @@ final class FrameWindow {
     }
 
     /// Whether the byte at `position` of the frame is in the window.
-    boolean reaches(int position) {
+    boolean contains(int position) {
         return position >= from && position - from < BYTES;
     }
 
     /// How many bytes from `position` on are in the window, up to `max`.
-    int length(int position, int most) {
-        return Math.min(Math.min(most, frameBytes - position), from + BYTES - position);
+    int length(int position, int max) {
+        return Math.min(Math.min(max, frameBytes - position), from + BYTES - position);
     }
 
     /// The array that holds the window; see {@link #index}.
     byte[] bytes() {
-        return passed > 0 ? part : jute.buffer();
+        return flushedBytes > 0 ? part : jute.buffer();
     }
 
     int index(int position) {

@@ -1,11 +1,11 @@
 package io.quorate.transport.clients;
 
 import io.netty.buffer.ByteBuf;
-import io.quorate.metrics.Count;
+import io.quorate.metrics.SingleWriterCounter;
 import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.client.ClientCodec;
 import io.quorate.protocol.client.ServerMessage;
-import io.quorate.transport.clients.statistics.SizeTally;
+import io.quorate.transport.clients.statistics.SizeStats;
 import java.util.IdentityHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -20,49 +20,49 @@ final class FrameWriter {
     /// The message that is in `window`.
     private @Nullable ServerMessage encoded;
 
-    private final SizeTally answers = new SizeTally();
-    private final Count notifiedBytes = new Count();
+    private final SizeStats replySizes = new SizeStats();
+    private final SingleWriterCounter notifiedBytes = new SingleWriterCounter();
 
     private final IdentityHashMap<ServerMessage.Notification, byte[]> notifications = new IdentityHashMap<>();
 
     /// Appends a frame with its length prefix, or the next piece of a long frame. Only the message is kept
     /// between two pieces, and is encoded again if necessary, so slow readers hold no copies.
     ///
-    /// @param said the result of the previous call for this message; 0 for the first call
+    /// @param offset the result of the previous call for this message; 0 for the first call
     /// @return how many bytes of the message have been appended so far; 0 if it is complete
     @SuppressWarnings("ReferenceEquality") // comparing messages costs more than encoding again
-    int append(ServerMessage message, int said, ByteBuf out) {
+    int append(ServerMessage message, int offset, ByteBuf out) {
         if (message instanceof ServerMessage.Notification notification) {
             byte[] body = notifications.computeIfAbsent(notification, FrameWriter::bytes);
             out.writeInt(body.length).writeBytes(body);
             notifiedBytes.add(body.length);
             return 0;
         }
-        if (encoded != message || !window.reaches(said)) {
-            encode(message, said);
+        if (encoded != message || !window.contains(offset)) {
+            encode(message, offset);
         }
         int frameBytes = window.frameBytes();
-        if (said == 0) {
+        if (offset == 0) {
             out.writeInt(frameBytes);
-            answers.add(frameBytes);
+            replySizes.add(frameBytes);
         }
-        int piece = window.length(said, PIECE_BYTES);
-        out.writeBytes(window.bytes(), window.index(said), piece);
-        return said + piece == frameBytes ? 0 : said + piece;
+        int piece = window.length(offset, PIECE_BYTES);
+        out.writeBytes(window.bytes(), window.index(offset), piece);
+        return offset + piece == frameBytes ? 0 : offset + piece;
     }
 
     /// The sizes of the frames that this event loop has written, except for notifications.
-    SizeTally answers() {
-        return answers;
+    SizeStats replySizes() {
+        return replySizes;
     }
 
     /// The total size of all notifications.
     long notifiedBytes() {
-        return notifiedBytes.now();
+        return notifiedBytes.value();
     }
 
     void resetCounters() {
-        answers.reset();
+        replySizes.reset();
         notifiedBytes.reset();
     }
 

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 /// kernel send a reset, which can overtake the last reply.
 final class GracefulClose {
     /// The time limit for writing the remaining output.
-    private static final int LAST_WORDS_MILLIS = 10_000;
+    private static final int FLUSH_TIMEOUT_MILLIS = 10_000;
 
     /// The time limit for the peer to close its side after that.
     private static final int LINGER_MILLIS = 1_000;
@@ -20,31 +20,31 @@ final class GracefulClose {
     private GracefulClose() {}
 
     /// Starts the timeout within which {@link #close} must complete.
-    static void prepare(SocketChannel channel) {
-        closeIn(channel, LAST_WORDS_MILLIS);
+    static void startTimeout(SocketChannel channel) {
+        closeIn(channel, FLUSH_TIMEOUT_MILLIS);
     }
 
     /// Flushes, shuts down the output, and closes when the peer has closed or timed out. The caller must keep
     /// reading, or the peer's close is not noticed.
-    static void bid(SocketChannel channel) {
-        ChannelFuture last = Encryption.end(channel);
-        ChannelFuture said = last == null ? channel.writeAndFlush(Unpooled.EMPTY_BUFFER) : last;
-        var unused = said.addListener((ChannelFutureListener) written -> {
+    static void close(SocketChannel channel) {
+        ChannelFuture last = Encryption.sendCloseNotify(channel);
+        ChannelFuture flushed = last == null ? channel.writeAndFlush(Unpooled.EMPTY_BUFFER) : last;
+        var unused = flushed.addListener((ChannelFutureListener) written -> {
             if (written.isSuccess() && !channel.isInputShutdown()) {
                 var unusedEnd = channel.shutdownOutput();
                 closeIn(channel, LINGER_MILLIS);
             } else {
-                shut(channel);
+                closeNow(channel);
             }
         });
     }
 
-    private static void shut(SocketChannel channel) {
+    private static void closeNow(SocketChannel channel) {
         var unused = channel.close();
     }
 
     private static void closeIn(SocketChannel channel, int millis) {
-        Future<?> end = channel.eventLoop().schedule(() -> shut(channel), millis, TimeUnit.MILLISECONDS);
+        Future<?> end = channel.eventLoop().schedule(() -> closeNow(channel), millis, TimeUnit.MILLISECONDS);
         var unused = channel.closeFuture().addListener(ignored -> end.cancel(false));
     }
 }

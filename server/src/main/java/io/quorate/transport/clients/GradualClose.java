@@ -12,30 +12,30 @@ import java.util.function.Consumer;
 /// clients there.
 final class GradualClose {
     /// Connections per batch. With the pause after each batch, that is 20,000 per second.
-    private static final int PORTION = 200;
+    private static final int BATCH_SIZE = 200;
 
-    private static final long BETWEEN_PORTIONS_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long BATCH_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private static final double PERCENT = 100;
 
     private GradualClose() {}
 
-    static void of(List<ClientConnection> all, Consumer<ClientConnection> closing) {
-        for (int from = 0; from < all.size(); from += PORTION) {
+    static void closeAll(List<ClientConnection> all, Consumer<ClientConnection> closing) {
+        for (int from = 0; from < all.size(); from += BATCH_SIZE) {
             if (from > 0) {
-                LockSupport.parkNanos(BETWEEN_PORTIONS_NANOS);
+                LockSupport.parkNanos(BATCH_PAUSE_NANOS);
             }
-            all.subList(from, Math.min(all.size(), from + PORTION)).forEach(closing);
+            all.subList(from, Math.min(all.size(), from + BATCH_SIZE)).forEach(closing);
         }
     }
 
     /// A random sample of `all`. Its size is rounded at random too, so that repeated calls also affect a server
     /// with few clients.
-    static <T> List<T> share(List<T> all, int percentage) {
-        List<T> some = new ArrayList<>(all);
-        Collections.shuffle(some);
+    static <T> List<T> sample(List<T> all, int percentage) {
+        List<T> shuffled = new ArrayList<>(all);
+        Collections.shuffle(shuffled);
         double wanted = all.size() * percentage / PERCENT;
         int count = (int) (wanted + ThreadLocalRandom.current().nextDouble());
-        return some.subList(0, count);
+        return shuffled.subList(0, count);
     }
 }

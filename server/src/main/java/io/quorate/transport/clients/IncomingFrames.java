@@ -33,7 +33,7 @@ final class IncomingFrames {
     }
 
     /// Whether the length of the next frame has arrived.
-    boolean tellsLength() {
+    boolean hasLength() {
         return readableBytes >= LENGTH_BYTES;
     }
 
@@ -55,7 +55,7 @@ final class IncomingFrames {
     }
 
     /// Whether the next frame, which has `length` bytes, has arrived completely.
-    boolean isWhole(int length) {
+    boolean isComplete(int length) {
         return readableBytes - LENGTH_BYTES >= length;
     }
 
@@ -68,11 +68,11 @@ final class IncomingFrames {
 
     /// Removes the next frame and copies it to the start of `target`.
     void take(int length, byte[] target) {
-        pass(LENGTH_BYTES, null);
-        pass(length, target);
+        consume(LENGTH_BYTES, null);
+        consume(length, target);
     }
 
-    private void pass(int length, byte @Nullable [] target) {
+    private void consume(int length, byte @Nullable [] target) {
         int done = 0;
         while (done < length) {
             ByteBuf first = pieces.element();
@@ -91,7 +91,7 @@ final class IncomingFrames {
     }
 
     /// Releases all buffered input.
-    void forget() {
+    void discard() {
         pieces.forEach(ByteBuf::release);
         pieces.clear();
         readableBytes = 0;

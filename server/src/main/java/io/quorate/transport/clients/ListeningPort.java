@@ -9,7 +9,7 @@ import java.util.function.Function;
 /// A client port, plain or TLS. Moving or closing it does not affect existing connections.
 public final class ListeningPort {
     private final Function<InetSocketAddress, Channel> binding;
-    private final List<Channel> doors = new CopyOnWriteArrayList<>();
+    private final List<Channel> channels = new CopyOnWriteArrayList<>();
 
     /// @param binding binds an address and returns the listening channel
     ListeningPort(Function<InetSocketAddress, Channel> binding) {
@@ -20,38 +20,38 @@ public final class ListeningPort {
     ///
     /// @throws io.quorate.transport.PortUnavailableException if the port cannot be bound
     public int open(InetSocketAddress address) {
-        Channel door = binding.apply(address);
-        doors.add(door);
-        return port(door);
+        Channel channel = binding.apply(address);
+        channels.add(channel);
+        return port(channel);
     }
 
     /// Listens on `address` instead of the current addresses, and returns the bound port.
     ///
     /// @throws io.quorate.transport.PortUnavailableException if the port cannot be bound
     public synchronized int moveTo(InetSocketAddress address) {
-        List<Channel> former = List.copyOf(doors);
+        List<Channel> former = List.copyOf(channels);
         // If the port number stays, the old socket must close first. Otherwise the new one opens first, without
         // a gap.
-        if (former.stream().anyMatch(door -> port(door) == address.getPort())) {
-            shut(former);
+        if (former.stream().anyMatch(channel -> port(channel) == address.getPort())) {
+            closeNow(former);
         }
         int port = open(address);
-        shut(former);
+        closeNow(former);
         return port;
     }
 
     public synchronized void close() {
-        shut(List.copyOf(doors));
+        closeNow(List.copyOf(channels));
     }
 
-    private void shut(List<Channel> former) {
-        for (Channel door : former) {
-            doors.remove(door);
-            door.close().awaitUninterruptibly();
+    private void closeNow(List<Channel> former) {
+        for (Channel channel : former) {
+            channels.remove(channel);
+            channel.close().awaitUninterruptibly();
         }
     }
 
-    private static int port(Channel door) {
-        return ((InetSocketAddress) door.localAddress()).getPort();
+    private static int port(Channel channel) {
+        return ((InetSocketAddress) channel.localAddress()).getPort();
     }
 }

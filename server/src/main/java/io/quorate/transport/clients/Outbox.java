@@ -3,8 +3,8 @@ package io.quorate.transport.clients;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.socket.SocketChannel;
+import io.quorate.protocol.client.ResponseSize;
 import io.quorate.protocol.client.ServerMessage;
-import io.quorate.protocol.client.Weight;
 import io.quorate.replica.PendingQueue;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -16,27 +16,27 @@ final class Outbox {
     private static final int TURN_BYTES = 64 << 10;
 
     /// A client with less unread output is never closed because of the global limit.
-    private static final int BLAMELESS_BYTES = 256 << 10;
+    private static final int SLOW_READER_MIN_BYTES = 256 << 10;
 
     private static final int MESSAGE_BYTES = 100;
 
     private final SocketChannel channel;
 
     /// The sum over all connections.
-    private final AtomicLong inAll;
+    private final AtomicLong total;
 
     private final PendingQueue<ServerMessage> messages = new PendingQueue<>();
 
     /// How many bytes of the first message have been written, if it is long.
-    private int saidOfFirst;
+    private int firstMessageOffset;
 
     private long heldBytes;
     private long countedBytes;
     private boolean writing;
 
-    Outbox(SocketChannel channel, AtomicLong inAll) {
+    Outbox(SocketChannel channel, AtomicLong total) {
         this.channel = channel;
-        this.inAll = inAll;
+        this.total = total;
     }
 
     void add(ServerMessage message, long bytes) {
@@ -57,7 +57,8 @@ final class Outbox {
     /// Whether this client exceeds its own limit, or is a slow reader while the global limit is exceeded.
     boolean isTooFarBehind(TransportSettings.Memory limits) {
         long waiting = waitingBytes();
-        return waiting > limits.outputPerConnection() || (waiting > BLAMELESS_BYTES && inAll.get() > limits.output());
+        return waiting > limits.outputPerConnection()
+                || (waiting > SLOW_READER_MIN_BYTES && total.get() > limits.output());
     }
 
     /// Writes and flushes while the socket is writable, for at most one turn.
@@ -66,12 +67,12 @@ final class Outbox {
     boolean write(FrameWriter writer) {
         if (writing || messages.isEmpty()) {
             // A flush can fire a writability event, which calls this method again.
-            count();
+            updateTotal();
             return false;
         }
         writing = true;
         int turn = 0;
-        while ((turn < TURN_BYTES || saidOfFirst > 0) && !messages.isEmpty() && channel.isWritable()) {
+        while ((turn < TURN_BYTES || firstMessageOffset > 0) && !messages.isEmpty() && channel.isWritable()) {
             ByteBuf out = channel.alloc().buffer();
             try {
                 fill(out, writer);
@@ -83,50 +84,50 @@ final class Outbox {
             var unused = channel.writeAndFlush(out);
         }
         writing = false;
-        count();
+        updateTotal();
         return !messages.isEmpty() && channel.isWritable();
     }
 
     /// Stops at the end of a long frame, so that the connection can yield there.
     private void fill(ByteBuf out, FrameWriter writer) {
-        boolean endsLongOne = false;
-        while (!endsLongOne && !messages.isEmpty() && out.readableBytes() < TURN_BYTES) {
+        boolean longFrameEnded = false;
+        while (!longFrameEnded && !messages.isEmpty() && out.readableBytes() < TURN_BYTES) {
             ServerMessage first = messages.element();
-            int said = saidOfFirst;
-            saidOfFirst = writer.append(first, said, out);
-            if (saidOfFirst == 0) {
+            int offset = firstMessageOffset;
+            firstMessageOffset = writer.append(first, offset, out);
+            if (firstMessageOffset == 0) {
                 messages.remove();
-                heldBytes -= weigh(first);
-                endsLongOne = said > 0;
+                heldBytes -= estimateBytes(first);
+                longFrameEnded = offset > 0;
             }
         }
     }
 
     /// Updates this connection's share of the total over all connections.
-    void count() {
+    void updateTotal() {
         long now = waitingBytes();
         if (now != countedBytes) {
-            inAll.addAndGet(now - countedBytes);
+            total.addAndGet(now - countedBytes);
             countedBytes = now;
         }
     }
 
     /// Discards the output of a closed connection.
-    void forget() {
+    void discard() {
         messages.clear();
         heldBytes = 0;
-        inAll.addAndGet(-countedBytes);
+        total.addAndGet(-countedBytes);
         countedBytes = 0;
     }
 
     /// Estimates the memory that a message uses.
-    static long weigh(ServerMessage message) {
+    static long estimateBytes(ServerMessage message) {
         return MESSAGE_BYTES
                 + switch (message) {
                     case ServerMessage.Handshake ignored -> 0;
                     case ServerMessage.Notification notification ->
                         notification.path().length();
-                    case ServerMessage.Reply reply -> Weight.of(reply.body());
+                    case ServerMessage.Reply reply -> ResponseSize.of(reply.body());
                 };
     }
 }

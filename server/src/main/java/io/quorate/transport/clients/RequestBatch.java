@@ -10,7 +10,7 @@ import java.util.List;
 /// clock read and a lock for each would cost a tenth of a short request's time. One instance per event loop.
 final class RequestBatch {
     /// Longer frames get their own array.
-    private static final int KEPT_BYTES = 256 << 10;
+    private static final int MAX_RETAINED_BYTES = 256 << 10;
 
     private final List<Event> events = new ArrayList<>();
     private long atNanos;
@@ -30,8 +30,8 @@ final class RequestBatch {
     JuteReader frame(IncomingFrames incoming, int length) {
         byte[] target = frame;
         if (target.length < length) {
-            target = new byte[Math.max(length, Math.min(2 * target.length, KEPT_BYTES))];
-            frame = target.length <= KEPT_BYTES ? target : frame;
+            target = new byte[Math.max(length, Math.min(2 * target.length, MAX_RETAINED_BYTES))];
+            frame = target.length <= MAX_RETAINED_BYTES ? target : frame;
         }
         incoming.take(length, target);
         return new JuteReader(target, 0, length);
@@ -41,7 +41,7 @@ final class RequestBatch {
         events.add(event);
     }
 
-    void passOn(Inbox inbox) {
+    void dispatch(Inbox inbox) {
         if (!events.isEmpty()) {
             inbox.post(events);
             events.clear();

@@ -25,15 +25,15 @@ final class RequestReader {
             connection.close(CloseReason.FRAME_LENGTH, "length " + length + ", expected 0 to " + max);
             return false;
         }
-        boolean whole = incoming.isWhole(length);
+        boolean whole = incoming.isComplete(length);
         if (!hasRoomFor(connection, length, whole) || !whole) {
             return false;
         }
-        passOn(connection, connection.delivery().heard().frame(incoming, length));
+        dispatch(connection, connection.delivery().requestBatch().frame(incoming, length));
         return true;
     }
 
-    private void passOn(ClientConnection connection, JuteReader frame) {
+    private void dispatch(ClientConnection connection, JuteReader frame) {
         int length = frame.remaining();
         ClientCodec.RequestFrame request;
         try {
@@ -42,25 +42,25 @@ final class RequestReader {
             connection.close(CloseReason.BAD_REQUEST, String.valueOf(e.getMessage()));
             return;
         }
-        if (request.request() instanceof Request.Malformed(OpCode op, String why)
+        if (request.request() instanceof Request.Malformed(OpCode op, String reason)
                 && (op == OpCode.AUTH || op == OpCode.SASL)) {
             // As in ZooKeeper, malformed credentials get no reply.
-            connection.close(CloseReason.BAD_REQUEST, op + ": " + why);
+            connection.close(CloseReason.BAD_REQUEST, op + ": " + reason);
             return;
         }
         OpCode operation = request.request().op();
         boolean late = connection.limits().begin(length, operation);
-        connection.heard(request.request(), request.xid(), length);
-        Request asked = late ? new Request.Throttled(operation) : request.request();
-        connection.delivery().heard().add(new Event.ClientRequest(connection.id(), request.xid(), asked));
+        connection.onRequest(request.request(), request.xid(), length);
+        Request effective = late ? new Request.Throttled(operation) : request.request();
+        connection.delivery().requestBatch().add(new Event.ClientRequest(connection.id(), request.xid(), effective));
     }
 
     /// Whether the next request may proceed. If not, its connection is queued or closed.
     private boolean hasRoomFor(ClientConnection connection, int length, boolean whole) {
-        return switch (connection.limits().judge(length, whole)) {
-            case GO_ON -> true;
+        return switch (connection.limits().decide(length, whole)) {
+            case PROCEED -> true;
             case WAIT -> {
-                connection.limits().standInLine(connection, length);
+                connection.limits().enqueue(connection, length);
                 yield false;
             }
             case TOO_LARGE -> {

@@ -14,45 +14,45 @@ final class RequestThrottle {
     private static final int SMALL_BYTES = 1 << 10;
 
     /// Each reply frees little capacity, and a connection that finds none goes back to the end of the queue.
-    private static final int WOKEN_AT_ONCE = 16;
+    private static final int MAX_WAKEUPS = 16;
 
     /// Up to this many requests may be in flight regardless of the average size.
-    private static final int MANY = 1000;
+    private static final int ALWAYS_ALLOWED_REQUESTS = 1000;
 
     /// The initial estimate of {@link #averageBytes}.
-    private static final long FIRST_USUAL_BYTES = 64 << 10;
+    private static final long INITIAL_AVERAGE_BYTES = 64 << 10;
 
     /// The window of the moving average {@link #averageBytes}, in requests.
-    private static final int MEMORY_EXCHANGES = 64;
+    private static final int AVERAGE_WINDOW = 64;
 
     private volatile TransportSettings.Requests limits;
     private final long exchangesLimit;
     private final long largeLimit;
-    private final AtomicInteger underWay;
+    private final AtomicInteger inFlight;
     private final AtomicLong reserved = new AtomicLong();
 
     /// The total size of the requests in flight that are neither small nor large.
     private final AtomicLong mediumBytes = new AtomicLong();
 
     private final AtomicLong large = new AtomicLong();
-    private final ConcurrentLinkedQueue<ClientConnection> line = new ConcurrentLinkedQueue<>();
-    private final AtomicInteger inLine = new AtomicInteger();
+    private final ConcurrentLinkedQueue<ClientConnection> waitQueue = new ConcurrentLinkedQueue<>();
+    private final AtomicInteger waitingCount = new AtomicInteger();
     private final AtomicLong waits = new AtomicLong();
     private final AtomicLong refused = new AtomicLong();
 
     /// The moving average of the size of a request plus its reply. Concurrent updates may be lost, which is harmless.
-    private volatile long usualBytes = FIRST_USUAL_BYTES;
+    private volatile long averageBytes = INITIAL_AVERAGE_BYTES;
 
-    /// @param underWay the number of unanswered requests of all clients
-    RequestThrottle(TransportSettings settings, AtomicInteger underWay) {
+    /// @param inFlight the number of unanswered requests of all clients
+    RequestThrottle(TransportSettings settings, AtomicInteger inFlight) {
         this.limits = settings.requests();
         this.exchangesLimit = settings.memory().output() / 2;
         this.largeLimit = settings.memory().largeRequests();
-        this.underWay = underWay;
+        this.inFlight = inFlight;
     }
 
     /// Applies new limits.
-    void limit(TransportSettings.Requests next) {
+    void setLimits(TransportSettings.Requests next) {
         limits = next;
         wake();
     }
@@ -64,24 +64,24 @@ final class RequestThrottle {
     /// Whether connections with a request in flight must wait for its reply. That is so if the configured limit
     /// is exceeded, or if the actual or estimated size of the requests exceeds the memory limit.
     boolean isBusy() {
-        int outstanding = underWay.get();
+        int outstanding = inFlight.get();
         return outstanding > limits.outstanding()
                 || mediumBytes.get() > exchangesLimit
-                || (outstanding > MANY && outstanding * usualBytes > exchangesLimit);
+                || (outstanding > ALWAYS_ALLOWED_REQUESTS && outstanding * averageBytes > exchangesLimit);
     }
 
     /// Records the size of a request plus its reply.
-    void exchanged(long bytes) {
-        long usual = usualBytes;
-        long next = usual + (bytes - usual) / MEMORY_EXCHANGES;
-        if (next != usual) {
-            usualBytes = next;
+    void recordExchange(long bytes) {
+        long average = averageBytes;
+        long next = average + (bytes - average) / AVERAGE_WINDOW;
+        if (next != average) {
+            averageBytes = next;
         }
     }
 
     /// Whether every request has to wait.
     boolean isFull() {
-        return limits.throttle() > 0 && underWay.get() >= limits.throttle();
+        return limits.throttle() > 0 && inFlight.get() >= limits.throttle();
     }
 
     /// Reserves memory for a large request that is arriving. One request is always allowed, whatever its size.
@@ -98,7 +98,7 @@ final class RequestThrottle {
     }
 
     /// Releases the reservation of a large request, whether or not it has arrived completely.
-    void leave(int bytes) {
+    void releaseReservation(int bytes) {
         if (bytes > LARGE_BYTES) {
             reserved.addAndGet(-bytes);
         }
@@ -117,7 +117,7 @@ final class RequestThrottle {
         if (isMedium(bytes)) {
             mediumBytes.addAndGet(-bytes);
         }
-        leave(bytes);
+        releaseReservation(bytes);
         endLarge(bytes);
     }
 
@@ -129,8 +129,8 @@ final class RequestThrottle {
 
     /// Whether a request of this size would exceed `largeRequestMaxBytes`.
     boolean exceedsLarge(int bytes) {
-        TransportSettings.Large operators = limits.large();
-        return isLarge(bytes) && large.get() + bytes > operators.maxBytes();
+        TransportSettings.Large configured = limits.large();
+        return isLarge(bytes) && large.get() + bytes > configured.maxBytes();
     }
 
     private void beginLarge(int bytes) {
@@ -157,8 +157,8 @@ final class RequestThrottle {
     /// @param bytes the memory that it needs to reserve; 0 if it waits for replies to other requests
     void queue(ClientConnection connection, int bytes) {
         waits.incrementAndGet();
-        line.add(connection);
-        inLine.incrementAndGet();
+        waitQueue.add(connection);
+        waitingCount.incrementAndGet();
         long now = reserved.get();
         if (!isFull() && (now == 0 || now + bytes <= largeLimit)) {
             // Capacity became free between the caller's check and the enqueue.
@@ -168,17 +168,17 @@ final class RequestThrottle {
 
     /// Wakes as many waiting connections as may find capacity.
     void wake() {
-        int waiting = inLine.get();
+        int waiting = waitingCount.get();
         if (waiting == 0) {
             return;
         }
-        int room = limits.throttle() > 0 ? limits.throttle() - underWay.get() : WOKEN_AT_ONCE;
-        for (int i = 0; i < Math.min(Math.min(waiting, room), WOKEN_AT_ONCE); i++) {
-            ClientConnection next = line.poll();
+        int room = limits.throttle() > 0 ? limits.throttle() - inFlight.get() : MAX_WAKEUPS;
+        for (int i = 0; i < Math.min(Math.min(waiting, room), MAX_WAKEUPS); i++) {
+            ClientConnection next = waitQueue.poll();
             if (next == null) {
                 return;
             }
-            inLine.decrementAndGet();
+            waitingCount.decrementAndGet();
             next.wake();
         }
     }
@@ -190,7 +190,7 @@ final class RequestThrottle {
         return waits.get();
     }
 
-    void refused() {
+    void countRefusal() {
         refused.incrementAndGet();
     }
 

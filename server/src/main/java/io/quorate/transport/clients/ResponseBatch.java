@@ -1,7 +1,7 @@
 package io.quorate.transport.clients;
 
 import io.quorate.protocol.client.ServerMessage;
-import io.quorate.replica.HangUpReason;
+import io.quorate.replica.DisconnectReason;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -12,9 +12,9 @@ final class ResponseBatch {
     private final ClientConnection connection;
     private final long openedNanos;
     private final List<ServerMessage> messages = new ArrayList<>(2);
-    private @Nullable HangUpReason ending;
+    private @Nullable DisconnectReason closeReason;
     private String detail = "";
-    private boolean onlyAnswers = true;
+    private boolean onlyReplies = true;
 
     ResponseBatch(ClientConnection connection, long openedNanos) {
         this.connection = connection;
@@ -23,18 +23,18 @@ final class ResponseBatch {
 
     /// Ignores messages after {@link #closeAfter}, as the connection is closing.
     void add(ServerMessage message) {
-        if (ending == null) {
+        if (closeReason == null) {
             messages.add(message);
-            onlyAnswers &= message instanceof ServerMessage.Reply;
+            onlyReplies &= message instanceof ServerMessage.Reply;
         }
     }
 
     /// Closes the connection after the messages of this batch.
-    void hangUp(HangUpReason reason, String why) {
-        if (ending == null) {
-            ending = reason;
-            onlyAnswers = false;
-            detail = why;
+    void closeAfter(DisconnectReason reason, String explanation) {
+        if (closeReason == null) {
+            closeReason = reason;
+            onlyReplies = false;
+            detail = explanation;
         }
     }
 
@@ -43,8 +43,8 @@ final class ResponseBatch {
     }
 
     /// Whether the batch has neither a watch notification nor a close. Those must not be delayed.
-    boolean holdsOnlyAnswers() {
-        return onlyAnswers;
+    boolean hasOnlyReplies() {
+        return onlyReplies;
     }
 
     ClientConnection connection() {
@@ -57,8 +57,8 @@ final class ResponseBatch {
 
     /// Why the connection closes after this batch; null if it stays open.
     @Nullable
-    HangUpReason ending() {
-        return ending;
+    DisconnectReason closeReason() {
+        return closeReason;
     }
 
     String detail() {

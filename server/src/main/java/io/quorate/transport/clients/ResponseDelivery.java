@@ -19,11 +19,11 @@ final class ResponseDelivery {
     private final EventLoop loop;
     private final FrameWriter writer = new FrameWriter();
     private final LoopTraffic traffic = new LoopTraffic();
-    private final RequestBatch heard = new RequestBatch();
+    private final RequestBatch requestBatch = new RequestBatch();
     private final Queue<List<ResponseBatch>> batches = new ConcurrentLinkedQueue<>();
 
     /// Whether a delivery is scheduled on the loop.
-    private final AtomicBoolean announced = new AtomicBoolean();
+    private final AtomicBoolean scheduled = new AtomicBoolean();
 
     ResponseDelivery(EventLoop loop) {
         this.loop = loop;
@@ -37,14 +37,14 @@ final class ResponseDelivery {
         return traffic;
     }
 
-    RequestBatch heard() {
-        return heard;
+    RequestBatch requestBatch() {
+        return requestBatch;
     }
 
     /// Hands over the messages of one flush. Called by the replica thread.
     void add(List<ResponseBatch> batch) {
         batches.add(batch);
-        if (announced.compareAndSet(false, true)) {
+        if (scheduled.compareAndSet(false, true)) {
             try {
                 loop.execute(this::deliver);
             } catch (RejectedExecutionException ignored) {
@@ -55,27 +55,27 @@ final class ResponseDelivery {
 
     private void deliver() {
         try {
-            bring();
+            deliverBatches();
         } finally {
             // Even if one connection has failed, the others on this loop must get the next batch.
-            announced.set(false);
-            if (!batches.isEmpty() && announced.compareAndSet(false, true)) {
-                EventLoops.nextRound(loop, this::deliver);
+            scheduled.set(false);
+            if (!batches.isEmpty() && scheduled.compareAndSet(false, true)) {
+                EventLoops.executeNextIteration(loop, this::deliver);
             }
         }
     }
 
-    private void bring() {
-        Set<ClientConnection> addressees = new LinkedHashSet<>();
+    private void deliverBatches() {
+        Set<ClientConnection> recipients = new LinkedHashSet<>();
         for (List<ResponseBatch> batch = batches.poll(); batch != null; batch = batches.poll()) {
             // Read the clock for each batch: a newer batch may answer requests that arrived after the last reading.
             long now = System.nanoTime();
             for (ResponseBatch delivered : batch) {
                 delivered.connection().accept(delivered, now);
-                addressees.add(delivered.connection());
+                recipients.add(delivered.connection());
             }
         }
-        addressees.forEach(ClientConnection::proceed);
+        recipients.forEach(ClientConnection::proceed);
         writer.endBatch();
     }
 }

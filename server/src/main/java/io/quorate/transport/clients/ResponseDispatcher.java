@@ -14,9 +14,9 @@ final class ResponseDispatcher {
     static final int MANY_REQUESTS = 200;
 
     /// Small compared with the latency at that load.
-    private static final long LONGEST_WAIT_NANOS = TimeUnit.MICROSECONDS.toNanos(300);
+    private static final long MAX_DELAY_NANOS = TimeUnit.MICROSECONDS.toNanos(300);
 
-    private List<ClientConnection> addressees = new ArrayList<>();
+    private List<ClientConnection> recipients = new ArrayList<>();
 
     /// The batches that the current call sends, by event loop.
     private final IdentityHashMap<ResponseDelivery, List<ResponseBatch>> batches = new IdentityHashMap<>();
@@ -25,7 +25,7 @@ final class ResponseDispatcher {
 
     /// Registers a connection that has started a new batch.
     void add(ClientConnection connection) {
-        addressees.add(connection);
+        recipients.add(connection);
     }
 
     /// Sends the batches that are not to be delayed.
@@ -33,22 +33,22 @@ final class ResponseDispatcher {
     /// @param requests the number of requests in flight from all clients
     void send(int requests, long nowNanos) {
         wakeAtNanos = Long.MAX_VALUE;
-        if (addressees.isEmpty()) {
+        if (recipients.isEmpty()) {
             return;
         }
         List<ClientConnection> waiting = new ArrayList<>();
-        for (ClientConnection connection : addressees) {
+        for (ClientConnection connection : recipients) {
             ResponseBatch batch = connection.openBatch();
-            long leavesAtNanos = batch.openedNanos() + LONGEST_WAIT_NANOS;
-            if (requests >= MANY_REQUESTS && leavesAtNanos > nowNanos && connection.isOwedMoreThan(batch)) {
+            long dueAtNanos = batch.openedNanos() + MAX_DELAY_NANOS;
+            if (requests >= MANY_REQUESTS && dueAtNanos > nowNanos && connection.expectsMoreRepliesThan(batch)) {
                 waiting.add(connection);
-                wakeAtNanos = Math.min(wakeAtNanos, leavesAtNanos);
+                wakeAtNanos = Math.min(wakeAtNanos, dueAtNanos);
             } else {
                 batches.computeIfAbsent(connection.delivery(), ignored -> new ArrayList<>())
                         .add(connection.takeBatch());
             }
         }
-        addressees = waiting;
+        recipients = waiting;
         batches.forEach(ResponseDelivery::add);
         batches.clear();
     }

@@ -12,9 +12,9 @@ public record TransportSettings(
         int backlog,
         int slowMillis) {
     /// @param perAddress the maximum connections from one IP address (`maxClientCnxns`); 0: no limit
-    /// @param inAll the maximum connections in total (`maxCnxns`); 0: no limit
+    /// @param total the maximum connections in total (`maxCnxns`); 0: no limit
     /// @param sessionlessTimeoutMillis how long a connection may take to send its complete first frame
-    public record Connections(int perAddress, int inAll, int sessionlessTimeoutMillis) {}
+    public record Connections(int perAddress, int total, int sessionlessTimeoutMillis) {}
 
     /// @param maxFrameBytes the longest frame a client may send (`jute.maxbuffer`); a longer one closes the
     ///     connection
@@ -49,33 +49,33 @@ public record TransportSettings(
     /// @param output the maximum unread output of all clients; above it, slow readers are closed
     /// @param largeRequests the maximum size of large requests arriving or in flight; above it, further ones wait
     public record Memory(long outputPerConnection, long output, long largeRequests) {
-        private static final long MOST_PER_CONNECTION = 128L << 20;
-        private static final long LEAST_LARGE_REQUESTS = 8L << 20;
+        private static final long MAX_PER_CONNECTION = 128L << 20;
+        private static final long MIN_LARGE_REQUESTS = 8L << 20;
 
         /// The limits for a given heap size.
         static Memory of(long heapBytes) {
             return new Memory(
-                    Math.min(MOST_PER_CONNECTION, heapBytes / 4),
+                    Math.min(MAX_PER_CONNECTION, heapBytes / 4),
                     heapBytes / 4,
-                    Math.max(LEAST_LARGE_REQUESTS, heapBytes / 8));
+                    Math.max(MIN_LARGE_REQUESTS, heapBytes / 8));
         }
     }
 
     /// The default for `globalOutstandingLimit`. ZooKeeper's 1000 is too low for a thousand clients with four
     /// requests in flight each, and here a request costs little more than its bytes.
-    public static final int USUAL_OUTSTANDING = 16 * 1024;
+    public static final int DEFAULT_OUTSTANDING = 16 * 1024;
 
-    private static final int USUAL_SLOW_MILLIS = 1000;
+    private static final int DEFAULT_SLOW_MILLIS = 1000;
 
     /// ZooKeeper's defaults, except where it has no such limit or a poor one.
     public static TransportSettings defaults() {
         return new TransportSettings(
                 new Connections(60, 0, 10_000),
-                new Requests(0xfffff, 1000, USUAL_OUTSTANDING, 0, 0, Large.NONE),
+                new Requests(0xfffff, 1000, DEFAULT_OUTSTANDING, 0, 0, Large.NONE),
                 Memory.of(Runtime.getRuntime().maxMemory()),
                 ConnectionThrottle.Settings.OFF,
                 -1,
-                USUAL_SLOW_MILLIS);
+                DEFAULT_SLOW_MILLIS);
     }
 
     public TransportSettings with(Connections other) {
@@ -113,27 +113,27 @@ public record TransportSettings(
     }
 
     /// Sets the connection limits; 0 means no limit.
-    public TransportSettings withConnectionLimits(int perAddress, int inAll) {
-        return with(new Connections(perAddress, inAll, connections.sessionlessTimeoutMillis()));
+    public TransportSettings withConnectionLimits(int perAddress, int total) {
+        return with(new Connections(perAddress, total, connections.sessionlessTimeoutMillis()));
     }
 
-    public TransportSettings withOutstandingLimits(int perConnection, int inAll) {
+    public TransportSettings withOutstandingLimits(int perConnection, int total) {
         return with(new Requests(
                 requests.maxFrameBytes(),
                 perConnection,
-                inAll,
+                total,
                 requests.throttle(),
                 requests.maxWaitMillis(),
                 requests.large()));
     }
 
-    /// @param most the maximum unanswered requests in total; 0 means no limit
-    public TransportSettings withThrottle(int most, int maxWaitMillis) {
+    /// @param max the maximum unanswered requests in total; 0 means no limit
+    public TransportSettings withThrottle(int max, int maxWaitMillis) {
         return with(new Requests(
                 requests.maxFrameBytes(),
                 requests.outstandingPerConnection(),
                 requests.outstanding(),
-                most,
+                max,
                 maxWaitMillis,
                 requests.large()));
     }
@@ -153,6 +153,6 @@ public record TransportSettings(
     }
 
     public TransportSettings withSessionlessTimeoutMillis(int millis) {
-        return with(new Connections(connections.perAddress(), connections.inAll(), millis));
+        return with(new Connections(connections.perAddress(), connections.total(), millis));
     }
 }

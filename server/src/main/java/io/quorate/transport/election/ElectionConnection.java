@@ -10,7 +10,7 @@ import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.peer.ElectionCodec;
 import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.replica.Event;
-import io.quorate.transport.quorum.ReceiveBuffer;
+import io.quorate.transport.ReceiveBuffer;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -21,9 +21,9 @@ final class ElectionConnection extends ChannelInboundHandlerAdapter {
     private final Channel channel;
     private final ReceiveBuffer unread = new ReceiveBuffer();
     private @Nullable ElectionPeer peer;
-    private @Nullable Future<?> helloLimit;
-    private boolean stranger;
-    private boolean over;
+    private @Nullable Future<?> helloTimeout;
+    private boolean awaitingHello;
+    private boolean closed;
 
     /// @param peer the peer that this server dialed; null for an accepted connection, until its hello arrives
     ElectionConnection(ElectionPort port, Channel channel, @Nullable ElectionPeer peer) {
@@ -34,20 +34,21 @@ final class ElectionConnection extends ChannelInboundHandlerAdapter {
 
     /// Closes the connection if no hello arrives in time.
     void expectHello(int timeoutMillis) {
-        stranger = true;
-        helloLimit = channel.eventLoop()
-                .schedule(() -> end("no hello within " + timeoutMillis + " ms"), timeoutMillis, TimeUnit.MILLISECONDS);
+        awaitingHello = true;
+        helloTimeout = channel.eventLoop()
+                .schedule(
+                        () -> close("no hello within " + timeoutMillis + " ms"), timeoutMillis, TimeUnit.MILLISECONDS);
     }
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         try {
-            if (!over && message instanceof ByteBuf bytes) {
+            if (!closed && message instanceof ByteBuf bytes) {
                 unread.add(bytes);
-                understand();
+                decode();
             }
         } catch (MalformedException e) {
-            end(String.valueOf(e.getMessage()));
+            close(String.valueOf(e.getMessage()));
         } finally {
             ReferenceCountUtil.release(message);
         }
@@ -55,41 +56,41 @@ final class ElectionConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        over = true;
-        noStranger();
+        closed = true;
+        stopAwaitingHello();
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        end(cause.toString());
+        close(cause.toString());
     }
 
-    private void understand() {
+    private void decode() {
         boolean more = true;
-        while (more && !over) {
+        while (more && !closed) {
             ElectionPeer from = peer;
-            more = from == null ? understandHello() : understandNotification(from);
+            more = from == null ? decodeHello() : decodeNotification(from);
         }
     }
 
     /// Returns whether the hello was complete and the connection is kept.
-    private boolean understandHello() {
+    private boolean decodeHello() {
         int size = ElectionCodec.sizeOfHello(unread.array(), unread.offset(), unread.length());
         if (size < 0 || size > unread.length()) {
             return false;
         }
         ElectionCodec.Hello hello = ElectionCodec.readHello(unread.copy(0, size));
         unread.take(size);
-        noStranger();
-        peer = port.greeted(hello, channel);
+        stopAwaitingHello();
+        peer = port.onHello(hello, channel);
         if (peer == null) {
-            over = true;
+            closed = true;
             var unused = channel.close();
         }
-        return !over;
+        return !closed;
     }
 
-    private boolean understandNotification(ElectionPeer from) {
+    private boolean decodeNotification(ElectionPeer from) {
         if (unread.length() < Integer.BYTES) {
             return false;
         }
@@ -103,13 +104,13 @@ final class ElectionConnection extends ChannelInboundHandlerAdapter {
         }
         byte[] body = unread.copy(Integer.BYTES, length);
         unread.take(Integer.BYTES + length);
-        pass(from, body);
+        postNotification(from, body);
         return true;
     }
 
     /// A malformed notification is ignored, as in ZooKeeper. Its length was valid, so the next one can be read,
     /// and a new connection would only deliver the same notification again.
-    private void pass(ElectionPeer from, byte[] body) {
+    private void postNotification(ElectionPeer from, byte[] body) {
         ElectionNotification notification;
         try {
             notification = ElectionCodec.read(body);
@@ -121,29 +122,29 @@ final class ElectionConnection extends ChannelInboundHandlerAdapter {
                             String.valueOf(e.getMessage()));
             return;
         }
-        from.heard();
+        from.onNotification();
         port.inbox().post(new Event.NotificationReceived(from.peer(), notification));
     }
 
-    private void end(String why) {
-        if (!over) {
-            over = true;
+    private void close(String reason) {
+        if (!closed) {
+            closed = true;
             ElectionPeer from = peer;
-            String who = from == null ? String.valueOf(channel.remoteAddress()) : "server " + from.peer();
-            port.warnings().warn("Closing the election connection with {}: {}", who, why);
+            String remote = from == null ? String.valueOf(channel.remoteAddress()) : "server " + from.peer();
+            port.warnings().warn("Closing the election connection with {}: {}", remote, reason);
             var unused = channel.close();
         }
     }
 
     /// The peer has sent its hello, or has disconnected.
-    private void noStranger() {
-        if (stranger) {
-            stranger = false;
-            port.strangerLess();
+    private void stopAwaitingHello() {
+        if (awaitingHello) {
+            awaitingHello = false;
+            port.decrementAwaitingHello();
         }
-        if (helloLimit != null) {
-            helloLimit.cancel(false);
-            helloLimit = null;
+        if (helloTimeout != null) {
+            helloTimeout.cancel(false);
+            helloTimeout = null;
         }
     }
 }

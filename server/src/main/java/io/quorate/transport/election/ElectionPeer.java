@@ -29,9 +29,9 @@ import org.slf4j.LoggerFactory;
 /// may have been lost on the old one.
 final class ElectionPeer {
     private static final Logger LOG = LoggerFactory.getLogger(ElectionPeer.class);
-    private static final int SHORTEST_PAUSE_MILLIS = 200;
-    private static final int LONGEST_PAUSE_MILLIS = 3_000;
-    private static final int MOST_FORMER = 8;
+    private static final int MIN_PAUSE_MILLIS = 200;
+    private static final int MAX_PAUSE_MILLIS = 3_000;
+    private static final int MAX_FORMER_ADDRESSES = 8;
 
     private final ElectionPort port;
     private final EventLoop loop;
@@ -42,12 +42,12 @@ final class ElectionPeer {
 
     /// The peer's addresses in earlier configurations, unless another server has them now. The peer may have
     /// missed the reconfiguration.
-    private final LinkedHashSet<InetSocketAddress> former = new LinkedHashSet<>();
+    private final LinkedHashSet<InetSocketAddress> formerAddresses = new LinkedHashSet<>();
 
     private @Nullable Channel channel;
     private @Nullable PeerDialer dial;
     private @Nullable ScheduledFuture<?> nextDial;
-    private int pauseMillis = SHORTEST_PAUSE_MILLIS;
+    private int pauseMillis = MIN_PAUSE_MILLIS;
     private int dials;
 
     private byte @Nullable [] newest;
@@ -67,35 +67,35 @@ final class ElectionPeer {
     void configure(List<InetSocketAddress> addresses, Set<InetSocketAddress> taken) {
         List<InetSocketAddress> before = configured;
         configured = List.copyOf(addresses);
-        former.addAll(before);
-        former.removeAll(taken);
-        while (former.size() > MOST_FORMER) {
-            former.removeFirst();
+        formerAddresses.addAll(before);
+        formerAddresses.removeAll(taken);
+        while (formerAddresses.size() > MAX_FORMER_ADDRESSES) {
+            formerAddresses.removeFirst();
         }
         if (configured.isEmpty()) {
-            stopDialling();
+            stopDialing();
         } else if (!configured.containsAll(before)) {
-            moved();
+            onAddressChanged();
         }
     }
 
     /// The peer's address has changed, so a connection to the old address may now lead to another server.
-    private void moved() {
+    private void onAddressChanged() {
         helloAddresses = List.of();
         dials = 0;
-        pauseMillis = SHORTEST_PAUSE_MILLIS;
-        boolean dialling = dial != null || nextDial != null;
-        stopDialling();
+        pauseMillis = MIN_PAUSE_MILLIS;
+        boolean dialing = dial != null || nextDial != null;
+        stopDialing();
         if (channel != null && channel.parent() == null) {
             var unused = channel.close();
-        } else if (dialling) {
+        } else if (dialing) {
             dialLater();
         }
     }
 
     /// Closes the connection if it was accepted by `listener`, which has been closed. The peer then reconnects.
-    void comeAgain(@Nullable Channel door) {
-        if (door != null && channel != null && door.equals(channel.parent())) {
+    void closeIfAcceptedBy(@Nullable Channel listener) {
+        if (listener != null && channel != null && listener.equals(channel.parent())) {
             var unused = channel.close();
         }
     }
@@ -107,7 +107,7 @@ final class ElectionPeer {
     // ---- sending
 
     /// @param frame includes the length prefix; replaces any frame that has not been sent yet
-    void say(byte[] frame) {
+    void send(byte[] frame) {
         newest = frame;
         newestNumber++;
         delivered = false;
@@ -144,8 +144,8 @@ final class ElectionPeer {
 
     /// Makes `kept` the connection to the peer, and closes the previous one.
     void keep(Channel kept) {
-        hangUp();
-        stopDialling();
+        disconnect();
+        stopDialing();
         channel = kept;
         delivered = false;
         writing = false;
@@ -154,20 +154,20 @@ final class ElectionPeer {
     }
 
     /// A peer with a smaller id has sent its hello, so this server dials back.
-    void calledFrom(List<InetSocketAddress> addresses) {
-        hangUp();
+    void dialBack(List<InetSocketAddress> addresses) {
+        disconnect();
         helloAddresses = addresses;
         dials = 0;
         dialNow();
     }
 
     /// The peer has sent a valid notification, so the back-off is reset.
-    void heard() {
-        pauseMillis = SHORTEST_PAUSE_MILLIS;
-        former.clear();
+    void onNotification() {
+        pauseMillis = MIN_PAUSE_MILLIS;
+        formerAddresses.clear();
     }
 
-    void hangUp() {
+    void disconnect() {
         Channel old = channel;
         channel = null;
         if (old != null) {
@@ -189,8 +189,8 @@ final class ElectionPeer {
     private void dialSoon() {
         if (dial == null && nextDial == null) {
             dialNow();
-        } else if (nextDial != null && nextDial.getDelay(TimeUnit.MILLISECONDS) > SHORTEST_PAUSE_MILLIS) {
-            pauseMillis = SHORTEST_PAUSE_MILLIS;
+        } else if (nextDial != null && nextDial.getDelay(TimeUnit.MILLISECONDS) > MIN_PAUSE_MILLIS) {
+            pauseMillis = MIN_PAUSE_MILLIS;
             dialLater();
         }
     }
@@ -203,7 +203,7 @@ final class ElectionPeer {
             nextDial.cancel(false);
         }
         nextDial = loop.schedule(this::dialNow, pauseMillis, TimeUnit.MILLISECONDS);
-        pauseMillis = Math.min(2 * pauseMillis, LONGEST_PAUSE_MILLIS);
+        pauseMillis = Math.min(2 * pauseMillis, MAX_PAUSE_MILLIS);
     }
 
     private void dialNow() {
@@ -215,25 +215,25 @@ final class ElectionPeer {
             return;
         }
         // The addresses in the peer's hello are newer than the configuration, but may be unreachable from here.
-        List<List<InetSocketAddress>> places = Stream.of(helloAddresses, configured, List.copyOf(former))
-                .filter(place -> !place.isEmpty())
+        List<List<InetSocketAddress>> candidates = Stream.of(helloAddresses, configured, List.copyOf(formerAddresses))
+                .filter(candidate -> !candidate.isEmpty())
                 .toList();
-        List<InetSocketAddress> addresses = places.get(dials % places.size());
+        List<InetSocketAddress> addresses = candidates.get(dials % candidates.size());
         dials++;
         int limitMillis = port.settings().connectTimeoutMillis();
-        List<PeerDialer.Preliminary> preliminaries =
-                List.of(port.security().encryption()::dialled, (dialled, ignored) -> sayHello(dialled));
-        dial = new PeerDialer(loop, preliminaries, PeerDialer.Tries.ONE, limitMillis, new PeerDialer.Outcome() {
+        List<PeerDialer.SetupStep> setupSteps =
+                List.of(port.security().encryption()::onDialed, (dialed, ignored) -> sendHello(dialed));
+        dial = new PeerDialer(loop, setupSteps, PeerDialer.RetryPolicy.ONE, limitMillis, new PeerDialer.Callback() {
             @Override
             public void connected(Channel connected) {
                 dial = null;
-                introduce(connected);
+                onConnected(connected);
             }
 
             @Override
-            public void failed(String why) {
+            public void failed(String reason) {
                 dial = null;
-                LOG.debug("Could not reach server {} at {} for elections: {}", peer, addresses, why);
+                LOG.debug("Could not reach server {} at {} for elections: {}", peer, addresses, reason);
                 dialLater();
             }
         });
@@ -241,13 +241,13 @@ final class ElectionPeer {
     }
 
     /// Sends the hello, then authenticates if SASL is enabled.
-    private Future<?> sayHello(Channel dialled) {
-        Future<Void> said = dialled.writeAndFlush(Unpooled.wrappedBuffer(port.hello()));
-        Future<Channel> proof = port.security().proof().dialled(dialled);
-        return proof == null ? said : proof;
+    private Future<?> sendHello(Channel dialed) {
+        Future<Void> sent = dialed.writeAndFlush(Unpooled.wrappedBuffer(port.hello()));
+        Future<Channel> authenticated = port.security().sasl().onDialed(dialed);
+        return authenticated == null ? sent : authenticated;
     }
 
-    private void introduce(Channel connected) {
+    private void onConnected(Channel connected) {
         connected.config().setOption(ChannelOption.SO_KEEPALIVE, port.settings().keepAlive());
         if (peer.compareTo(port.settings().self()) > 0) {
             // The peer dials back. If it does not, the hello is sent again.
@@ -261,7 +261,7 @@ final class ElectionPeer {
     }
 
     /// Cancels the current and the scheduled attempt to connect.
-    void stopDialling() {
+    void stopDialing() {
         if (dial != null) {
             dial.cancel();
             dial = null;

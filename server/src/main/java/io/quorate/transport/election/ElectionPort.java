@@ -38,14 +38,14 @@ import org.slf4j.LoggerFactory;
 /// reconnects.
 public final class ElectionPort implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ElectionPort.class);
-    private static final long BETWEEN_TRIES_NANOS = TimeUnit.SECONDS.toNanos(1);
-    private static final long BETWEEN_LOOKS_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final long BIND_RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long POLL_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
     /// In a container, the host's own name may not resolve for a while after the start.
-    private static final int TRIES_WITHOUT_NAME = 60;
+    private static final int TRIES_IF_UNRESOLVED = 60;
 
     /// The limit on connections that have not sent a hello yet.
-    private static final int MAX_STRANGERS = 256;
+    private static final int MAX_AWAITING_HELLO = 256;
 
     /// The limit on connected peers that are not in the configuration. They may be about to join.
     private static final int MAX_UNCONFIGURED = 64;
@@ -55,10 +55,10 @@ public final class ElectionPort implements AutoCloseable {
     private final Inbox inbox;
     private final EventLoopGroup loops = EventLoops.named("election", 1);
     private final EventLoop loop = loops.next();
-    private final Map<ServerId, ElectionPeer> correspondents = new HashMap<>();
+    private final Map<ServerId, ElectionPeer> peers = new HashMap<>();
     private Map<ServerId, List<InetSocketAddress>> members = Map.of();
     private final LimitedWarnings warnings = new LimitedWarnings(LOG);
-    private int strangers;
+    private int awaitingHello;
     private volatile List<PeerListener> listeners = List.of();
     private volatile List<String> advertised = List.of();
     private volatile boolean closed;
@@ -82,7 +82,7 @@ public final class ElectionPort implements AutoCloseable {
         long beganAtNanos = System.nanoTime();
         while (true) {
             for (PeerListener listener : listeners) {
-                InetSocketAddress open = listener.openAt();
+                InetSocketAddress open = listener.boundAddress();
                 if (open != null) {
                     return open.getPort();
                 }
@@ -92,20 +92,20 @@ public final class ElectionPort implements AutoCloseable {
                     .toList();
             boolean allHaveFailed = failures.size() == listeners.size();
             if (allHaveFailed
-                    && (isEnough(failures, beganAtNanos)
+                    && (retriesExhausted(failures, beganAtNanos)
                             || Thread.currentThread().isInterrupted())) {
                 PeerListener.Failure first = failures.getFirst();
-                throw new PortUnavailableException(first.sentence(), first.cause());
+                throw new PortUnavailableException(first.message(), first.cause());
             }
-            LockSupport.parkNanos(BETWEEN_LOOKS_NANOS);
+            LockSupport.parkNanos(POLL_INTERVAL_NANOS);
         }
     }
 
-    private boolean isEnough(List<PeerListener.Failure> failures, long beganAtNanos) {
+    private boolean retriesExhausted(List<PeerListener.Failure> failures, long beganAtNanos) {
         int tries = settings.bindTries();
-        boolean nameless = failures.stream().anyMatch(PeerListener.Failure::isNameless);
-        int enough = nameless ? Math.max(tries, TRIES_WITHOUT_NAME) : tries;
-        return tries > 0 && System.nanoTime() - beganAtNanos >= (enough - 1) * BETWEEN_TRIES_NANOS;
+        boolean unresolved = failures.stream().anyMatch(PeerListener.Failure::isUnknownHost);
+        int maxTries = unresolved ? Math.max(tries, TRIES_IF_UNRESOLVED) : tries;
+        return tries > 0 && System.nanoTime() - beganAtNanos >= (maxTries - 1) * BIND_RETRY_NANOS;
     }
 
     /// Moves the port to `addresses`. Connections that were accepted at a removed address are closed: a newer
@@ -125,7 +125,7 @@ public final class ElectionPort implements AutoCloseable {
             if (!after.contains(listener)) {
                 Channel left = listener.channel();
                 listener.close();
-                execute(() -> correspondents.values().forEach(peer -> peer.comeAgain(left)));
+                execute(() -> peers.values().forEach(peer -> peer.closeIfAcceptedBy(left)));
             }
         }
         after.stream().filter(listener -> !before.contains(listener)).forEach(PeerListener::open);
@@ -145,7 +145,7 @@ public final class ElectionPort implements AutoCloseable {
             members = copy;
             Set<InetSocketAddress> taken =
                     copy.values().stream().flatMap(List::stream).collect(Collectors.toUnmodifiableSet());
-            correspondents.values().forEach(peer -> peer.configure(addressesOf(peer.peer()), taken));
+            peers.values().forEach(peer -> peer.configure(addressesOf(peer.peer()), taken));
         });
     }
 
@@ -156,9 +156,9 @@ public final class ElectionPort implements AutoCloseable {
             return;
         }
         execute(() -> {
-            ElectionPeer peer = correspondents.get(to);
+            ElectionPeer peer = peers.get(to);
             if (peer != null || members.containsKey(to)) {
-                peerOf(to).say(framed(notification));
+                peerOf(to).send(framed(notification));
             }
         });
     }
@@ -181,10 +181,10 @@ public final class ElectionPort implements AutoCloseable {
     // ---- on the event loop
 
     private ElectionPeer peerOf(ServerId peer) {
-        return correspondents.computeIfAbsent(peer, ignored -> {
-            ElectionPeer made = new ElectionPeer(this, loop, peer);
-            made.configure(addressesOf(peer), Set.of());
-            return made;
+        return peers.computeIfAbsent(peer, ignored -> {
+            ElectionPeer created = new ElectionPeer(this, loop, peer);
+            created.configure(addressesOf(peer), Set.of());
+            return created;
         });
     }
 
@@ -193,20 +193,20 @@ public final class ElectionPort implements AutoCloseable {
     }
 
     private void admit(SocketChannel channel) {
-        if (strangers >= MAX_STRANGERS) {
+        if (awaitingHello >= MAX_AWAITING_HELLO) {
             var unused = channel.close();
             return;
         }
-        strangers++;
+        awaitingHello++;
         channel.config().setKeepAlive(settings.keepAlive());
         ElectionConnection connection = new ElectionConnection(this, channel, null);
         security.encryption().accept(channel);
-        security.proof()
+        security.sasl()
                 .accept(
                         channel,
                         ElectionPort::helloBytes,
-                        why -> warnings.warn(
-                                "Refused the election connection from {}: {}", channel.remoteAddress(), why));
+                        reason -> warnings.warn(
+                                "Refused the election connection from {}: {}", channel.remoteAddress(), reason));
         channel.pipeline().addLast(connection);
         connection.expectHello(settings.helloTimeoutMillis());
     }
@@ -216,13 +216,13 @@ public final class ElectionPort implements AutoCloseable {
         return ElectionCodec.sizeOfHello(bytes, 0, bytes.length);
     }
 
-    void strangerLess() {
-        strangers--;
+    void decrementAwaitingHello() {
+        awaitingHello--;
     }
 
     /// Handles the hello of an accepted connection. Returns the peer if the connection is kept, otherwise null.
     @Nullable
-    ElectionPeer greeted(ElectionCodec.Hello from, Channel channel) {
+    ElectionPeer onHello(ElectionCodec.Hello from, Channel channel) {
         ServerId peer = from.server();
         if (peer.equals(settings.self())) {
             warnings.warn(
@@ -234,7 +234,7 @@ public final class ElectionPort implements AutoCloseable {
         if (peer.compareTo(settings.self()) < 0) {
             if (members.containsKey(peer)) {
                 peerOf(peer)
-                        .calledFrom(from.addresses().stream()
+                        .dialBack(from.addresses().stream()
                                 .map(ElectionPort::parsed)
                                 .toList());
             } else {
@@ -252,9 +252,7 @@ public final class ElectionPort implements AutoCloseable {
     }
 
     private long unconfigured() {
-        return correspondents.values().stream()
-                .filter(peer -> !peer.isConfigured())
-                .count();
+        return peers.values().stream().filter(peer -> !peer.isConfigured()).count();
     }
 
     /// The codec has already checked the form `host:port`.
@@ -269,7 +267,7 @@ public final class ElectionPort implements AutoCloseable {
     void disconnected(ServerId peer) {
         inbox.post(new Event.PeerLost(peer));
         if (!members.containsKey(peer)) {
-            correspondents.remove(peer);
+            peers.remove(peer);
         }
     }
 
@@ -280,11 +278,11 @@ public final class ElectionPort implements AutoCloseable {
             closed = true;
             listeners.forEach(PeerListener::close);
         }
-        execute(() -> correspondents.values().forEach(peer -> {
-            peer.stopDialling();
-            peer.hangUp();
+        execute(() -> peers.values().forEach(peer -> {
+            peer.stopDialing();
+            peer.disconnect();
         }));
-        EventLoops.end(loops);
+        EventLoops.shutDown(loops);
     }
 
     // ---- for its connections
@@ -306,15 +304,15 @@ public final class ElectionPort implements AutoCloseable {
     }
 
     byte[] hello() {
-        List<String> told = advertised;
-        if (told.isEmpty()) {
-            told = listeners.stream()
-                    .map(PeerListener::openAt)
+        List<String> addresses = advertised;
+        if (addresses.isEmpty()) {
+            addresses = listeners.stream()
+                    .map(PeerListener::boundAddress)
                     .filter(Objects::nonNull)
                     .map(ElectionPort::text)
                     .toList();
         }
-        return ElectionCodec.writeHello(new ElectionCodec.Hello(settings.self(), told));
+        return ElectionCodec.writeHello(new ElectionCodec.Hello(settings.self(), addresses));
     }
 
     boolean isClosed() {

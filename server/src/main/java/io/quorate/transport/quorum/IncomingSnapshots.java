@@ -13,18 +13,18 @@ import org.jspecify.annotations.Nullable;
 /// The snapshots that a learner receives. The decoded part of an interrupted snapshot is kept and offered to
 /// the next leader, which may send the rest. Owned by the event loop of the links.
 public final class IncomingSnapshots {
-    private final SnapshotReceiver.Reception reception;
+    private final SnapshotReceiver.Factory receiverFactory;
     private final int maxBufferBytes;
     private @Nullable Transfer interrupted;
     private volatile SnapshotPart held = SnapshotPart.NONE;
 
-    public IncomingSnapshots(SnapshotReceiver.Reception reception, int maxBufferBytes) {
-        this.reception = reception;
+    public IncomingSnapshots(SnapshotReceiver.Factory receiverFactory, int maxBufferBytes) {
+        this.receiverFactory = receiverFactory;
         this.maxBufferBytes = maxBufferBytes;
     }
 
     /// Adds the kept part of a snapshot to an ACKEPOCH; returns other messages unchanged. Thread-safe.
-    public PeerMessage offering(PeerMessage message) {
+    public PeerMessage withHeldPart(PeerMessage message) {
         return message instanceof PeerMessage.AckEpoch ack
                 ? new PeerMessage.AckEpoch(ack.lastZxid(), ack.currentEpoch(), held)
                 : message;
@@ -35,17 +35,17 @@ public final class IncomingSnapshots {
     ///
     /// @return the receiver of the stream that follows `message`; null if no stream follows
     /// @throws MalformedException if the leader resumes a snapshot that is not kept here
-    public @Nullable Transfer heard(PeerMessage.FromLeader message) {
+    public @Nullable Transfer onLeaderMessage(PeerMessage.FromLeader message) {
         if (message instanceof PeerMessage.Diff || message instanceof PeerMessage.Trunc) {
-            forget();
+            discard();
         }
         if (!(message instanceof PeerMessage.Snap snap)) {
             return null;
         }
         Transfer kept = interrupted;
-        boolean fits = snap.held().equals(held) && snap.zxid().equals(held.zxid());
-        forget();
-        if (snap.held().isEmpty()) {
+        boolean fits = snap.received().equals(held) && snap.zxid().equals(held.zxid());
+        discard();
+        if (snap.received().isEmpty()) {
             return new Transfer(snap.zxid());
         }
         if (kept == null || !fits) {
@@ -56,7 +56,7 @@ public final class IncomingSnapshots {
     }
 
     /// Discards the kept part and frees its memory.
-    void forget() {
+    void discard() {
         interrupted = null;
         held = SnapshotPart.NONE;
     }
@@ -75,8 +75,8 @@ public final class IncomingSnapshots {
 
         private Transfer(Zxid zxid) {
             this.zxid = zxid;
-            receiver = reception.begin(zxid);
-            decoder = SnapshotDecoder.stream(receiver.sink(), maxBufferBytes);
+            receiver = receiverFactory.begin(zxid);
+            decoder = SnapshotDecoder.forStream(receiver.sink(), maxBufferBytes);
         }
 
         /// See {@link SnapshotDecoder#feed}.
@@ -85,12 +85,12 @@ public final class IncomingSnapshots {
             int taken = decoder.feed(bytes, offset, length);
             checksum.update(bytes, offset, taken);
             receivedBytes += taken;
-            resumable = taken > 0 && !decoder.finished();
+            resumable = taken > 0 && !decoder.isComplete();
             return taken;
         }
 
         public boolean isFinished() {
-            return decoder.finished();
+            return decoder.isComplete();
         }
 
         public Event complete(LinkId link) {

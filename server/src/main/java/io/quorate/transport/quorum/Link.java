@@ -12,7 +12,7 @@ import io.quorate.protocol.MalformedException;
 import io.quorate.replica.Event;
 import io.quorate.replica.LinkId;
 import io.quorate.transport.PeerDialer;
-import io.quorate.transport.sasl.Greeting;
+import io.quorate.transport.sasl.Preamble;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.List;
@@ -31,7 +31,7 @@ final class Link extends ChannelInboundHandlerAdapter {
     /// ZooKeeper's five attempts, plus four early ones with short pauses.
     private static final int TRIES = 9;
 
-    private static final int KEPT_BYTES = 256 << 10;
+    private static final int MAX_RETAINED_BYTES = 256 << 10;
 
     private final QuorumPort port;
     private final LinkId id;
@@ -40,18 +40,18 @@ final class Link extends ChannelInboundHandlerAdapter {
 
     private @Nullable PeerDialer dial;
     private volatile @Nullable Channel channel;
-    private boolean over;
+    private boolean closed;
     private boolean paused;
 
-    private final LinkActivity activity = new LinkActivity(this::moved);
+    private final LinkActivity activity = new LinkActivity(this::onProgress);
     private final LinkTraffic traffic;
     private final LinkReader reader;
     private final LinkWriter writer;
 
     /// These two fields are owned by the replica thread.
-    private JuteWriter loose = new JuteWriter();
+    private JuteWriter scratch = new JuteWriter();
 
-    private PacketBatch packets = new PacketBatch(loose);
+    private PacketBatch packets = new PacketBatch(scratch);
 
     /// @param toLeader whether this side is the learner, which dials
     Link(QuorumPort port, LinkId id, EventLoop loop, boolean toLeader) {
@@ -61,7 +61,7 @@ final class Link extends ChannelInboundHandlerAdapter {
         this.toLeader = toLeader;
         this.traffic = new LinkTraffic(port.learnerTimes());
         this.reader = new LinkReader(port, id, toLeader, traffic);
-        this.writer = new LinkWriter(loop, port::isTooMuch, activity, traffic, port.inbox(), this::lose);
+        this.writer = new LinkWriter(loop, port::exceedsLimit, activity, traffic, port.inbox(), this::close);
     }
 
     // ---- on the replica thread
@@ -69,7 +69,7 @@ final class Link extends ChannelInboundHandlerAdapter {
     /// The packets of the current batch for this link.
     PacketBatch packets() {
         if (packets.isEmpty()) {
-            port.touched(this);
+            port.markPending(this);
         }
         return packets;
     }
@@ -78,35 +78,36 @@ final class Link extends ChannelInboundHandlerAdapter {
     PacketBatch takePackets() {
         PacketBatch taken = packets;
         taken.pack();
-        if (loose.buffer().length > KEPT_BYTES) {
-            loose = new JuteWriter();
+        if (scratch.buffer().length > MAX_RETAINED_BYTES) {
+            scratch = new JuteWriter();
         }
-        packets = new PacketBatch(loose);
+        packets = new PacketBatch(scratch);
         return taken;
     }
 
     // ---- connecting
 
     void dial(List<InetSocketAddress> addresses, long timeoutMillis) {
-        if (over) {
+        if (closed) {
             return;
         }
-        PeerDialer.Tries tries = new PeerDialer.Tries(TRIES, port.settings().betweenDialsMillis());
-        List<PeerDialer.Preliminary> preliminaries = List.of(
-                port.security().encryption()::dialled,
-                (dialled, ignored) -> port.security().proof().dialled(dialled));
-        dial = new PeerDialer(loop, preliminaries, tries, timeoutMillis, new PeerDialer.Outcome() {
+        PeerDialer.RetryPolicy tries =
+                new PeerDialer.RetryPolicy(TRIES, port.settings().betweenDialsMillis());
+        List<PeerDialer.SetupStep> setupSteps = List.of(
+                port.security().encryption()::onDialed,
+                (dialed, ignored) -> port.security().sasl().onDialed(dialed));
+        dial = new PeerDialer(loop, setupSteps, tries, timeoutMillis, new PeerDialer.Callback() {
             @Override
             public void connected(Channel connected) {
-                up(connected);
-                port.inbox().post(new Event.LeaderDialled(id));
+                attach(connected);
+                port.inbox().post(new Event.LeaderConnected(id));
                 connected.config().setAutoRead(true);
             }
 
             @Override
-            public void failed(String why) {
-                LOG.warn("Could not connect to the leader at {}: {}", addresses, why);
-                lose();
+            public void failed(String reason) {
+                LOG.warn("Could not connect to the leader at {}: {}", addresses, reason);
+                close();
             }
         });
         dial.start(addresses);
@@ -114,26 +115,26 @@ final class Link extends ChannelInboundHandlerAdapter {
 
     void accepted(Channel accepted) {
         port.security().encryption().accept(accepted);
-        port.security().proof().accept(accepted, Greeting.NONE, this::lose);
-        up(accepted);
-        port.inbox().post(new Event.LearnerArrived(id));
+        port.security().sasl().accept(accepted, Preamble.NONE, this::close);
+        attach(accepted);
+        port.inbox().post(new Event.LearnerConnected(id));
     }
 
-    private void up(Channel connected) {
+    private void attach(Channel connected) {
         channel = connected;
         connected.pipeline().addLast(activity, this);
-        var unused = connected.closeFuture().addListener(ignored -> lose());
+        var unused = connected.closeFuture().addListener(ignored -> close());
     }
 
     // ---- closing
 
     /// The only cleanup path. Calls after the first do nothing.
-    void lose() {
-        if (over) {
+    void close() {
+        if (closed) {
             return;
         }
-        over = true;
-        port.forget(this);
+        closed = true;
+        port.remove(this);
         if (dial != null) {
             dial.cancel();
         }
@@ -144,20 +145,20 @@ final class Link extends ChannelInboundHandlerAdapter {
         reader.end();
     }
 
-    private void lose(String why) {
-        if (!over) {
+    private void close(String reason) {
+        if (!closed) {
             port.warnings()
                     .warn(
                             "Dropping the link to {}: {}",
                             String.valueOf(channel == null ? "an unconnected peer" : channel.remoteAddress()),
-                            why);
-            lose();
+                            reason);
+            close();
         }
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        lose(cause.toString());
+        close(cause.toString());
     }
 
     // ---- receiving
@@ -165,10 +166,10 @@ final class Link extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         try {
-            if (!over && message instanceof ByteBuf bytes) {
+            if (!closed && message instanceof ByteBuf bytes) {
                 reader.read(bytes);
-                if (reader.isInTheMiddle()) {
-                    activity.moved();
+                if (reader.hasPartialMessage()) {
+                    activity.reportProgress();
                 }
                 if (port.isReadingPaused()) {
                     paused = true;
@@ -176,7 +177,7 @@ final class Link extends ChannelInboundHandlerAdapter {
                 }
             }
         } catch (MalformedException e) {
-            lose(String.valueOf(e.getMessage()));
+            close(String.valueOf(e.getMessage()));
         } finally {
             ReferenceCountUtil.release(message);
         }
@@ -190,27 +191,27 @@ final class Link extends ChannelInboundHandlerAdapter {
         }
     }
 
-    private void moved() {
-        if (!over) {
-            port.inbox().post(new Event.BytesMoved(id));
+    private void onProgress() {
+        if (!closed) {
+            port.inbox().post(new Event.TransferProgress(id));
         }
     }
 
     // ---- sending
 
     /// Sends the last batch, as far as the socket accepts it immediately, and closes the link.
-    void deliverAndLose(PacketBatch last) {
+    void deliverAndClose(PacketBatch last) {
         deliver(last);
         if (channel != null) {
             writer.flush(channel);
         }
-        lose();
+        close();
     }
 
     /// Sends a batch with one flush, which is immediate if the batch is urgent or the learner has clients.
     void deliver(PacketBatch delivered) {
         Channel to = channel;
-        if (over || to == null || delivered.isEmpty()) {
+        if (closed || to == null || delivered.isEmpty()) {
             delivered.release();
             return;
         }

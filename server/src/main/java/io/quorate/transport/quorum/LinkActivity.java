@@ -14,39 +14,39 @@ import java.util.concurrent.TimeUnit;
 /// A write that completes immediately is no sign of life: the OS buffers megabytes even for a stopped process.
 /// A write that completes later is one, because the peer has freed space by reading.
 final class LinkActivity extends ChannelOutboundHandlerAdapter {
-    private static final long BETWEEN_BEATS_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long REPORT_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     /// Longer buffers are written in pieces, since only the completion of a write can be observed.
     private static final int PIECE_BYTES = 16 << 10;
 
-    private final Runnable beat;
-    private final ChannelFutureListener taken = this::taken;
-    private long lastNanos = System.nanoTime() - BETWEEN_BEATS_NANOS;
+    private final Runnable onProgress;
+    private final ChannelFutureListener writeListener = this::onWritten;
+    private long lastNanos = System.nanoTime() - REPORT_INTERVAL_NANOS;
     private boolean flushing;
     private boolean streaming;
 
-    /// @param beat called when bytes have moved, at a limited rate
-    LinkActivity(Runnable beat) {
-        this.beat = beat;
+    /// @param onProgress called when bytes have moved, at a limited rate
+    LinkActivity(Runnable onProgress) {
+        this.onProgress = onProgress;
     }
 
     /// While a snapshot is streamed, every completed write counts, since encoding it may be the slow part.
-    void streams(boolean snapshot) {
+    void setStreaming(boolean snapshot) {
         streaming = snapshot;
     }
 
     /// Reports that a part of a message was received or sent.
-    void moved() {
+    void reportProgress() {
         long now = System.nanoTime();
-        if (now - lastNanos >= BETWEEN_BEATS_NANOS) {
+        if (now - lastNanos >= REPORT_INTERVAL_NANOS) {
             lastNanos = now;
-            beat.run();
+            onProgress.run();
         }
     }
 
-    private void taken(ChannelFuture written) {
+    private void onWritten(ChannelFuture written) {
         if (written.isSuccess() && (streaming || !flushing)) {
-            moved();
+            reportProgress();
         }
     }
 
@@ -54,10 +54,10 @@ final class LinkActivity extends ChannelOutboundHandlerAdapter {
     public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
         if (message instanceof ByteBuf bytes) {
             while (bytes.readableBytes() > PIECE_BYTES) {
-                var unused = context.write(bytes.readRetainedSlice(PIECE_BYTES)).addListener(taken);
+                var unused = context.write(bytes.readRetainedSlice(PIECE_BYTES)).addListener(writeListener);
             }
         }
-        var unused = context.write(message, promise.unvoid()).addListener(taken);
+        var unused = context.write(message, promise.unvoid()).addListener(writeListener);
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.quorate.protocol.peer.PeerCodec;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.replica.Event;
 import io.quorate.replica.LinkId;
+import io.quorate.transport.ReceiveBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -16,10 +17,10 @@ import org.jspecify.annotations.Nullable;
 /// snapshot's decoder gets all bytes until the snapshot ends. Owned by the link's event loop.
 final class LinkReader {
     /// Clients ping several times per session timeout, which is rarely longer than this.
-    private static final long CLIENTS_REMEMBERED_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final long CLIENT_ACTIVITY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     /// The allowance for the header and the auth ids of a packet, in addition to its data.
-    private static final int MAX_BESIDE_DATA_BYTES = 1 << 20;
+    private static final int MAX_OVERHEAD_BYTES = 1 << 20;
 
     private final QuorumPort port;
     private final LinkId id;
@@ -31,13 +32,13 @@ final class LinkReader {
 
     /// The last ACK that has not been posted yet. ACKs are cumulative, so only the last of a consecutive run is
     /// posted.
-    private PeerMessage.@Nullable Ack acknowledged;
+    private PeerMessage.@Nullable Ack pendingAck;
 
     /// Until when the learner is assumed to have clients, which may be waiting to see a commit.
     private long hasClientsUntilNanos = System.nanoTime();
 
     /// The decoded events of the current read, which are posted together.
-    private final List<Event> heard = new ArrayList<>();
+    private final List<Event> events = new ArrayList<>();
 
     /// @param toLeader whether this side is the learner, which dials
     LinkReader(QuorumPort port, LinkId id, boolean toLeader, LinkTraffic traffic) {
@@ -52,14 +53,14 @@ final class LinkReader {
         unread.add(bytes);
         boolean more = true;
         while (more && unread.length() > 0) {
-            more = incoming == null ? understandPacket() : understandSnapshot(incoming);
+            more = incoming == null ? decodePacket() : decodeSnapshot(incoming);
         }
-        hearAcknowledged();
-        passOn();
+        addPendingAck();
+        dispatch();
     }
 
     /// Whether a packet or a snapshot is only partly received.
-    boolean isInTheMiddle() {
+    boolean hasPartialMessage() {
         return incoming != null || unread.length() > 0;
     }
 
@@ -69,36 +70,36 @@ final class LinkReader {
             port.keep(incoming);
             incoming = null;
         }
-        heard.add(new Event.LinkLost(id));
-        passOn();
+        events.add(new Event.LinkLost(id));
+        dispatch();
     }
 
     boolean hasClients() {
         return System.nanoTime() - hasClientsUntilNanos < 0;
     }
 
-    private void hearAcknowledged() {
-        if (acknowledged != null) {
-            heard.add(new Event.FromLearner(id, acknowledged));
-            acknowledged = null;
+    private void addPendingAck() {
+        if (pendingAck != null) {
+            events.add(new Event.FromLearner(id, pendingAck));
+            pendingAck = null;
         }
     }
 
-    private void passOn() {
-        if (!heard.isEmpty()) {
-            port.inbox().post(heard);
-            heard.clear();
+    private void dispatch() {
+        if (!events.isEmpty()) {
+            port.inbox().post(events);
+            events.clear();
         }
     }
 
     /// Returns whether a complete packet was consumed.
-    private boolean understandPacket() {
+    private boolean decodePacket() {
         int size = PeerCodec.sizeOfPacket(
                 unread.array(),
                 unread.offset(),
                 unread.length(),
                 port.settings().maxBufferBytes());
-        int max = port.settings().maxBufferBytes() + MAX_BESIDE_DATA_BYTES;
+        int max = port.settings().maxBufferBytes() + MAX_OVERHEAD_BYTES;
         int atLeast = size < 0 ? unread.length() : size;
         if (atLeast > max) {
             throw new MalformedException("packet of more than " + max + " bytes, which is the limit");
@@ -110,18 +111,18 @@ final class LinkReader {
         if (toLeader) {
             PeerMessage.FromLeader message = PeerCodec.readFromLeader(packet);
             unread.take(size);
-            incoming = port.incomingSnapshots().heard(message);
-            heard.add(new Event.FromLeader(id, message));
+            incoming = port.incomingSnapshots().onLeaderMessage(message);
+            events.add(new Event.FromLeader(id, message));
         } else {
             PeerMessage.FromLearner message = PeerCodec.readFromLearner(packet);
             unread.take(size);
-            traffic.heard(message);
+            traffic.onReceived(message);
             if (message instanceof PeerMessage.Ack ack && !ack.zxid().isEpochStart()) {
-                acknowledged = ack;
+                pendingAck = ack;
             } else {
                 noteClients(message);
-                hearAcknowledged();
-                heard.add(new Event.FromLearner(id, message));
+                addPendingAck();
+                events.add(new Event.FromLearner(id, message));
             }
         }
         return true;
@@ -131,19 +132,19 @@ final class LinkReader {
         // A ping lists the learner's active sessions, and is usually empty.
         boolean isIdle = message instanceof PeerMessage.LearnerPing ping
                 && ping.touched().isEmpty();
-        if (message instanceof PeerMessage.OfSessions && !isIdle) {
-            hasClientsUntilNanos = System.nanoTime() + CLIENTS_REMEMBERED_NANOS;
+        if (message instanceof PeerMessage.SessionMessage && !isIdle) {
+            hasClientsUntilNanos = System.nanoTime() + CLIENT_ACTIVITY_NANOS;
         }
     }
 
     /// Returns whether the snapshot has ended, so that a packet may follow.
-    private boolean understandSnapshot(IncomingSnapshots.Transfer from) {
+    private boolean decodeSnapshot(IncomingSnapshots.Transfer from) {
         unread.take(from.feed(unread.array(), unread.offset(), unread.length()));
         if (!from.isFinished()) {
             return false;
         }
         incoming = null;
-        heard.add(from.complete(id));
+        events.add(from.complete(id));
         return true;
     }
 }

@@ -23,11 +23,11 @@ final class LinkTraffic {
     /// The learner's id. These three fields are owned by the link's event loop.
     private long server;
 
-    private boolean hasSaidWho;
-    private boolean followsBatch;
+    private boolean serverKnown;
+    private boolean timingBatch;
 
     /// The zxid of the proposal being timed; 0 for none. Written after `timedSinceNanos`, and read before it.
-    private volatile long timed;
+    private volatile long timedZxid;
 
     private long timedSinceNanos;
 
@@ -35,12 +35,12 @@ final class LinkTraffic {
         this.times = times;
     }
 
-    void heard(PeerMessage.FromLearner message) {
+    void onReceived(PeerMessage.FromLearner message) {
         received.incrementAndGet();
         switch (message) {
             case PeerMessage.LearnerInfo info -> {
                 server = info.server().value();
-                hasSaidWho = true;
+                serverKnown = true;
             }
             case PeerMessage.Ack(var zxid) -> acknowledged(zxid.value());
             case PeerMessage.Forward ignored -> requests.incrementAndGet();
@@ -49,42 +49,42 @@ final class LinkTraffic {
     }
 
     private void acknowledged(long zxid) {
-        long proposal = timed;
+        long proposal = timedZxid;
         if (proposal != 0 && proposal <= zxid) {
             times.acknowledged(server, System.nanoTime() - timedSinceNanos);
-            timed = 0;
+            timedZxid = 0;
         }
     }
 
     /// Times the write of a batch, which ends when `done` completes.
-    void writes(ChannelFuture done) {
-        if (hasSaidWho && !followsBatch) {
-            followsBatch = true;
+    void timeWrite(ChannelFuture done) {
+        if (serverKnown && !timingBatch) {
+            timingBatch = true;
             long before = sent.get();
             long since = System.nanoTime();
             var unused = done.addListener(ignored -> {
-                followsBatch = false;
+                timingBatch = false;
                 times.sent(server, sent.get() - before, System.nanoTime() - since);
             });
         }
     }
 
-    void said(PeerMessage message) {
+    void onSent(PeerMessage message) {
         sent.incrementAndGet();
         switch (message) {
             case PeerMessage.Proposal(var txn)
-            when timed == 0 -> {
+            when timedZxid == 0 -> {
                 timedSinceNanos = System.nanoTime();
-                timed = txn.zxid().value();
+                timedZxid = txn.zxid().value();
             }
-            case PeerMessage.Inform(var txn) -> tellsOf(txn.zxid());
-            case PeerMessage.InformAndActivate(var txn, var ignored) -> tellsOf(txn.zxid());
-            case PeerMessage.LeaderPing(var lastProposed) -> tellsOf(lastProposed);
+            case PeerMessage.Inform(var txn) -> setLastZxid(txn.zxid());
+            case PeerMessage.InformAndActivate(var txn, var ignored) -> setLastZxid(txn.zxid());
+            case PeerMessage.LeaderPing(var lastProposed) -> setLastZxid(lastProposed);
             default -> {}
         }
     }
 
-    private void tellsOf(Zxid zxid) {
+    private void setLastZxid(Zxid zxid) {
         lastZxid.set(zxid.value());
     }
 

@@ -19,45 +19,45 @@ import org.jspecify.annotations.Nullable;
 /// Output after a long message is queued until that message is sent. Owned by the link's event loop.
 final class LinkWriter {
     /// How long a COMMIT may wait to share a flush with the next proposal, if no client is known to wait for it.
-    private static final long PATIENCE_MILLIS = 1;
+    private static final long FLUSH_DELAY_MILLIS = 1;
 
     private final EventLoop loop;
-    private final LongPredicate isTooMuch;
+    private final LongPredicate exceedsLimit;
     private final LinkActivity activity;
     private final LinkTraffic traffic;
     private final Inbox inbox;
-    private final Consumer<String> lose;
+    private final Consumer<String> closeLink;
 
     /// The output that waits for the current long message: {@link ByteBuf}s and further {@link LongMessage}s.
     private final Deque<Object> waiting = new ArrayDeque<>();
 
     private @Nullable LongMessageSender sender;
     private long waitingBytes;
-    private boolean over;
+    private boolean closed;
 
     /// The scheduled flush of delayed output; null if there is none.
     private @Nullable Future<?> nextFlush;
 
-    /// @param isTooMuch whether a given number of unsent bytes is too much for this link
-    /// @param lose closes the link, with a reason
+    /// @param exceedsLimit whether a given number of unsent bytes is too much for this link
+    /// @param closeLink closes the link, with a reason
     LinkWriter(
             EventLoop loop,
-            LongPredicate isTooMuch,
+            LongPredicate exceedsLimit,
             LinkActivity activity,
             LinkTraffic traffic,
             Inbox inbox,
-            Consumer<String> lose) {
+            Consumer<String> closeLink) {
         this.loop = loop;
-        this.isTooMuch = isTooMuch;
+        this.exceedsLimit = exceedsLimit;
         this.activity = activity;
         this.traffic = traffic;
         this.inbox = inbox;
-        this.lose = lose;
+        this.closeLink = closeLink;
     }
 
     /// Releases all output of the closed link.
     void end() {
-        over = true;
+        closed = true;
         if (nextFlush != null) {
             nextFlush.cancel(false);
         }
@@ -72,11 +72,11 @@ final class LinkWriter {
     ///
     /// @param atOnce whether to flush immediately
     void deliver(PacketBatch delivered, Channel to, boolean atOnce) {
-        delivered.pieces().forEach(bytesOrLong -> enqueue(to, bytesOrLong));
+        delivered.pieces().forEach(piece -> enqueue(to, piece));
         if (atOnce) {
             flush(to);
         } else if (nextFlush == null) {
-            nextFlush = loop.schedule(() -> flush(to), PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+            nextFlush = loop.schedule(() -> flush(to), FLUSH_DELAY_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 
@@ -89,18 +89,18 @@ final class LinkWriter {
     }
 
     /// Writes a buffer or starts a long message, or queues it while another long message is being sent.
-    private void enqueue(Channel to, Object bytesOrLong) {
-        if (over) {
-            ReferenceCountUtil.release(bytesOrLong);
+    private void enqueue(Channel to, Object piece) {
+        if (closed) {
+            ReferenceCountUtil.release(piece);
         } else if (sender == null) {
-            send(to, bytesOrLong);
+            send(to, piece);
         } else {
-            waiting.add(bytesOrLong);
-            waitingBytes += bytesOrLong instanceof ByteBuf bytes ? bytes.readableBytes() : 0;
+            waiting.add(piece);
+            waitingBytes += piece instanceof ByteBuf bytes ? bytes.readableBytes() : 0;
         }
         long bytes = waitingBytes(to);
-        if (isTooMuch.test(bytes)) {
-            lose.accept(bytes + " bytes wait to be read by the peer, which exceeds the memory limit");
+        if (exceedsLimit.test(bytes)) {
+            closeLink.accept(bytes + " bytes wait to be read by the peer, which exceeds the memory limit");
         }
     }
 
@@ -110,21 +110,21 @@ final class LinkWriter {
         return waitingBytes + (buffer == null ? 0 : buffer.totalPendingWriteBytes());
     }
 
-    private void send(Channel to, Object bytesOrLong) {
-        if (bytesOrLong instanceof LongMessage message) {
-            sender = new LongMessageSender(message, to, () -> sent(to, message), why -> failed(message, why));
-            activity.streams(true);
+    private void send(Channel to, Object piece) {
+        if (piece instanceof LongMessage message) {
+            sender = new LongMessageSender(message, to, () -> sent(to, message), reason -> failed(message, reason));
+            activity.setStreaming(true);
             sender.start();
         } else {
-            traffic.writes(to.write(bytesOrLong));
+            traffic.timeWrite(to.write(piece));
         }
     }
 
     private void sent(Channel to, LongMessage message) {
         sender = null;
-        activity.streams(false);
-        tell(message.sent());
-        while (sender == null && !over && !waiting.isEmpty()) {
+        activity.setStreaming(false);
+        post(message.sent());
+        while (sender == null && !closed && !waiting.isEmpty()) {
             Object next = waiting.remove();
             waitingBytes -= next instanceof ByteBuf bytes ? bytes.readableBytes() : 0;
             send(to, next);
@@ -132,13 +132,13 @@ final class LinkWriter {
         to.flush();
     }
 
-    private void failed(LongMessage message, String why) {
-        tell(message.failed(why));
-        lose.accept("the history could not be sent completely: " + why);
+    private void failed(LongMessage message, String reason) {
+        post(message.failed(reason));
+        closeLink.accept("the history could not be sent completely: " + reason);
     }
 
-    private void tell(@Nullable Event event) {
-        if (event != null && !over) {
+    private void post(@Nullable Event event) {
+        if (event != null && !closed) {
             inbox.post(event);
         }
     }

@@ -19,7 +19,7 @@ public interface LongMessage extends Closeable {
 
     /// The event to post if the rest cannot be produced, before the link closes; null for none.
     @Nullable
-    Event failed(String why);
+    Event failed(String reason);
 
     /// Called by the producing thread, after the last piece.
     @Override

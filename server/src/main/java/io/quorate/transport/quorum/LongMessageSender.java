@@ -21,7 +21,7 @@ final class LongMessageSender implements Runnable {
     private final Channel channel;
     private final Runnable sent;
     private final Consumer<String> failed;
-    private final Semaphore room = new Semaphore(BYTES_IN_FLIGHT);
+    private final Semaphore window = new Semaphore(BYTES_IN_FLIGHT);
     private volatile boolean stopped;
 
     /// @param sent called on the event loop when the last piece has been passed to the channel
@@ -43,7 +43,7 @@ final class LongMessageSender implements Runnable {
     /// Stops producing, because the channel has closed. Thread-safe.
     void stop() {
         stopped = true;
-        room.release(BYTES_IN_FLIGHT);
+        window.release(BYTES_IN_FLIGHT);
     }
 
     @Override
@@ -61,16 +61,16 @@ final class LongMessageSender implements Runnable {
             end = sent;
         } finally {
             close();
-            tell(end);
+            runOnLoop(end);
         }
     }
 
     private void send(byte[] piece) {
         int bytes = Math.min(piece.length, BYTES_IN_FLIGHT);
-        room.acquireUninterruptibly(bytes);
+        window.acquireUninterruptibly(bytes);
         channel.eventLoop().execute(() -> {
             var unused =
-                    channel.writeAndFlush(Unpooled.wrappedBuffer(piece)).addListener(ignored -> room.release(bytes));
+                    channel.writeAndFlush(Unpooled.wrappedBuffer(piece)).addListener(ignored -> window.release(bytes));
         });
     }
 
@@ -82,7 +82,7 @@ final class LongMessageSender implements Runnable {
         }
     }
 
-    private void tell(Runnable end) {
+    private void runOnLoop(Runnable end) {
         try {
             channel.eventLoop().execute(end);
         } catch (RejectedExecutionException ignored) {

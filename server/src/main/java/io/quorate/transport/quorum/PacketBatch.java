@@ -17,13 +17,13 @@ final class PacketBatch {
 
     /// The packets that are not in a piece yet. Thousands of small writes are cheaper to an array than to a
     /// `ByteBuf`.
-    private final JuteWriter loose;
+    private final JuteWriter scratch;
 
     private boolean urgent;
 
-    /// @param loose a buffer that the next batch reuses
-    PacketBatch(JuteWriter loose) {
-        this.loose = loose;
+    /// @param scratch a buffer that the next batch reuses
+    PacketBatch(JuteWriter scratch) {
+        this.scratch = scratch;
     }
 
     /// Copies a packet from the first `length` bytes of the array.
@@ -31,8 +31,8 @@ final class PacketBatch {
     /// @param urgent whether it must be flushed immediately
     void add(byte[] packet, int length, boolean urgent) {
         this.urgent |= urgent;
-        loose.writeBytes(packet, 0, length);
-        if (loose.size() >= PIECE_BYTES) {
+        scratch.writeBytes(packet, 0, length);
+        if (scratch.size() >= PIECE_BYTES) {
             pack();
         }
     }
@@ -45,14 +45,14 @@ final class PacketBatch {
 
     /// Moves the packets from the scratch buffer into a piece.
     void pack() {
-        if (loose.size() > 0) {
-            pieces.add(ByteBufAllocator.DEFAULT.buffer(loose.size()).writeBytes(loose.buffer(), 0, loose.size()));
-            loose.reset();
+        if (scratch.size() > 0) {
+            pieces.add(ByteBufAllocator.DEFAULT.buffer(scratch.size()).writeBytes(scratch.buffer(), 0, scratch.size()));
+            scratch.reset();
         }
     }
 
     boolean isEmpty() {
-        return pieces.isEmpty() && loose.size() == 0;
+        return pieces.isEmpty() && scratch.size() == 0;
     }
 
     boolean isUrgent() {

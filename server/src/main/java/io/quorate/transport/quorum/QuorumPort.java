@@ -36,28 +36,28 @@ import org.slf4j.LoggerFactory;
 public final class QuorumPort implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(QuorumPort.class);
 
-    private static final int KEPT_BYTES = 64 << 10;
+    private static final int MAX_RETAINED_BYTES = 64 << 10;
     private static final long SNAPSHOT_KEPT_MINUTES = 3;
 
     private final QuorumSettings settings;
     private final PeerSecurity security;
     private final Inbox inbox;
     private final IncomingSnapshots incomingSnapshots;
-    private final SnapshotReadings readings = new SnapshotReadings();
+    private final SharedSnapshotEncodings encodings = new SharedSnapshotEncodings();
     private final EventLoop loop;
 
     private final Map<LinkId, Link> links = new ConcurrentHashMap<>();
     private final LearnerTimes learnerTimes = new LearnerTimes();
     private final AtomicLong lastAccepted = new AtomicLong();
-    private final List<Link> touched = new ArrayList<>();
+    private final List<Link> pendingLinks = new ArrayList<>();
 
     /// The last message since the last flush; `jute` holds its encoding.
     private @Nullable PeerMessage encoded;
 
     private JuteWriter jute = new JuteWriter(4096);
     private final LimitedWarnings warnings = new LimitedWarnings(LOG);
-    private List<PeerListener> doorsForLearners;
-    private List<PeerListener> doorsForObservers;
+    private List<PeerListener> learnerListeners;
+    private List<PeerListener> observerListeners;
 
     /// Owned by the event loop.
     private @Nullable Future<?> snapshotExpiry;
@@ -68,8 +68,9 @@ public final class QuorumPort implements AutoCloseable {
     private volatile List<PeerListener> open = List.of();
 
     /// @param loops must outlive the port
-    public QuorumPort(SocketLoops loops, QuorumSettings settings, Inbox inbox, SnapshotReceiver.Reception reception) {
-        this(loops, settings, PeerSecurity.NONE, inbox, reception);
+    public QuorumPort(
+            SocketLoops loops, QuorumSettings settings, Inbox inbox, SnapshotReceiver.Factory receiverFactory) {
+        this(loops, settings, PeerSecurity.NONE, inbox, receiverFactory);
     }
 
     public QuorumPort(
@@ -77,14 +78,14 @@ public final class QuorumPort implements AutoCloseable {
             QuorumSettings settings,
             PeerSecurity security,
             Inbox inbox,
-            SnapshotReceiver.Reception reception) {
+            SnapshotReceiver.Factory receiverFactory) {
         this.loop = loops.forLearners();
         this.settings = settings;
         this.security = security;
         this.inbox = inbox;
-        incomingSnapshots = new IncomingSnapshots(reception, settings.maxBufferBytes());
-        doorsForLearners = listeners(settings.listen(), List.of());
-        doorsForObservers = listeners(settings.listenForObservers(), List.of());
+        incomingSnapshots = new IncomingSnapshots(receiverFactory, settings.maxBufferBytes());
+        learnerListeners = listeners(settings.listen(), List.of());
+        observerListeners = listeners(settings.listenForObservers(), List.of());
     }
 
     private List<PeerListener> listeners(List<InetSocketAddress> addresses, List<PeerListener> present) {
@@ -94,25 +95,25 @@ public final class QuorumPort implements AutoCloseable {
     // ---- links
 
     /// Connects to a leader. All addresses are tried in parallel, several times each, and resolved again each
-    /// time. The result is {@link io.quorate.replica.Event.LeaderDialled}, or
+    /// time. The result is {@link io.quorate.replica.Event.LeaderConnected}, or
     /// {@link io.quorate.replica.Event.LinkLost} within the timeout.
     ///
     /// @param link a negative id that has not been used before
     public void dial(LinkId link, List<InetSocketAddress> addresses, long timeoutMillis) {
-        Link dialled = new Link(this, link, loop, true);
-        links.put(link, dialled);
-        execute(dialled, () -> dialled.dial(addresses, timeoutMillis));
+        Link dialed = new Link(this, link, loop, true);
+        links.put(link, dialed);
+        execute(dialed, () -> dialed.dial(addresses, timeoutMillis));
     }
 
     /// Sends `message` after all earlier messages on this link. Does nothing if the link is closed.
     public void send(LinkId link, PeerMessage message) {
-        Link known = links.get(link);
-        if (known != null) {
-            encode(incomingSnapshots.offering(message));
+        Link target = links.get(link);
+        if (target != null) {
+            encode(incomingSnapshots.withHeldPart(message));
             // A COMMIT is not urgent for a learner that has logged the proposal, unless one of its clients is
             // waiting.
-            known.packets().add(jute.buffer(), jute.size(), !(message instanceof PeerMessage.Commit));
-            known.traffic().said(message);
+            target.packets().add(jute.buffer(), jute.size(), !(message instanceof PeerMessage.Commit));
+            target.traffic().onSent(message);
         }
     }
 
@@ -131,14 +132,14 @@ public final class QuorumPort implements AutoCloseable {
     ///
     /// @param held the part of the snapshot that the learner already has
     public void sendSnapshot(LinkId link, SnapshotSource source, SnapshotPart held) {
-        send(link, new SnapshotMessage(readings, source, held));
+        send(link, new SnapshotMessage(encodings, source, held));
     }
 
     /// Streams `message`, in order with the other messages.
     public void send(LinkId link, LongMessage message) {
-        Link known = links.get(link);
-        if (known != null) {
-            known.packets().add(message);
+        Link target = links.get(link);
+        if (target != null) {
+            target.packets().add(message);
         }
     }
 
@@ -149,13 +150,13 @@ public final class QuorumPort implements AutoCloseable {
 
     /// Hands all messages since the last flush to the event loop.
     public void flush() {
-        for (Link link : touched) {
+        for (Link link : pendingLinks) {
             deliver(link, link.takePackets());
         }
-        touched.clear();
+        pendingLinks.clear();
         encoded = null;
-        if (jute.buffer().length > KEPT_BYTES) {
-            jute = new JuteWriter(KEPT_BYTES);
+        if (jute.buffer().length > MAX_RETAINED_BYTES) {
+            jute = new JuteWriter(MAX_RETAINED_BYTES);
         }
     }
 
@@ -172,10 +173,10 @@ public final class QuorumPort implements AutoCloseable {
     /// Closes the link immediately. Output that the socket does not accept at once is lost. `LinkLost` follows,
     /// as for every close.
     public void drop(LinkId link) {
-        Link known = links.get(link);
-        if (known != null) {
-            PacketBatch last = known.takePackets();
-            if (!execute(known, () -> known.deliverAndLose(last))) {
+        Link target = links.get(link);
+        if (target != null) {
+            PacketBatch last = target.takePackets();
+            if (!execute(target, () -> target.deliverAndClose(last))) {
                 last.release();
             }
         }
@@ -202,24 +203,24 @@ public final class QuorumPort implements AutoCloseable {
     /// Opens the port for learners, or closes it and drops the learners that it has accepted. If the port is in
     /// use, the bind is retried until it succeeds or the port is closed.
     public void acceptLearners(boolean wanted) {
-        accept(wanted ? doorsForLearners : List.of());
+        accept(wanted ? learnerListeners : List.of());
     }
 
     /// Like {@link #acceptLearners}, for the port on which a follower serves observers.
     public void acceptObservers(boolean wanted) {
-        accept(wanted ? doorsForObservers : List.of());
+        accept(wanted ? observerListeners : List.of());
     }
 
     /// Moves the ports for learners and observers to these addresses. Existing links stay open.
     public void listenAt(List<InetSocketAddress> learners, List<InetSocketAddress> observers) {
         List<PeerListener> before = open;
-        List<PeerListener> nextForLearners = listeners(learners, doorsForLearners);
-        List<PeerListener> nextForObservers = listeners(observers, doorsForObservers);
+        List<PeerListener> nextForLearners = listeners(learners, learnerListeners);
+        List<PeerListener> nextForObservers = listeners(observers, observerListeners);
         if (!before.isEmpty()) {
-            open = before.equals(doorsForLearners) ? nextForLearners : nextForObservers;
+            open = before.equals(learnerListeners) ? nextForLearners : nextForObservers;
         }
-        doorsForLearners = nextForLearners;
-        doorsForObservers = nextForObservers;
+        learnerListeners = nextForLearners;
+        observerListeners = nextForObservers;
         List<PeerListener> after = open;
         before.stream().filter(listener -> !after.contains(listener)).forEach(PeerListener::close);
         after.stream().filter(listener -> !before.contains(listener)).forEach(PeerListener::open);
@@ -233,21 +234,21 @@ public final class QuorumPort implements AutoCloseable {
         open = wanted;
         if (!before.isEmpty()) {
             before.forEach(PeerListener::close);
-            links.values().stream().filter(Link::isAccepted).forEach(link -> execute(link, link::lose));
+            links.values().stream().filter(Link::isAccepted).forEach(link -> execute(link, link::close));
         }
         wanted.forEach(PeerListener::open);
     }
 
     /// The bound port of the first address for learners; empty if it is not open.
     public OptionalInt learnersPort() {
-        InetSocketAddress address = doorsForLearners.getFirst().openAt();
+        InetSocketAddress address = learnerListeners.getFirst().boundAddress();
         return address == null ? OptionalInt.empty() : OptionalInt.of(address.getPort());
     }
 
     /// Returns null if the link is closed. Thread-safe.
     public @Nullable LearnerConnection connection(LinkId link) {
-        Link known = links.get(link);
-        return known == null ? null : known.connection();
+        Link target = links.get(link);
+        return target == null ? null : target.connection();
     }
 
     /// The latencies of learners, including disconnected ones.
@@ -257,9 +258,9 @@ public final class QuorumPort implements AutoCloseable {
 
     /// Resets the statistics of `link`. Thread-safe.
     public void resetTraffic(LinkId link) {
-        Link known = links.get(link);
-        if (known != null) {
-            known.traffic().reset();
+        Link target = links.get(link);
+        if (target != null) {
+            target.traffic().reset();
         }
     }
 
@@ -284,7 +285,7 @@ public final class QuorumPort implements AutoCloseable {
     @Override
     public void close() {
         accept(List.of());
-        links.values().forEach(link -> execute(link, link::lose));
+        links.values().forEach(link -> execute(link, link::close));
     }
 
     // ---- for its links
@@ -293,20 +294,20 @@ public final class QuorumPort implements AutoCloseable {
         return readingPaused;
     }
 
-    void touched(Link link) {
-        touched.add(link);
+    void markPending(Link link) {
+        pendingLinks.add(link);
     }
 
-    void forget(Link link) {
+    void remove(Link link) {
         links.remove(link.id());
     }
 
     /// Whether a link with this much unsent output must be dropped: the total exceeds the limit, and the link
     /// exceeds its equal share. So a slow learner does not affect the others. All links run on one event loop.
-    boolean isTooMuch(long bytes) {
-        long most = settings.maxOutboundBytes();
-        return bytes > most / Math.max(1, links.size())
-                && links.values().stream().mapToLong(Link::waitingBytes).sum() > most;
+    boolean exceedsLimit(long bytes) {
+        long max = settings.maxOutboundBytes();
+        return bytes > max / Math.max(1, links.size())
+                && links.values().stream().mapToLong(Link::waitingBytes).sum() > max;
     }
 
     QuorumSettings settings() {
@@ -335,6 +336,6 @@ public final class QuorumPort implements AutoCloseable {
         if (snapshotExpiry != null) {
             snapshotExpiry.cancel(false);
         }
-        snapshotExpiry = loop.schedule(incomingSnapshots::forget, SNAPSHOT_KEPT_MINUTES, TimeUnit.MINUTES);
+        snapshotExpiry = loop.schedule(incomingSnapshots::discard, SNAPSHOT_KEPT_MINUTES, TimeUnit.MINUTES);
     }
 }

@@ -10,13 +10,13 @@ import org.jspecify.annotations.Nullable;
 
 /// Streams a snapshot to a learner, skipping the part that the learner already has.
 public final class SnapshotMessage implements LongMessage {
-    private final SnapshotReadings readings;
+    private final SharedSnapshotEncodings encodings;
     private final SnapshotSource source;
     private final SnapshotPart held;
-    private SnapshotReadings.Reading.@Nullable Reader reader;
+    private SharedSnapshotEncodings.Encoding.@Nullable Reader reader;
 
-    public SnapshotMessage(SnapshotReadings readings, SnapshotSource source, SnapshotPart held) {
-        this.readings = readings;
+    public SnapshotMessage(SharedSnapshotEncodings encodings, SnapshotSource source, SnapshotPart held) {
+        this.encodings = encodings;
         this.source = source;
         this.held = held;
     }
@@ -26,12 +26,12 @@ public final class SnapshotMessage implements LongMessage {
         if (reader != null) {
             return reader.next();
         }
-        reader = readings.open(source);
+        reader = encodings.open(source);
         return firstAfterHeld(reader);
     }
 
     /// Verifies the learner's part, which may come from another server whose tree has the same zxid but other bytes.
-    private byte[] firstAfterHeld(SnapshotReadings.Reading.Reader chunks) throws IOException {
+    private byte[] firstAfterHeld(SharedSnapshotEncodings.Encoding.Reader chunks) throws IOException {
         var checksum = new CRC32C();
         long left = held.bytes();
         byte[] chunk = chunks.next();
@@ -55,7 +55,7 @@ public final class SnapshotMessage implements LongMessage {
     }
 
     @Override
-    public @Nullable Event failed(String why) {
+    public @Nullable Event failed(String reason) {
         return null;
     }
 

@@ -14,7 +14,7 @@ public interface SnapshotReceiver {
     Event complete(LinkId link);
 
     /// Creates a receiver for each snapshot. Called on the event loop.
-    interface Reception {
+    interface Factory {
         /// @param zxid the zxid of the snapshot, from the SNAP packet
         SnapshotReceiver begin(Zxid zxid);
     }

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 /// the files; open connections keep the version that they started with.
 public final class Certificates {
     /// How long a new connection waits for the files to be checked. Only a hanging disk takes that long.
-    static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
+    static final long CHECK_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private static final Logger LOG = LoggerFactory.getLogger(Certificates.class);
     private static final String REJECTS_RENEGOTIATION = "jdk.tls.rejectClientInitiatedRenegotiation";
@@ -33,7 +33,7 @@ public final class Certificates {
     }
 
     private final TlsSettings settings;
-    private volatile Contexts current;
+    private volatile TlsContexts current;
 
     // Guarded by this.
     private @Nullable CompletableFuture<Void> nextCheck;
@@ -42,17 +42,17 @@ public final class Certificates {
 
     // Owned by the checking thread. Unchanged files are not loaded again, whether or not they were usable.
     private Map<KeyFile, StoreContent> lastRead;
-    private @Nullable Contexts lastLoaded;
+    private @Nullable TlsContexts lastLoaded;
     private @Nullable String lastWarning;
 
     private Certificates(TlsSettings settings) throws UnusableKeysException {
         this.settings = settings;
         lastRead = read(settings);
-        current = new Contexts(settings, lastRead);
-        String invalidity = current.invalidity(Instant.now());
-        if (invalidity != null) {
+        current = new TlsContexts(settings, lastRead);
+        String validityProblem = current.validityProblem(Instant.now());
+        if (validityProblem != null) {
             // Other ports still work, and a renewal needs no restart.
-            LOG.warn("{} Clients and servers that verify it cannot connect.", invalidity);
+            LOG.warn("{} Clients and servers that verify it cannot connect.", validityProblem);
         }
     }
 
@@ -65,12 +65,12 @@ public final class Certificates {
     public SSLEngine engineFor(InetSocketAddress client) {
         SSLEngine engine = serverContext()
                 .newEngine(UnpooledByteBufAllocator.DEFAULT, client.getAddress().getHostAddress(), client.getPort());
-        checkNameOfClient(engine);
+        enableClientHostnameCheck(engine);
         return engine;
     }
 
     /// Enables host name verification of the client, if it is configured.
-    void checkNameOfClient(SSLEngine engine) {
+    void enableClientHostnameCheck(SSLEngine engine) {
         if (settings.names().ofClients()) {
             SSLParameters parameters = engine.getSSLParameters();
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
@@ -93,10 +93,10 @@ public final class Certificates {
     synchronized CompletableFuture<Void> refresh() {
         if (!checking) {
             // Not a virtual thread: a hanging file would block a carrier, which handshakes need.
-            Thread.ofPlatform().name("certificates").daemon().start(this::checkWhileWanted);
+            Thread.ofPlatform().name("certificates").daemon().start(this::runPendingChecks);
             checking = true;
             checkBeganNanos = System.nanoTime();
-        } else if (System.nanoTime() - checkBeganNanos > PATIENCE_NANOS) {
+        } else if (System.nanoTime() - checkBeganNanos > CHECK_TIMEOUT_NANOS) {
             return CompletableFuture.completedFuture(null);
         }
         if (nextCheck == null) {
@@ -106,15 +106,15 @@ public final class Certificates {
     }
 
     private synchronized @Nullable CompletableFuture<Void> beginCheck() {
-        CompletableFuture<Void> wanted = nextCheck;
+        CompletableFuture<Void> pending = nextCheck;
         nextCheck = null;
-        checking = wanted != null;
+        checking = pending != null;
         checkBeganNanos = System.nanoTime();
-        return wanted;
+        return pending;
     }
 
-    private void checkWhileWanted() {
-        for (CompletableFuture<Void> wanted = beginCheck(); wanted != null; wanted = beginCheck()) {
+    private void runPendingChecks() {
+        for (CompletableFuture<Void> pending = beginCheck(); pending != null; pending = beginCheck()) {
             try {
                 check();
             } catch (UnusableKeysException e) {
@@ -123,7 +123,7 @@ public final class Certificates {
                 // Security providers throw these at some damaged files. Later renewals must still be seen.
                 warn(settings.files() + " cannot be loaded: " + e + ".");
             }
-            wanted.complete(null);
+            pending.complete(null);
         }
     }
 
@@ -137,7 +137,7 @@ public final class Certificates {
         if (!contents.equals(lastRead)) {
             lastRead = contents;
             lastLoaded = null;
-            lastLoaded = new Contexts(settings, contents);
+            lastLoaded = new TlsContexts(settings, contents);
         }
         if (lastLoaded != null) {
             adoptIfValid(lastLoaded);
@@ -145,11 +145,11 @@ public final class Certificates {
     }
 
     /// Runs at each check, so a certificate that is not valid yet is adopted once it becomes valid.
-    private void adoptIfValid(Contexts renewed) {
+    private void adoptIfValid(TlsContexts renewed) {
         Instant now = Instant.now();
-        String invalidity = renewed.invalidity(now);
-        if (invalidity != null && current.invalidity(now) == null) {
-            warn(invalidity);
+        String validityProblem = renewed.validityProblem(now);
+        if (validityProblem != null && current.validityProblem(now) == null) {
+            warn(validityProblem);
             return;
         }
         String changed = renewed.contents().values().stream()

@@ -28,7 +28,7 @@ public final class Encryption {
 
     /// Runs the expensive steps of handshakes. One takes a thousand times as long as a request, and a
     /// revocation check uses the network. That must not block the event loop, which may also run the replica.
-    private static final Executor PROOFS =
+    private static final Executor HANDSHAKE_EXECUTOR =
             work -> Thread.ofVirtual().name("handshake").start(work);
 
     private final @Nullable Certificates certificates;
@@ -47,18 +47,18 @@ public final class Encryption {
 
     /// Also accepts plain connections (port unification): for a rolling switch to TLS, or for mixed clients.
     ///
-    /// @param dialling whether this server dials without TLS
-    public Encryption orPlain(boolean dialling) {
-        return new Encryption(certificates, true, dialling);
+    /// @param dialPlain whether this server dials without TLS
+    public Encryption orPlain(boolean dialPlain) {
+        return new Encryption(certificates, true, dialPlain);
     }
 
     /// Sets up TLS on an accepted connection.
     public void accept(Channel channel) {
-        Certificates shown = certificates;
-        if (shown != null && alsoPlain) {
-            channel.pipeline().addLast(new FirstByte(shown));
-        } else if (shown != null) {
-            channel.pipeline().addLast(accepting(shown, channel));
+        Certificates keys = certificates;
+        if (keys != null && alsoPlain) {
+            channel.pipeline().addLast(new TlsDetector(keys));
+        } else if (keys != null) {
+            channel.pipeline().addLast(accepting(keys, channel));
         }
     }
 
@@ -66,36 +66,37 @@ public final class Encryption {
     ///
     /// @param host the dialed address, whose name the peer's certificate must match
     /// @return completes with the handshake; null if the connection is plain
-    public @Nullable Future<Channel> dialled(Channel channel, InetSocketAddress host) {
-        Certificates shown = certificates;
-        if (shown == null || dialsPlain) {
+    public @Nullable Future<Channel> onDialed(Channel channel, InetSocketAddress host) {
+        Certificates keys = certificates;
+        if (keys == null || dialsPlain) {
             return null;
         }
-        Promise<Channel> proved = channel.eventLoop().newPromise();
-        channel.pipeline().addLast(new PendingTls(shown, () -> {
-            SslHandler handler =
-                    shown.clientContext().newHandler(channel.alloc(), host.getHostString(), host.getPort(), PROOFS);
-            var unused = PromiseNotifier.cascade(handler.handshakeFuture(), proved);
+        Promise<Channel> handshakeDone = channel.eventLoop().newPromise();
+        channel.pipeline().addLast(new PendingTls(keys, () -> {
+            SslHandler handler = keys.clientContext()
+                    .newHandler(channel.alloc(), host.getHostString(), host.getPort(), HANDSHAKE_EXECUTOR);
+            var unused = PromiseNotifier.cascade(handler.handshakeFuture(), handshakeDone);
             return handler;
         }));
         // Auto-read is off on a dialed connection, but the handshake needs input.
         channel.read();
-        return proved;
+        return handshakeDone;
     }
 
-    private static PendingTls accepting(Certificates shown, Channel channel) {
+    private static PendingTls accepting(Certificates keys, Channel channel) {
         // Read the address now: it may be unavailable if the channel closes during the wait.
         SocketAddress remote = channel.remoteAddress();
-        return new PendingTls(shown, () -> handler(shown, channel, remote));
+        return new PendingTls(keys, () -> handler(keys, channel, remote));
     }
 
-    private static SslHandler handler(Certificates shown, Channel channel, SocketAddress address) {
+    private static SslHandler handler(Certificates keys, Channel channel, SocketAddress address) {
         if (!(address instanceof InetSocketAddress remote)) {
-            return shown.serverContext().newHandler(channel.alloc(), PROOFS);
+            return keys.serverContext().newHandler(channel.alloc(), HANDSHAKE_EXECUTOR);
         }
-        SslHandler handler = shown.serverContext()
-                .newHandler(channel.alloc(), remote.getAddress().getHostAddress(), remote.getPort(), PROOFS);
-        shown.checkNameOfClient(handler.engine());
+        SslHandler handler = keys.serverContext()
+                .newHandler(
+                        channel.alloc(), remote.getAddress().getHostAddress(), remote.getPort(), HANDSHAKE_EXECUTOR);
+        keys.enableClientHostnameCheck(handler.engine());
         return handler;
     }
 
@@ -123,7 +124,7 @@ public final class Encryption {
     /// Sends `close_notify` on an encrypted connection. Without it, the peer must assume a truncation attack.
     ///
     /// @return completes when it has been written; null if the connection is plain
-    public static @Nullable ChannelFuture end(Channel channel) {
+    public static @Nullable ChannelFuture sendCloseNotify(Channel channel) {
         SslHandler handler = channel.pipeline().get(SslHandler.class);
         if (handler == null) {
             return null;
@@ -134,11 +135,11 @@ public final class Encryption {
     }
 
     /// Adds the TLS handler if the first byte of the connection starts a handshake.
-    private static final class FirstByte extends ChannelInboundHandlerAdapter {
-        private final Certificates shown;
+    private static final class TlsDetector extends ChannelInboundHandlerAdapter {
+        private final Certificates keys;
 
-        FirstByte(Certificates shown) {
-            this.shown = shown;
+        TlsDetector(Certificates keys) {
+            this.keys = keys;
         }
 
         @Override
@@ -146,7 +147,7 @@ public final class Encryption {
             if (message instanceof ByteBuf bytes && bytes.isReadable()) {
                 ChannelPipeline pipeline = context.pipeline();
                 if (bytes.getUnsignedByte(bytes.readerIndex()) == HANDSHAKE) {
-                    pipeline.addAfter(context.name(), null, accepting(shown, context.channel()));
+                    pipeline.addAfter(context.name(), null, accepting(keys, context.channel()));
                 }
                 context.fireChannelRead(message);
                 pipeline.remove(this);

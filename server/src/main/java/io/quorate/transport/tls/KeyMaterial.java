@@ -145,21 +145,21 @@ public final class KeyMaterial {
         return store;
     }
 
-    private interface Opening<T> {
+    private interface StoreOpener<T> {
         T open(char[] password) throws IOException, GeneralSecurityException;
     }
 
     /// Retries without trailing whitespace, since editors add a carriage return or an empty line to a password file.
-    private static <T> T withPassword(StoreContent content, Opening<T> opening)
+    private static <T> T withPassword(StoreContent content, StoreOpener<T> opener)
             throws IOException, GeneralSecurityException {
         try {
-            return opening.open(content.password().toCharArray());
+            return opener.open(content.password().toCharArray());
         } catch (GeneralSecurityException e) {
             String stripped = content.password().stripTrailing();
             if (stripped.equals(content.password())) {
                 throw e;
             }
-            return opening.open(stripped.toCharArray());
+            return opener.open(stripped.toCharArray());
         }
     }
 }

@@ -36,7 +36,8 @@ final class PendingTls extends ChannelDuplexHandler {
 
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
-        timeout = context.executor().schedule(() -> end(context), Certificates.PATIENCE_NANOS, TimeUnit.NANOSECONDS);
+        timeout =
+                context.executor().schedule(() -> end(context), Certificates.CHECK_TIMEOUT_NANOS, TimeUnit.NANOSECONDS);
         var unused = certificates.refresh().thenRunAsync(() -> end(context), context.executor());
     }
 

@@ -17,27 +17,27 @@ import java.util.concurrent.TimeUnit;
 
 /// The body of a request. The socket is read only on demand, so a body of any length needs memory for only one chunk.
 final class WebBody extends InputStream {
-    private static final int PATIENCE_SECONDS = 30;
+    private static final int TIMEOUT_SECONDS = 30;
 
     /// How long the peer may pause while the rest of its request is discarded.
     private static final int DISCARD_PAUSE_SECONDS = 2;
 
-    private enum After {
+    private enum Remainder {
         MORE,
         NOTHING,
         /// The connection ended before the body did.
         LOST
     }
 
-    private record Piece(byte[] bytes, After after) {
-        static Piece empty(After after) {
-            return new Piece(new byte[0], after);
+    private record Piece(byte[] bytes, Remainder remainder) {
+        static Piece empty(Remainder remainder) {
+            return new Piece(new byte[0], remainder);
         }
     }
 
     private final Channel channel;
     private final BlockingQueue<Piece> arrived = new LinkedBlockingQueue<>();
-    private boolean awaitsInvitation;
+    private boolean expectsContinue;
     private Piece piece;
     private int position;
 
@@ -45,36 +45,36 @@ final class WebBody extends InputStream {
         this.channel = channel;
         boolean none = request.decoderResult().isFailure()
                 || (!HttpUtil.isTransferEncodingChunked(request) && HttpUtil.getContentLength(request, 0L) <= 0);
-        piece = Piece.empty(none ? After.NOTHING : After.MORE);
-        awaitsInvitation = HttpUtil.is100ContinueExpected(request);
+        piece = Piece.empty(none ? Remainder.NOTHING : Remainder.MORE);
+        expectsContinue = HttpUtil.is100ContinueExpected(request);
     }
 
     /// From the event loop.
     void add(HttpContent content) {
         if (content.decoderResult().isFailure()) {
             // The decoder reports a malformed chunk as the last one.
-            lose();
+            onDisconnect();
             return;
         }
-        After after = content instanceof LastHttpContent ? After.NOTHING : After.MORE;
-        arrived.add(new Piece(ByteBufUtil.getBytes(content.content()), after));
+        Remainder remainder = content instanceof LastHttpContent ? Remainder.NOTHING : Remainder.MORE;
+        arrived.add(new Piece(ByteBufUtil.getBytes(content.content()), remainder));
     }
 
     /// The peer has disconnected. Called on the event loop.
-    void lose() {
-        arrived.add(Piece.empty(After.LOST));
+    void onDisconnect() {
+        arrived.add(Piece.empty(Remainder.LOST));
     }
 
     /// Whether a part of the body has not been read.
-    boolean isLeft() {
-        return piece.after != After.NOTHING || position < piece.bytes.length;
+    boolean hasUnread() {
+        return piece.remainder != Remainder.NOTHING || position < piece.bytes.length;
     }
 
     /// Reads what the peer still sends, for a limited time. Closing a socket with unread input resets the connection,
     /// and the peer then loses the reply that says why its request was rejected.
     void discardRest() throws IOException {
-        long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
-        while (piece.after == After.MORE && !awaitsInvitation && System.nanoTime() - endNanos < 0) {
+        long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
+        while (piece.remainder == Remainder.MORE && !expectsContinue && System.nanoTime() - endNanos < 0) {
             piece = next(DISCARD_PAUSE_SECONDS);
         }
         position = piece.bytes.length;
@@ -92,13 +92,13 @@ final class WebBody extends InputStream {
             return 0;
         }
         while (position == piece.bytes.length) {
-            if (piece.after == After.NOTHING) {
+            if (piece.remainder == Remainder.NOTHING) {
                 return -1;
             }
-            if (piece.after == After.LOST) {
+            if (piece.remainder == Remainder.LOST) {
                 throw new IOException("the connection ended in the middle of the request");
             }
-            piece = next(PATIENCE_SECONDS);
+            piece = next(TIMEOUT_SECONDS);
             position = 0;
         }
         int read = Math.min(length, piece.bytes.length - position);
@@ -108,8 +108,8 @@ final class WebBody extends InputStream {
     }
 
     private Piece next(int timeoutSeconds) throws IOException {
-        if (awaitsInvitation) {
-            awaitsInvitation = false;
+        if (expectsContinue) {
+            expectsContinue = false;
             var unused = channel.writeAndFlush(
                     new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
         }

@@ -33,24 +33,24 @@ final class WebConnection extends ChannelDuplexHandler {
     /// Proxies send the whole URL as the target of a request.
     private static final Pattern SCHEME_AND_HOST = Pattern.compile("^https?://[^/?]*", Pattern.CASE_INSENSITIVE);
 
-    private final WebAnswers answers;
+    private final WebHandler handler;
 
     /// The body of the current request; null between requests.
     private @Nullable WebBody body;
 
     /// Whether a read has been requested and has not delivered a message yet.
-    private boolean isWaiting;
+    private boolean readPending;
 
     private int pendingWrites;
     private long lastProgressNanos = System.nanoTime();
 
-    WebConnection(WebAnswers answers) {
-        this.answers = answers;
+    WebConnection(WebHandler handler) {
+        this.handler = handler;
     }
 
     /// Whether the next step is the peer's: to send a request or more of one, or to read the reply.
     boolean isWaitingForPeer() {
-        return body == null || isWaiting || pendingWrites > 0;
+        return body == null || readPending || pendingWrites > 0;
     }
 
     /// When the connection was opened, a part of a request was decoded, or a part of a reply was written.
@@ -72,21 +72,21 @@ final class WebConnection extends ChannelDuplexHandler {
 
     @Override
     public void read(ChannelHandlerContext context) {
-        isWaiting = true;
+        readPending = true;
         context.read();
     }
 
     /// The last read may have been too short to decode a message.
     @Override
     public void channelReadComplete(ChannelHandlerContext context) {
-        if (isWaiting) {
+        if (readPending) {
             context.read();
         }
     }
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
-        isWaiting = false;
+        readPending = false;
         lastProgressNanos = System.nanoTime();
         try {
             if (message instanceof HttpRequest request) {
@@ -107,7 +107,7 @@ final class WebConnection extends ChannelDuplexHandler {
     @Override
     public void channelInactive(ChannelHandlerContext context) {
         if (body != null) {
-            body.lose();
+            body.onDisconnect();
         }
     }
 
@@ -125,21 +125,21 @@ final class WebConnection extends ChannelDuplexHandler {
     }
 
     private void begin(Channel channel, HttpRequest request) {
-        WebBody its = new WebBody(channel, request);
-        body = its;
+        WebBody requestBody = new WebBody(channel, request);
+        body = requestBody;
         Thread.ofVirtual().name("web").start(() -> {
-            boolean goesOn = answer(channel, request, its, answers);
+            boolean keepAlive = answer(channel, request, requestBody, handler);
             try {
-                channel.eventLoop().execute(() -> answered(channel, goesOn));
+                channel.eventLoop().execute(() -> answered(channel, keepAlive));
             } catch (RejectedExecutionException ignored) {
                 // The port has been closed, and with it this connection.
             }
         });
     }
 
-    private void answered(Channel channel, boolean goesOn) {
+    private void answered(Channel channel, boolean keepAlive) {
         body = null;
-        if (goesOn) {
+        if (keepAlive) {
             channel.read();
         } else {
             var unused = channel.close();
@@ -147,20 +147,20 @@ final class WebConnection extends ChannelDuplexHandler {
     }
 
     /// Returns whether the connection is kept alive for another request.
-    private static boolean answer(Channel channel, HttpRequest request, WebBody body, WebAnswers answers) {
-        boolean understood = request.decoderResult().isSuccess();
-        HttpVersion version = understood ? request.protocolVersion() : HttpVersion.HTTP_1_1;
+    private static boolean answer(Channel channel, HttpRequest request, WebBody body, WebHandler handler) {
+        boolean decoded = request.decoderResult().isSuccess();
+        HttpVersion version = decoded ? request.protocolVersion() : HttpVersion.HTTP_1_1;
         try {
-            WebResponse response = understood ? response(channel, request, body, answers) : refusal(request);
-            boolean goesOn = understood
-                    && !body.isLeft()
+            WebResponse response = decoded ? response(channel, request, body, handler) : errorResponse(request);
+            boolean keepAlive = decoded
+                    && !body.hasUnread()
                     && version.equals(HttpVersion.HTTP_1_1)
                     && HttpUtil.isKeepAlive(request);
-            WebOutput out = new WebOutput(channel, version, response, !goesOn);
+            WebOutput out = new WebOutput(channel, version, response, !keepAlive);
             response.content().writeTo(out);
             out.close();
             body.discardRest();
-            return goesOn;
+            return keepAlive;
         } catch (IOException e) {
             LOG.debug("Aborted the reply to {} {}", request.method(), path(request), e);
             return false;
@@ -170,7 +170,7 @@ final class WebConnection extends ChannelDuplexHandler {
         }
     }
 
-    private static WebResponse response(Channel channel, HttpRequest request, WebBody body, WebAnswers answers)
+    private static WebResponse response(Channel channel, HttpRequest request, WebBody body, WebHandler handler)
             throws IOException {
         WebRequest translated;
         try {
@@ -182,14 +182,14 @@ final class WebConnection extends ChannelDuplexHandler {
                     "The URL has a % without two hexadecimal digits. Write a percent sign as %25.\n");
         }
         try {
-            return answers.answer(translated);
+            return handler.answer(translated);
         } catch (RuntimeException e) { // a failing handler must not break the other routes
             LOG.error("Cannot answer {} {}", request.method(), path(request), e);
             return WebResponse.text(500, "text/plain", "The server failed to answer; its log says why.\n");
         }
     }
 
-    private static WebResponse refusal(HttpRequest request) {
+    private static WebResponse errorResponse(HttpRequest request) {
         Throwable cause = request.decoderResult().cause();
         if (cause instanceof TooLongHttpLineException) {
             return WebResponse.text(414, "text/plain", "The address is too long.\n");

@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 /// chunks, each after the previous one has been written.
 final class WebOutput extends OutputStream {
     private static final int PIECE_BYTES = 32 << 10;
-    private static final long PATIENCE_MILLIS = TimeUnit.SECONDS.toMillis(30);
+    private static final long WRITE_TIMEOUT_MILLIS = TimeUnit.SECONDS.toMillis(30);
 
     private final Channel channel;
     private final HttpVersion version;
@@ -29,7 +29,7 @@ final class WebOutput extends OutputStream {
     private final boolean last;
     private final byte[] piece = new byte[PIECE_BYTES];
     private int size;
-    private boolean begun;
+    private boolean headersSent;
 
     /// @param version the client's HTTP version; before 1.1, closing the connection marks the end of a long reply
     /// @param last whether the connection closes after this reply
@@ -61,10 +61,10 @@ final class WebOutput extends OutputStream {
 
     @Override
     public void flush() throws IOException {
-        if (!begun) {
-            begun = true;
+        if (!headersSent) {
+            headersSent = true;
             DefaultHttpResponse head = new DefaultHttpResponse(version, HttpResponseStatus.valueOf(response.status()));
-            describe(head.headers());
+            setHeaders(head.headers());
             HttpUtil.setTransferEncodingChunked(head, version.equals(HttpVersion.HTTP_1_1));
             await(channel.writeAndFlush(head));
         }
@@ -76,20 +76,20 @@ final class WebOutput extends OutputStream {
 
     @Override
     public void close() throws IOException {
-        if (begun) {
+        if (headersSent) {
             flush();
             await(channel.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT));
             return;
         }
-        begun = true;
+        headersSent = true;
         DefaultFullHttpResponse whole = new DefaultFullHttpResponse(
                 version, HttpResponseStatus.valueOf(response.status()), Unpooled.copiedBuffer(piece, 0, size));
-        describe(whole.headers());
+        setHeaders(whole.headers());
         HttpUtil.setContentLength(whole, size);
         await(channel.writeAndFlush(whole));
     }
 
-    private void describe(HttpHeaders headers) {
+    private void setHeaders(HttpHeaders headers) {
         response.headers().forEach(headers::set);
         headers.set(HttpHeaderNames.CONTENT_TYPE, response.type());
         if (last) {
@@ -98,8 +98,8 @@ final class WebOutput extends OutputStream {
     }
 
     private static void await(ChannelFuture written) throws IOException {
-        if (!written.awaitUninterruptibly(PATIENCE_MILLIS)) {
-            throw new IOException("the peer has read nothing for " + PATIENCE_MILLIS + " ms");
+        if (!written.awaitUninterruptibly(WRITE_TIMEOUT_MILLIS)) {
+            throw new IOException("the peer has read nothing for " + WRITE_TIMEOUT_MILLIS + " ms");
         }
         if (!written.isSuccess()) {
             throw new IOException("the peer has closed the connection", written.cause());

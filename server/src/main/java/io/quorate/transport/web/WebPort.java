@@ -31,7 +31,7 @@ public final class WebPort implements AutoCloseable {
 
     private final String purpose;
     private final Encryption encryption;
-    private final WebAnswers answers;
+    private final WebHandler handler;
     private final EventLoopGroup loop;
     private final ChannelGroup connections;
 
@@ -39,10 +39,10 @@ public final class WebPort implements AutoCloseable {
     private final Map<WebConnection, Channel> admitted = new HashMap<>();
 
     /// @param purpose what the port is for, in error messages: `monitors`
-    public WebPort(String purpose, Encryption encryption, WebAnswers answers) {
+    public WebPort(String purpose, Encryption encryption, WebHandler handler) {
         this.purpose = purpose;
         this.encryption = encryption;
-        this.answers = answers;
+        this.handler = handler;
         this.loop = EventLoops.named("web", 1);
         this.connections = new DefaultChannelGroup(loop.next());
     }
@@ -51,11 +51,12 @@ public final class WebPort implements AutoCloseable {
     ///
     /// @throws PortUnavailableException if the port cannot be bound
     public int start(InetSocketAddress address) {
-        ServerBootstrap door =
+        ServerBootstrap bootstrap =
                 ListenSockets.bootstrap(loop, loop, this::admit).childOption(ChannelOption.AUTO_READ, false);
-        ChannelFuture bound = ListenSockets.bind(door, address);
+        ChannelFuture bound = ListenSockets.bind(bootstrap, address);
         if (!bound.isSuccess()) {
-            throw new PortUnavailableException(ListenSockets.complaint(purpose, address, bound.cause()), bound.cause());
+            throw new PortUnavailableException(
+                    ListenSockets.bindFailureMessage(purpose, address, bound.cause()), bound.cause());
         }
         Channel listening = bound.channel();
         connections.add(listening);
@@ -67,7 +68,7 @@ public final class WebPort implements AutoCloseable {
             var unused = channel.close();
             return;
         }
-        WebConnection connection = new WebConnection(answers);
+        WebConnection connection = new WebConnection(handler);
         admitted.put(connection, channel);
         var unused = channel.closeFuture().addListener(ignored -> admitted.remove(connection));
         connections.add(channel);
@@ -97,6 +98,6 @@ public final class WebPort implements AutoCloseable {
     @Override
     public void close() {
         connections.close().awaitUninterruptibly();
-        EventLoops.end(loop);
+        EventLoops.shutDown(loop);
     }
 }

@@ -2,7 +2,7 @@ package io.quorate.admin.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.admin.FixedSubject;
+import io.quorate.admin.FixedServerStats;
 import io.quorate.admin.Secrets;
 import io.quorate.replica.Status;
 import java.util.Map;
@@ -15,12 +15,12 @@ final class CommandsTest {
     }
 
     private static String answer(String name, Status status, Map<String, String> parameters) {
-        return new Commands(new FixedSubject(status)).answer(name, parameters);
+        return new Commands(new FixedServerStats(status)).answer(name, parameters);
     }
 
     @Test
-    void anAnswerEndsWithTheProperNameAndTheError() {
-        assertThat(answer("isro", FixedSubject.ALONE)).isEqualTo("""
+    void replyEndsWithPrimaryNameAndError() {
+        assertThat(answer("isro", FixedServerStats.STANDALONE)).isEqualTo("""
                 {
                   "read_only" : false,
                   "command" : "is_read_only",
@@ -30,7 +30,7 @@ final class CommandsTest {
 
     @Test
     void anUnknownCommandIsNamed() {
-        assertThat(answer("nonsense", FixedSubject.ALONE)).isEqualTo("""
+        assertThat(answer("nonsense", FixedServerStats.STANDALONE)).isEqualTo("""
                 {
                   "command" : "nonsense",
                   "error" : "Unknown command: nonsense"
@@ -38,16 +38,16 @@ final class CommandsTest {
     }
 
     @Test
-    void someAreAnsweredByAServerThatServesNobody() {
-        assertThat(answer("stat", FixedSubject.LOOKING))
+    void someCommandsWorkWhileNotServing() {
+        assertThat(answer("stat", FixedServerStats.LOOKING))
                 .contains("\"error\" : \"This ZooKeeper instance is not currently serving requests\"");
-        assertThat(answer("mntr", FixedSubject.LOOKING)).contains("\"server_state\" : \"looking\"");
-        assertThat(answer("zabstate", FixedSubject.LOOKING)).contains("\"zabstate\" : \"election\"");
+        assertThat(answer("mntr", FixedServerStats.LOOKING)).contains("\"server_state\" : \"looking\"");
+        assertThat(answer("zabstate", FixedServerStats.LOOKING)).contains("\"zabstate\" : \"election\"");
     }
 
     @Test
     void idsOfSessionsAreNumbers() {
-        assertThat(answer("dump", FixedSubject.ALONE)).isEqualTo("""
+        assertThat(answer("dump", FixedServerStats.STANDALONE)).isEqualTo("""
                 {
                   "expiry_time_to_session_ids" : {
                     "1700000004000" : [ 4096 ],
@@ -59,13 +59,13 @@ final class CommandsTest {
                   "command" : "dump",
                   "error" : null
                 }""");
-        assertThat(answer("wchc", FixedSubject.ALONE)).contains("\"4096\" : [ \"/a\", \"/b\" ]");
-        assertThat(answer("wchp", FixedSubject.ALONE)).contains("\"/a\" : [ 4096, 4097 ]");
+        assertThat(answer("wchc", FixedServerStats.STANDALONE)).contains("\"4096\" : [ \"/a\", \"/b\" ]");
+        assertThat(answer("wchp", FixedServerStats.STANDALONE)).contains("\"/a\" : [ 4096, 4097 ]");
     }
 
     @Test
     void theVotingViewLeavesObserversOut() {
-        assertThat(answer("voting_view", FixedSubject.LEADER)).isEqualTo("""
+        assertThat(answer("voting_view", FixedServerStats.LEADER)).isEqualTo("""
                 {
                   "current_config" : {
                     "1" : {
@@ -81,37 +81,38 @@ final class CommandsTest {
     }
 
     @Test
-    void directoriesAreTexts() {
-        assertThat(answer("conf", FixedSubject.ALONE)).containsPattern("\"data_dir\" : \"[^\"]+\"");
+    void directoriesAreStrings() {
+        assertThat(answer("conf", FixedServerStats.STANDALONE)).containsPattern("\"data_dir\" : \"[^\"]+\"");
     }
 
     @Test
     void theLastSnapshotMayNotBeThere() {
-        assertThat(answer("lsnp", FixedSubject.LEADER))
+        assertThat(answer("lsnp", FixedServerStats.LEADER))
                 .contains("\"zxid\" : \"100000000\"", "\"timestamp\" : 1700000000");
-        assertThat(answer("lsnp", FixedSubject.ALONE))
+        assertThat(answer("lsnp", FixedServerStats.STANDALONE))
                 .contains("\"zxid\" : \"ffffffffffffffff\"", "\"timestamp\" : -1");
     }
 
     @Test
     void theTraceMaskCanBeSet() {
-        assertThat(answer("stmk", FixedSubject.ALONE, Map.of("traceMask", "18")))
+        assertThat(answer("stmk", FixedServerStats.STANDALONE, Map.of("traceMask", "18")))
                 .contains("\"tracemask\" : 18");
-        assertThat(answer("stmk", FixedSubject.ALONE, Map.of("traceMask", "x"))).contains("got x\"");
-        assertThat(answer("stmk", FixedSubject.ALONE)).contains("\"error\" : \"setTraceMask requires");
+        assertThat(answer("stmk", FixedServerStats.STANDALONE, Map.of("traceMask", "x")))
+                .contains("got x\"");
+        assertThat(answer("stmk", FixedServerStats.STANDALONE)).contains("\"error\" : \"setTraceMask requires");
     }
 
     @Test
     void secretsAreNotShown() {
         System.setProperty("quorate.test.keyStore.password", "hunter2");
         try {
-            assertThat(answer("sysp", FixedSubject.ALONE))
+            assertThat(answer("sysp", FixedServerStats.STANDALONE))
                     .contains("\"quorate.test.keyStore.password\" : \"(not shown)\"")
                     .doesNotContain("hunter2");
         } finally {
             System.clearProperty("quorate.test.keyStore.password");
         }
-        assertThat(Secrets.without("""
+        assertThat(Secrets.redactFile("""
                 tickTime=2000
                 ssl.keyStore.password : hunter2 \\
                     and more
@@ -123,7 +124,7 @@ final class CommandsTest {
 
     @Test
     void theNamesAreInOrder() {
-        Commands commands = new Commands(new FixedSubject(FixedSubject.ALONE));
+        Commands commands = new Commands(new FixedServerStats(FixedServerStats.STANDALONE));
         assertThat(commands.names()).isSorted().contains("ruok", "zabstate");
         assertThat(commands.isChange("srst")).isTrue();
         assertThat(commands.isChange("stat")).isFalse();

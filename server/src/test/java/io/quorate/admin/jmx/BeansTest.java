@@ -2,7 +2,7 @@ package io.quorate.admin.jmx;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.admin.FixedSubject;
+import io.quorate.admin.FixedServerStats;
 import io.quorate.admin.ServerStats;
 import java.lang.reflect.Method;
 import java.util.Arrays;
@@ -44,8 +44,8 @@ final class BeansTest {
     }
 
     @Test
-    void aServerAloneIsSeenWhereToolsLook() throws Exception {
-        ServerStats stats = new FixedSubject(FixedSubject.ALONE);
+    void standaloneServerHasZooKeepersBeanNames() throws Exception {
+        ServerStats stats = new FixedServerStats(FixedServerStats.STANDALONE);
         try (Beans beans = new Beans(stats, () -> room)) {
             beans.refresh();
             int port = stats.configured().clientPort();
@@ -59,12 +59,12 @@ final class BeansTest {
     }
 
     @Test
-    void whoIsConnectedIsSeenWithWhatIsHis() throws Exception {
-        ServerStats stats = new FixedSubject(FixedSubject.ALONE);
+    void connectionBeanShowsItsClient() throws Exception {
+        ServerStats stats = new FixedServerStats(FixedServerStats.STANDALONE);
         try (Beans beans = new Beans(stats, () -> room)) {
             beans.refresh();
             String client = "name0=StandaloneServer_port" + stats.configured().clientPort()
-                    + ",name1=Connections,name2=127.0.0.1,name3=" + FixedSubject.OWNER;
+                    + ",name1=Connections,name2=127.0.0.1,name3=" + FixedServerStats.OWNER;
             assertAsIn(ConnectionMXBean.class, client);
             assertThat(room.getMBeanInfo(name(client)).getAttributes()).hasSize(16);
             assertThat(room.getAttribute(name(client), "SourceIP")).isEqualTo("127.0.0.1:50000");
@@ -75,8 +75,8 @@ final class BeansTest {
     }
 
     @Test
-    void aLeaderIsSeenInItsRole() throws Exception {
-        try (Beans beans = new Beans(new FixedSubject(FixedSubject.LEADER), () -> room)) {
+    void leaderHasALeaderBean() throws Exception {
+        try (Beans beans = new Beans(new FixedServerStats(FixedServerStats.LEADER), () -> room)) {
             beans.refresh();
             beans.refresh();
             int id = 3;

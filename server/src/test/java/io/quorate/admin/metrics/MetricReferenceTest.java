@@ -1,7 +1,7 @@
 package io.quorate.admin.metrics;
 
 import io.quorate.admin.Connections;
-import io.quorate.admin.FixedSubject;
+import io.quorate.admin.FixedServerStats;
 import io.quorate.admin.ServerStats;
 import io.quorate.metrics.Distribution;
 import io.quorate.metrics.Metric;
@@ -32,12 +32,12 @@ final class MetricReferenceTest {
     void pageHasEveryMetric() throws IOException {
         Map<String, List<String>> types = new HashMap<>();
         for (ServerState state : ServerState.values()) {
-            ServerStats stats = new FixedSubject(FixedSubject.status(state, "broadcast", true, false));
+            ServerStats stats = new FixedServerStats(FixedServerStats.status(state, "broadcast", true, false));
             Monitor.values(stats, IDLE).forEach((name, value) -> types.put(name, List.of(type(value))));
         }
         addPrometheusOnly(types);
         List<String> alwaysZero = new ArrayList<>();
-        UnsupportedMetrics.tell((name, _) -> alwaysZero.add(name));
+        UnsupportedMetrics.emit((name, _) -> alwaysZero.add(name));
         alwaysZero.forEach(types::remove);
 
         ReferencePage page = new ReferencePage("metrics.md");
@@ -59,7 +59,7 @@ final class MetricReferenceTest {
     }
 
     private static void addPrometheusOnly(Map<String, List<String>> types) throws IOException {
-        ServerStats stats = new FixedSubject(FixedSubject.LEADER);
+        ServerStats stats = new FixedServerStats(FixedServerStats.LEADER);
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         new Prometheus(stats, new QuantileWindow(stats), false).write(null, text);
         text.toString(StandardCharsets.UTF_8)

@@ -2,7 +2,7 @@ package io.quorate.admin.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.admin.FixedSubject;
+import io.quorate.admin.FixedServerStats;
 import io.quorate.admin.ServerStats;
 import io.quorate.metrics.Measurements;
 import io.quorate.metrics.Metric;
@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Dashboards for ZooKeeper must find their metrics.
 final class PrometheusTest {
     private static Prometheus prometheus(boolean withJvm) {
-        FixedSubject stats = new FixedSubject(FixedSubject.LEADER);
+        FixedServerStats stats = new FixedServerStats(FixedServerStats.LEADER);
         return new Prometheus(stats, new QuantileWindow(stats), withJvm);
     }
 
@@ -55,7 +55,7 @@ final class PrometheusTest {
     @Test
     void quantilesCoverTheLastMinuteAndCountsTheWholeUptime() throws IOException {
         Measurements measurements = new Measurements();
-        FixedSubject fixed = new FixedSubject(FixedSubject.LEADER);
+        FixedServerStats fixed = new FixedServerStats(FixedServerStats.LEADER);
         ServerStats stats = (ServerStats) Proxy.newProxyInstance(
                 ServerStats.class.getClassLoader(),
                 new Class<?>[] {ServerStats.class},
@@ -65,9 +65,9 @@ final class PrometheusTest {
         Prometheus prometheus = new Prometheus(stats, window, false);
         Runnable aMinutePasses = () -> IntStream.range(0, 6).forEach(_ -> window.advance());
 
-        IntStream.range(0, 1000).forEach(_ -> measurements.took(Metric.PROPOSAL_LATENCY, 100_000));
+        IntStream.range(0, 1000).forEach(_ -> measurements.recordDuration(Metric.PROPOSAL_LATENCY, 100_000));
         aMinutePasses.run();
-        measurements.took(Metric.PROPOSAL_LATENCY, 200_000_000);
+        measurements.recordDuration(Metric.PROPOSAL_LATENCY, 200_000_000);
         assertThat(lines(prometheus)).contains("proposal_latency{quantile=\"0.99\"} 0.1");
 
         window.advance();
@@ -84,7 +84,7 @@ final class PrometheusTest {
                         "write_per_namespace{key=\"app\",quantile=\"0.5\"} NaN");
 
         measurements.reset();
-        measurements.took(Metric.PROPOSAL_LATENCY, 100_000);
+        measurements.recordDuration(Metric.PROPOSAL_LATENCY, 100_000);
         assertThat(lines(prometheus)).contains("proposal_latency{quantile=\"0.99\"} 0.1");
     }
 
@@ -134,7 +134,7 @@ final class PrometheusTest {
                         + "text/plain;version=0.0.4;q=0.3,*/*;q=0.2",
                 "application/vnd.google.protobuf;proto=io.prometheus.client.MetricFamily;encoding=delimited"
             })
-    void whoeverAsksForTheBinaryFormatFirstGetsText(String accepted) throws IOException {
+    void scraperThatPrefersProtobufGetsText(String accepted) throws IOException {
         Prometheus prometheus = prometheus(true);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         prometheus.write(accepted, out);

@@ -2,11 +2,11 @@ package io.quorate.admin.words;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.admin.FixedSubject;
+import io.quorate.admin.FixedServerStats;
 import io.quorate.admin.ServerStats;
 import io.quorate.protocol.peer.ServerState;
+import io.quorate.replica.SessionsAndWatches;
 import io.quorate.replica.Status;
-import io.quorate.replica.Survey;
 import java.util.Collections;
 import java.util.Date;
 import java.util.List;
@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 /// Runs the four-letter words against fixed statistics.
 final class FourLetterAnswersTest {
     @Test
-    void srvrOfAServerAlone() {
-        assertThat(answer("srvr", FixedSubject.ALONE)).isEqualTo("""
+    void srvrOfAStandaloneServer() {
+        assertThat(answer("srvr", FixedServerStats.STANDALONE)).isEqualTo("""
                 Zookeeper version: 3.9.6-quorate-0.1.0, built on 2026-11-22 00:00 UTC
                 Latency min/avg/max: 0/2.3333/4
                 Received: 5
@@ -34,7 +34,7 @@ final class FourLetterAnswersTest {
 
     @Test
     void srvrOfALeaderAddsTheSizesOfProposals() {
-        assertThat(answer("srvr", FixedSubject.LEADER)).endsWith("""
+        assertThat(answer("srvr", FixedServerStats.LEADER)).endsWith("""
                 Mode: leader
                 Node count: 5
                 Proposal sizes last/min/max: 40/20/60
@@ -42,20 +42,20 @@ final class FourLetterAnswersTest {
     }
 
     @Test
-    void aServerThatOnlyLetsReadSaysSo() {
-        assertThat(answer("isro", FixedSubject.IN_THE_DARK)).isEqualTo("ro");
-        assertThat(answer("srvr", FixedSubject.IN_THE_DARK)).startsWith("""
+    void readOnlyModeIsShown() {
+        assertThat(answer("isro", FixedServerStats.IN_THE_DARK)).isEqualTo("ro");
+        assertThat(answer("srvr", FixedServerStats.IN_THE_DARK)).startsWith("""
                         Zookeeper version: 3.9.6-quorate-0.1.0, built on 2026-11-22 00:00 UTC
                         READ-ONLY mode; serving only read-only clients
                         Latency""").contains("Mode: read-only\n");
-        assertThat(answer("mntr", FixedSubject.IN_THE_DARK))
+        assertThat(answer("mntr", FixedServerStats.IN_THE_DARK))
                 .contains("zk_server_state\tread-only\n", "zk_local_sessions\t10\n")
                 .doesNotContain("zk_peer_state");
     }
 
     @Test
     void statListsConnectionsBeforeTheNumbers() {
-        assertThat(answer("stat", FixedSubject.ALONE)).isEqualTo("""
+        assertThat(answer("stat", FixedServerStats.STANDALONE)).isEqualTo("""
                 Zookeeper version: 3.9.6-quorate-0.1.0, built on 2026-11-22 00:00 UTC
                 Clients:
                  /127.0.0.1:50000[1](queued=1,recved=12,sent=11)
@@ -74,7 +74,7 @@ final class FourLetterAnswersTest {
 
     @Test
     void consSaysAllAboutConnectionsThatHaveASession() {
-        assertThat(answer("cons", FixedSubject.ALONE)).isEqualTo("""
+        assertThat(answer("cons", FixedServerStats.STANDALONE)).isEqualTo("""
                  /127.0.0.1:50000[1](queued=1,recved=12,sent=11,sid=0x1000,lop=GETD,est=1700000000000,to=4000,\
                 lcxid=0x7,lzxid=0x2a,lresp=99,llat=3,minlat=0,avglat=1,maxlat=5)
                  /127.0.0.1:50001[1](queued=0,recved=0,sent=0)
@@ -83,8 +83,8 @@ final class FourLetterAnswersTest {
     }
 
     @Test
-    void confOfAServerAlone() {
-        assertThat(answer("conf", FixedSubject.ALONE)).isEqualTo("""
+    void confOfAStandaloneServer() {
+        assertThat(answer("conf", FixedServerStats.STANDALONE)).isEqualTo("""
                 clientPort=2181
                 secureClientPort=-1
                 dataDir=/d/version-2
@@ -102,7 +102,7 @@ final class FourLetterAnswersTest {
 
     @Test
     void confOfAMemberAddsTheEnsemble() {
-        assertThat(answer("conf", FixedSubject.LEADER)).endsWith("""
+        assertThat(answer("conf", FixedServerStats.LEADER)).endsWith("""
                 serverId=3
                 initLimit=10
                 syncLimit=5
@@ -118,7 +118,7 @@ final class FourLetterAnswersTest {
 
     @Test
     void mntrSeparatesByTabsAndHasTheKeysThatMonitorsNeed() {
-        assertThat(answer("mntr", FixedSubject.LEADER).lines())
+        assertThat(answer("mntr", FixedServerStats.LEADER).lines())
                 .contains(
                         "zk_version\t3.9.6-quorate-0.1.0, built on 2026-11-22 00:00 UTC",
                         "zk_server_state\tleader",
@@ -136,12 +136,13 @@ final class FourLetterAnswersTest {
                         "zk_synced_observers\t1",
                         "zk_synced_non_voting_followers\t1",
                         "zk_pending_syncs\t1");
-        assertThat(answer("mntr", FixedSubject.ALONE)).doesNotContain("zk_peer_state", "zk_learners", "zk_quorum_size");
+        assertThat(answer("mntr", FixedServerStats.STANDALONE))
+                .doesNotContain("zk_peer_state", "zk_learners", "zk_quorum_size");
     }
 
     @Test
-    void mntrTellsOfTimesInMillisecondsAndWholeNumbers() {
-        assertThat(answer("mntr", FixedSubject.LEADER).lines())
+    void mntrShowsTimesInWholeMilliseconds() {
+        assertThat(answer("mntr", FixedServerStats.LEADER).lines())
                 .contains(
                         "zk_diff_count\t2",
                         "zk_avg_fsynctime\t3.5",
@@ -161,12 +162,12 @@ final class FourLetterAnswersTest {
     }
 
     @Test
-    void mntrSaysWhichFollowersServeObserversAndWhomTheseFollow() {
-        assertThat(answer("mntr", FixedSubject.status(ServerState.FOLLOWING, "broadcast", true, false))
+    void mntrShowsObserverMasters() {
+        assertThat(answer("mntr", FixedServerStats.status(ServerState.FOLLOWING, "broadcast", true, false))
                         .lines())
                 .contains("zk_synced_observers\t1")
                 .noneMatch(line -> line.startsWith("zk_observer_master_id") || line.startsWith("zk_learners"));
-        assertThat(answer("mntr", FixedSubject.status(ServerState.OBSERVING, "broadcast", true, false))
+        assertThat(answer("mntr", FixedServerStats.status(ServerState.OBSERVING, "broadcast", true, false))
                         .lines())
                 .contains("zk_observer_master_id\t2")
                 .noneMatch(line -> line.startsWith("zk_synced_observers"));
@@ -174,47 +175,48 @@ final class FourLetterAnswersTest {
 
     @Test
     void onlySrvrIsAnsweredUnlessAllowed() {
-        assertThat(answer(Set.of(), "ruok", FixedSubject.ALONE))
+        assertThat(answer(Set.of(), "ruok", FixedServerStats.STANDALONE))
                 .isEqualTo("ruok is not executed because it is not in the whitelist.\n");
-        assertThat(answer(Set.of(), "telnet close", FixedSubject.ALONE))
+        assertThat(answer(Set.of(), "telnet close", FixedServerStats.STANDALONE))
                 .isEqualTo("telnet close is not executed because it is not in the whitelist.\n");
-        assertThat(answer(Set.of("srvr"), "srvr", FixedSubject.ALONE)).startsWith("Zookeeper version: ");
-        assertThat(answer(Set.of("ruok"), "ruok", FixedSubject.ALONE)).isEqualTo("imok");
-        assertThat(answer(Set.of("RUOK"), "ruok", FixedSubject.ALONE)).startsWith("ruok is not executed");
+        assertThat(answer(Set.of("srvr"), "srvr", FixedServerStats.STANDALONE)).startsWith("Zookeeper version: ");
+        assertThat(answer(Set.of("ruok"), "ruok", FixedServerStats.STANDALONE)).isEqualTo("imok");
+        assertThat(answer(Set.of("RUOK"), "ruok", FixedServerStats.STANDALONE)).startsWith("ruok is not executed");
     }
 
     @Test
-    void whatIsNoWordHasNoAnswer() {
-        assertThat(answer("quit", FixedSubject.ALONE)).isEqualTo("none");
+    void unknownWordHasNoReply() {
+        assertThat(answer("quit", FixedServerStats.STANDALONE)).isEqualTo("none");
     }
 
     @Test
     void aServerThatDoesNotServeSaysSo() {
         String sentence = "This ZooKeeper instance is not currently serving requests\n";
         for (String word : List.of("srvr", "stat", "mntr", "conf", "cons", "dirs", "srst", "crst")) {
-            assertThat(answer(word, FixedSubject.LOOKING)).as(word).isEqualTo(sentence);
+            assertThat(answer(word, FixedServerStats.LOOKING)).as(word).isEqualTo(sentence);
         }
-        assertThat(answer("ruok", FixedSubject.LOOKING)).isEqualTo("imok");
-        assertThat(answer("isro", FixedSubject.LOOKING)).isEqualTo("null");
-        assertThat(answer("gtmk", FixedSubject.LOOKING)).isEqualTo("306");
-        assertThat(answer("stmk 18", FixedSubject.LOOKING)).isEqualTo("18");
-        assertThat(answer("envi", FixedSubject.LOOKING)).startsWith("Environment:\nzookeeper.version=3.9.6");
+        assertThat(answer("ruok", FixedServerStats.LOOKING)).isEqualTo("imok");
+        assertThat(answer("isro", FixedServerStats.LOOKING)).isEqualTo("null");
+        assertThat(answer("gtmk", FixedServerStats.LOOKING)).isEqualTo("306");
+        assertThat(answer("stmk 18", FixedServerStats.LOOKING)).isEqualTo("18");
+        assertThat(answer("envi", FixedServerStats.LOOKING)).startsWith("Environment:\nzookeeper.version=3.9.6");
     }
 
     @Test
-    void theSmallOnes() {
-        assertThat(answer("isro", FixedSubject.ALONE)).isEqualTo("rw");
-        assertThat(answer("dirs", FixedSubject.ALONE)).isEqualTo("datadir_size: 100\nlogdir_size: 200\n");
-        assertThat(answer("wchs", FixedSubject.ALONE)).isEqualTo("3 connections watching 4 paths\nTotal watches:6\n");
-        assertThat(answer("hash", FixedSubject.ALONE)).isEqualTo("80: 77\n100000080: -5\n");
-        assertThat(answer("srst", FixedSubject.ALONE)).isEqualTo("Server stats reset.\n");
-        assertThat(answer("crst", FixedSubject.ALONE)).isEqualTo("Connection stats reset.\n");
+    void wordsWithShortReplies() {
+        assertThat(answer("isro", FixedServerStats.STANDALONE)).isEqualTo("rw");
+        assertThat(answer("dirs", FixedServerStats.STANDALONE)).isEqualTo("datadir_size: 100\nlogdir_size: 200\n");
+        assertThat(answer("wchs", FixedServerStats.STANDALONE))
+                .isEqualTo("3 connections watching 4 paths\nTotal watches:6\n");
+        assertThat(answer("hash", FixedServerStats.STANDALONE)).isEqualTo("80: 77\n100000080: -5\n");
+        assertThat(answer("srst", FixedServerStats.STANDALONE)).isEqualTo("Server stats reset.\n");
+        assertThat(answer("crst", FixedServerStats.STANDALONE)).isEqualTo("Connection stats reset.\n");
     }
 
     @Test
     @SuppressWarnings("JavaUtilDate") // ZooKeeper prints one
-    void dumpSaysWhoEndsWhenAndWhoOwnsWhat() {
-        assertThat(answer("dump", FixedSubject.ALONE)).isEqualTo("""
+    void dumpListsExpiriesAndEphemerals() {
+        assertThat(answer("dump", FixedServerStats.STANDALONE)).isEqualTo("""
                 SessionTracker dump:
                 Session Sets (2)/(3):
                 1 expire at %s:
@@ -237,8 +239,9 @@ final class FourLetterAnswersTest {
 
     @Test
     void dumpOfAFollowerSaysWhichSessionsThereAre() {
-        Survey survey = new Survey(FixedSubject.SURVEY.tree(), null, Collections.emptySortedMap(), List.of());
-        assertThat(answer("dump", FixedSubject.LEADER, survey)).startsWith("""
+        SessionsAndWatches survey =
+                new SessionsAndWatches(FixedServerStats.SURVEY.tree(), null, Collections.emptySortedMap(), List.of());
+        assertThat(answer("dump", FixedServerStats.LEADER, survey)).startsWith("""
                 SessionTracker dump:
                 Local Session Sets (0)/(0):
                 Global Sessions(2):
@@ -250,7 +253,7 @@ final class FourLetterAnswersTest {
 
     @Test
     void watchesAreListedBySessionAndByPath() {
-        assertThat(answer("wchc", FixedSubject.ALONE)).isEqualTo("""
+        assertThat(answer("wchc", FixedServerStats.STANDALONE)).isEqualTo("""
                 0x1000
                 	/a
                 	/b
@@ -258,7 +261,7 @@ final class FourLetterAnswersTest {
                 	/a
 
                 """);
-        assertThat(answer("wchp", FixedSubject.ALONE)).isEqualTo("""
+        assertThat(answer("wchp", FixedServerStats.STANDALONE)).isEqualTo("""
                 /a
                 	0x1000
                 	0x1001
@@ -269,9 +272,11 @@ final class FourLetterAnswersTest {
     }
 
     @Test
-    void aServerThatIsAboutToEndIsNotSurveyed() {
+    void stoppingServerListsNoSessions() {
         for (String word : List.of("dump", "wchc", "wchp")) {
-            assertThat(answer(word, FixedSubject.ALONE, null)).as(word).startsWith("This ZooKeeper instance is not");
+            assertThat(answer(word, FixedServerStats.STANDALONE, null))
+                    .as(word)
+                    .startsWith("This ZooKeeper instance is not");
         }
     }
 
@@ -286,16 +291,16 @@ final class FourLetterAnswersTest {
     }
 
     private static String answer(Set<String> allowed, String word, Status status) {
-        return answer(allowed, word, status, FixedSubject.SURVEY);
+        return answer(allowed, word, status, FixedServerStats.SURVEY);
     }
 
-    private static String answer(String word, Status status, @Nullable Survey survey) {
+    private static String answer(String word, Status status, @Nullable SessionsAndWatches survey) {
         return answer(Set.of("*"), word, status, survey);
     }
 
-    private static String answer(Set<String> allowed, String word, Status status, @Nullable Survey survey) {
-        String answer = new FourLetterAnswers(allowed, new FixedSubject(status, survey, new AtomicLong(306)))
-                .answer(word, FixedSubject.TWO);
+    private static String answer(Set<String> allowed, String word, Status status, @Nullable SessionsAndWatches survey) {
+        String answer = new FourLetterAnswers(allowed, new FixedServerStats(status, survey, new AtomicLong(306)))
+                .answer(word, FixedServerStats.TWO);
         return answer == null ? "none" : answer;
     }
 }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /// Reconfigures the client ports of two servers.
 final class ClientPortBindingTest {
-    private static final int MOST_LOOKS = 2_000;
+    private static final int MAX_POLLS = 2_000;
     private static final long BETWEEN_LOOKS_NANOS = 10_000_000;
 
     /// Each server must release its port before the other can bind it.
@@ -35,8 +35,8 @@ final class ClientPortBindingTest {
             EnsembleConfig exchanged =
                     ConfigLines.parse("server.1=127.0.0.1:1:2;127.0.0.1:%d\nserver.2=127.0.0.1:3:4;127.0.0.1:%d"
                             .formatted(second, first));
-            binding(1, first, one).configured(exchanged, () -> false);
-            binding(2, second, two).configured(exchanged, () -> false);
+            binding(1, first, one).onReconfigured(exchanged, () -> false);
+            binding(2, second, two).onReconfigured(exchanged, () -> false);
             awaitAnswer(second, "one");
             awaitAnswer(first, "two");
         }
@@ -44,7 +44,7 @@ final class ClientPortBindingTest {
 
     /// The second port represents the TLS port. A port that only zoo.cfg configures stays open.
     @Test
-    void aLineThatNamesOnePortClosesTheOtherThatALineHasNamed() throws Exception {
+    void portRemovedFromTheServerLineIsClosed() throws Exception {
         try (SocketLoops loops = new SocketLoops(1);
                 ClientListener clients = listener(loops, "both")) {
             int usual = clients.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
@@ -52,15 +52,15 @@ final class ClientPortBindingTest {
             int secure = other.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             var binding = new ClientPortBinding(
                     new ServerId(1),
-                    new MovingPort("clients", clients.usual(), "127.0.0.1:" + usual, false, _ -> {}),
-                    new MovingPort("TLS clients", other, "127.0.0.1:" + secure, true, _ -> {}));
+                    new RebindablePort("clients", clients.defaultPort(), "127.0.0.1:" + usual, false, _ -> {}),
+                    new RebindablePort("TLS clients", other, "127.0.0.1:" + secure, true, _ -> {}));
 
-            binding.configured(ConfigLines.parse("server.1=h:1:2"), () -> false);
-            binding.configured(ConfigLines.parse("server.1=h:1:2;127.0.0.1:" + usual), () -> false);
+            binding.onReconfigured(ConfigLines.parse("server.1=h:1:2"), () -> false);
+            binding.onReconfigured(ConfigLines.parse("server.1=h:1:2;127.0.0.1:" + usual), () -> false);
             awaitAnswer(secure, "");
             assertThat(ask(usual)).isEqualTo("both");
 
-            binding.configured(ConfigLines.parse("server.1=h:1:2;;127.0.0.1:" + secure), () -> false);
+            binding.onReconfigured(ConfigLines.parse("server.1=h:1:2;;127.0.0.1:" + secure), () -> false);
             awaitAnswer(secure, "both");
             awaitAnswer(usual, "");
         }
@@ -69,7 +69,7 @@ final class ClientPortBindingTest {
     private static ClientPortBinding binding(int id, int port, ClientListener clients) {
         return new ClientPortBinding(
                 new ServerId(id),
-                new MovingPort("clients", clients.usual(), "127.0.0.1:" + port, false, _ -> {}),
+                new RebindablePort("clients", clients.defaultPort(), "127.0.0.1:" + port, false, _ -> {}),
                 null);
     }
 
@@ -79,7 +79,7 @@ final class ClientPortBindingTest {
 
     private static void awaitAnswer(int port, String expected) {
         String answer = "not asked";
-        for (int look = 0; look < MOST_LOOKS && !answer.equals(expected); look++) {
+        for (int look = 0; look < MAX_POLLS && !answer.equals(expected); look++) {
             answer = ask(port);
             LockSupport.parkNanos(BETWEEN_LOOKS_NANOS);
         }

@@ -23,7 +23,7 @@ final class ApacheConfig {
     static String ask(Path file, String where) throws ReflectiveOperationException {
         Properties before = (Properties) System.getProperties().clone();
         try {
-            ClassLoader apache = new Fresh();
+            ClassLoader apache = new ReloadingClassLoader();
             Class<?> type = apache.loadClass(QuorumPeerConfig.class.getName());
             Object config = type.getConstructor().newInstance();
             try {
@@ -58,8 +58,8 @@ final class ApacheConfig {
     }
 
     /// Reloads ZooKeeper's classes, and delegates all others.
-    private static final class Fresh extends ClassLoader {
-        Fresh() {
+    private static final class ReloadingClassLoader extends ClassLoader {
+        ReloadingClassLoader() {
             super(ApacheConfig.class.getClassLoader());
         }
 

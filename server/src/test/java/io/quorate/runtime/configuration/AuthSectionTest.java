@@ -18,16 +18,16 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class AuthSectionTest {
-    private static final String APACHES = "org.apache.zookeeper.server.auth.";
-    private static final String ENSEMBLE = APACHES + "EnsembleAuthenticationProvider";
-    private static final String DIGEST = APACHES + "DigestAuthenticationProvider";
+    private static final String ZOOKEEPER_PROVIDERS = "org.apache.zookeeper.server.auth.";
+    private static final String ENSEMBLE = ZOOKEEPER_PROVIDERS + "EnsembleAuthenticationProvider";
+    private static final String DIGEST = ZOOKEEPER_PROVIDERS + "DigestAuthenticationProvider";
 
-    private static Values values(String... pairs) {
+    private static ConfigValues values(String... pairs) {
         Map<String, String> file = new HashMap<>();
         for (int i = 0; i < pairs.length; i += 2) {
             file.put(pairs[i], pairs[i + 1]);
         }
-        return new Values(file, new Properties());
+        return new ConfigValues(file, new Properties());
     }
 
     private static AuthSettings read(String... pairs) throws InvalidConfigException {
@@ -35,12 +35,12 @@ class AuthSectionTest {
     }
 
     private static List<String> warnings(String... pairs) throws InvalidConfigException {
-        Values values = values(pairs);
+        ConfigValues values = values(pairs);
         AuthSettings _ = AuthSection.read(values, false);
         return values.warnings();
     }
 
-    private static String sentence(String... pairs) {
+    private static String errorMessage(String... pairs) {
         try {
             AuthSettings settings = read(pairs);
             throw new AssertionError("read as " + settings);
@@ -52,7 +52,7 @@ class AuthSectionTest {
     // ---- built-in schemes
 
     @Test
-    void withoutAWordItIsAsInZooKeeper() throws Exception {
+    void defaultsMatchZooKeeper() throws Exception {
         AuthSettings settings = read();
 
         assertThat(settings.skipAcl()).isFalse();
@@ -64,7 +64,7 @@ class AuthSectionTest {
     }
 
     @Test
-    void theDigestSchemeIsAsTheKeysSay() throws Exception {
+    void theDigestSchemeFollowsItsKeys() throws Exception {
         AuthSettings settings = read(
                 "DigestAuthenticationProvider.digestAlg", "SHA-256", "DigestAuthenticationProvider.superDigest", "a:b");
 
@@ -84,12 +84,12 @@ class AuthSectionTest {
     }
 
     @Test
-    void apachesNamesMeanOurOwn() throws Exception {
+    void zooKeeperProviderNamesSelectBuiltInSchemes() throws Exception {
         AuthSettings settings = read(
                 "authProvider.1",
                 ENSEMBLE,
                 "authProvider.2",
-                APACHES + "IPAuthenticationProvider",
+                ZOOKEEPER_PROVIDERS + "IPAuthenticationProvider",
                 "authProvider.3",
                 DIGEST,
                 "ensembleAuthName",
@@ -100,23 +100,23 @@ class AuthSectionTest {
     }
 
     @Test
-    void thosePropertiesMayBeSystemProperties() throws Exception {
+    void authKeysMayBeSystemProperties() throws Exception {
         Properties system = new Properties();
         system.setProperty("zookeeper.authProvider.a", ENSEMBLE);
 
-        assertThat(AuthSection.read(new Values(Map.of(), system), false)
+        assertThat(AuthSection.read(new ConfigValues(Map.of(), system), false)
                         .schemes()
                         .named("ensemble"))
                 .isNotNull();
         // The file overrides the system property.
-        assertThat(AuthSection.read(new Values(Map.of("authProvider.a", DIGEST), system), false)
+        assertThat(AuthSection.read(new ConfigValues(Map.of("authProvider.a", DIGEST), system), false)
                         .schemes()
                         .named("ensemble"))
                 .isNull();
     }
 
     @Test
-    void aKeyThatSaysNothingAboutItIsAWarningAndNotASurprise() throws Exception {
+    void aclKeysAreReadAndSkipAclWarns() throws Exception {
         assertThat(read("skipACL", "yes").skipAcl()).isTrue();
         assertThat(read("skipACL", "true").skipAcl()).isFalse();
         assertThat(read("enableEagerACLCheck", "true").eager()).isTrue();
@@ -126,7 +126,7 @@ class AuthSectionTest {
     // ---- custom schemes
 
     @Test
-    void aClassOfAnOperatorIsAScheme() throws Exception {
+    void customSchemeIsLoaded() throws Exception {
         Scheme scheme =
                 read("authProvider.mine", StampScheme.class.getName()).schemes().named("stamp");
 
@@ -135,7 +135,7 @@ class AuthSectionTest {
     }
 
     /// Uses the name of a built-in scheme.
-    public static final class Pretender implements Scheme {
+    public static final class DuplicateNameScheme implements Scheme {
         @Override
         public String word() {
             return "digest";
@@ -149,7 +149,7 @@ class AuthSectionTest {
 
     /// As in ZooKeeper, a client that relies on the missing scheme gets no access.
     @Test
-    void whatCannotBeASchemeIsLeftOutAndTheLogSaysWhatToDo() throws Exception {
+    void invalidSchemeIsSkippedWithAWarning() throws Exception {
         assertThat(read("authProvider.x", "com.example.Lost").schemes().named("digest"))
                 .isNotNull();
         assertThat(warnings("authProvider.x", "com.example.Lost"))
@@ -159,8 +159,8 @@ class AuthSectionTest {
                 .startsWith("authProvider.x=java.lang.Object cannot be used: expected a public class that implements"
                         + " io.quorate.auth.Scheme and has a public constructor without arguments");
         assertThat(warning("java.lang.Math")).contains("a public constructor without arguments");
-        assertThat(warning(Pretender.class.getName())).contains("a unique scheme name instead of \"digest\"");
-        assertThat(warning(APACHES + "KeyAuthenticationProvider"))
+        assertThat(warning(DuplicateNameScheme.class.getName())).contains("a unique scheme name instead of \"digest\"");
+        assertThat(warning(ZOOKEEPER_PROVIDERS + "KeyAuthenticationProvider"))
                 .contains("one of ZooKeeper's schemes ip, digest, sasl");
         assertThat(warnings(
                         "authProvider.1", StampScheme.class.getName(), "authProvider.2", StampScheme.class.getName()))
@@ -170,7 +170,7 @@ class AuthSectionTest {
     }
 
     @Test
-    void aDigestThatJavaDoesNotHaveProvesNothing() throws Exception {
+    void unknownDigestAlgorithmDisablesTheScheme() throws Exception {
         String[] unknown = {"DigestAuthenticationProvider.digestAlg", "SHA9"};
         assertThat(read(unknown).schemes().named("digest")).isNull();
         assertThat(warnings(unknown)).singleElement().asString().contains("such as SHA1, SHA-256 or SHA3-256");
@@ -181,19 +181,24 @@ class AuthSectionTest {
     }
 
     @Test
-    void namesProvedBySaslCountWhereTheOperatorAsksForThem() throws Exception {
+    void saslIdentitiesNeedTheSaslProvider() throws Exception {
         assertThat(read().takesSasl()).isFalse();
         AuthSettings settings = read(
-                "authProvider.1", APACHES + "SASLAuthenticationProvider", "superUser", "root", "superUser.2", "toor");
+                "authProvider.1",
+                ZOOKEEPER_PROVIDERS + "SASLAuthenticationProvider",
+                "superUser",
+                "root",
+                "superUser.2",
+                "toor");
         assertThat(settings.identitiesOfUser("toor")).containsExactly(new Identity("sasl", "toor"), Identity.SUPER);
         assertThat(settings.identitiesOfUser("alice")).containsExactly(new Identity("sasl", "alice"));
         assertThat(read("sessionRequireClientSASLAuth", "true").required()).containsExactly("sasl");
     }
 
     @Test
-    void certificatesCountWhereClientsCanShowThem() throws Exception {
+    void x509IsEnabledWithTlsOrItsProvider() throws Exception {
         assertThat(read().schemes().named("x509")).isNull();
-        assertThat(read("authProvider.x", APACHES + "X509AuthenticationProvider")
+        assertThat(read("authProvider.x", ZOOKEEPER_PROVIDERS + "X509AuthenticationProvider")
                         .schemes()
                         .named("x509"))
                 .isNotNull();
@@ -205,7 +210,7 @@ class AuthSectionTest {
     // ---- required authentication
 
     @Test
-    void clientsMustProveWhatTheOperatorNames() throws Exception {
+    void listedSchemesAreRequired() throws Exception {
         AuthSettings settings = read(
                 "enforce.auth.enabled",
                 "true",
@@ -218,13 +223,13 @@ class AuthSectionTest {
     }
 
     @Test
-    void proofThatNobodyCanGiveStopsTheStart() {
-        assertThat(sentence("enforce.auth.enabled", "true"))
+    void unavailableRequiredSchemePreventsTheStart() {
+        assertThat(errorMessage("enforce.auth.enabled", "true"))
                 .isEqualTo("enforce.auth.enabled=true requires clients to authenticate: set"
                         + " enforce.auth.schemes to a scheme, such as digest");
-        assertThat(sentence("enforce.auth.enabled", "true", "enforce.auth.schemes", "digest,sasl"))
+        assertThat(errorMessage("enforce.auth.enabled", "true", "enforce.auth.schemes", "digest,sasl"))
                 .startsWith("enforce.auth.schemes=sasl cannot be used");
-        assertThat(sentence(
+        assertThat(errorMessage(
                         "enforce.auth.enabled",
                         "true",
                         "enforce.auth.schemes",
@@ -235,7 +240,7 @@ class AuthSectionTest {
     }
 
     @Test
-    void proofThatIsNotAskedForOrThatAllGiveIsAWarning() throws Exception {
+    void ineffectiveRequiredSchemesCauseAWarning() throws Exception {
         assertThat(read("enforce.auth.schemes", "digest").required()).isEmpty();
         assertThat(warnings("enforce.auth.schemes", "digest"))
                 .containsExactly("enforce.auth.schemes has no effect without enforce.auth.enabled=true.");

@@ -16,7 +16,7 @@ final class ConfigFileWatcherTest {
     @TempDir
     Path directory;
 
-    private final List<Revision> revisions = new ArrayList<>();
+    private final List<ConfigReload> revisions = new ArrayList<>();
     private ConfigFileWatcher file;
 
     @BeforeEach
@@ -35,14 +35,14 @@ final class ConfigFileWatcherTest {
     }
 
     @Test
-    void eachChangeIsToldOnce() throws IOException {
-        file.look();
+    void eachChangeIsReportedOnce() throws IOException {
+        file.poll();
         assertThat(revisions).isEmpty();
         write("maxClientCnxns=7\n");
-        file.look();
-        file.look();
+        file.poll();
+        file.poll();
         write("");
-        file.look();
+        file.poll();
         assertThat(revisions)
                 .extracting(revision -> revision.config().clients().maxPerAddress())
                 .containsExactly(7, 60);
@@ -51,12 +51,12 @@ final class ConfigFileWatcherTest {
     @Test
     void aFileThatCannotBeUsedOrIsGoneChangesNothing() throws IOException {
         write("maxClientCnxns=many\nslowRequestMillis=7\n");
-        file.look();
+        file.poll();
         Files.delete(directory.resolve("zoo.cfg"));
-        file.look();
+        file.poll();
         assertThat(revisions).isEmpty();
         write("slowRequestMillis=7\n");
-        file.look();
+        file.poll();
         assertThat(revisions).hasSize(1);
     }
 }

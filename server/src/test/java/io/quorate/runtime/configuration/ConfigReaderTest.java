@@ -41,7 +41,7 @@ final class ConfigReaderTest {
     private final Properties system = new Properties();
 
     @Test
-    void theSampleFileMakesAServerAlone() throws Exception {
+    void sampleFileGivesAStandaloneServer() throws Exception {
         ServerConfig config = read("tickTime=2000\ninitLimit=10\nsyncLimit=5\nclientPort=2181\n");
 
         assertThat(config.membership().standalone()).isTrue();
@@ -85,7 +85,7 @@ final class ConfigReaderTest {
     }
 
     @Test
-    void aServerLineMaySayTheClientPortWhichThenCounts() throws Exception {
+    void clientPortOfTheServerLineWins() throws Exception {
         myid("1");
         ServerConfig config = read("""
                 initLimit=10
@@ -106,7 +106,7 @@ final class ConfigReaderTest {
 
     /// As in ZooKeeper 3.10.
     @Test
-    void theLineMaySayWhereTlsClientsConnect() throws Exception {
+    void aServerLineMaySetTheTlsClientAddress() throws Exception {
         myid("1");
         String keys = "ssl.keyStore.location=/keys.p12\n";
         String line = THREE_SERVERS.replace("zk1:2888:3888", "zk1:2888:3888;2181;127.0.0.1:2281") + keys;
@@ -120,10 +120,10 @@ final class ConfigReaderTest {
             });
             assertThat(config.auth().schemes().named("x509")).isNotNull();
         }
-        assertThat(sentence(line + "secureClientPort=2282\n"))
+        assertThat(errorMessage(line + "secureClientPort=2282\n"))
                 .isEqualTo("The line of server.1 has the TLS client address 127.0.0.1:2281, but its zoo.cfg has"
                         + " secureClientPort=2282: expected the same, or none of these keys");
-        assertThat(sentence(line + "secureClientPort=2281\nsecureClientPortAddress=127.0.0.2\n"))
+        assertThat(errorMessage(line + "secureClientPort=2281\nsecureClientPortAddress=127.0.0.2\n"))
                 .contains("secureClientPortAddress=127.0.0.2");
         ServerConfig withoutKeys = read(line.replace(keys, ""));
         assertThat(withoutKeys.clientTls()).isNull();
@@ -132,7 +132,7 @@ final class ConfigReaderTest {
 
     /// As in ZooKeeper, resolved addresses are compared.
     @Test
-    void clientPortAddressMaySayTheAddressOfTheLineInAnotherWay() throws Exception {
+    void clientPortAddressMayBeAnAliasOfTheServerLinesAddress() throws Exception {
         myid("1");
         String line = THREE_SERVERS.replace("zk1:2888:3888", "zk1:2888:3888;127.0.0.1:2181") + "clientPort=2181\n";
         for (String same : List.of("localhost", "127.0.0.1", "0.0.0.0")) {
@@ -193,7 +193,7 @@ final class ConfigReaderTest {
     }
 
     @Test
-    void changesAreRememberedForPersistentWatchesUnlessThereIsNoRoomForThem() throws Exception {
+    void watchHistoryIsOnUnlessItsSizeIsZero() throws Exception {
         assertThat(read("clientPort=1\n").membership().service().watchHistoryBytes())
                 .isEqualTo(4 << 20);
         assertThat(read("clientPort=1\nwatchHistoryBytes=0\n")
@@ -204,7 +204,7 @@ final class ConfigReaderTest {
     }
 
     @Test
-    void readsAreConfirmedOnlyIfAskedFor() throws Exception {
+    void linearizableReadsAreOffByDefault() throws Exception {
         assertThat(read("clientPort=1\n").membership().service().linearizableReads())
                 .isFalse();
         assertThat(read("clientPort=1\nlinearizableReads=true\n")
@@ -265,31 +265,32 @@ final class ConfigReaderTest {
         assertThat(purge("24")).isEqualTo(Duration.ofHours(24));
         assertThat(purge("90m")).isEqualTo(Duration.ofMinutes(90));
         assertThat(purge("500 ms")).isEqualTo(Duration.ofMillis(500));
-        assertThat(sentence("clientPort=1\nautopurge.purgeInterval=daily\n"))
+        assertThat(errorMessage("clientPort=1\nautopurge.purgeInterval=daily\n"))
                 .isEqualTo(
                         "autopurge.purgeInterval=daily cannot be used: expected hours, 0 for never, or a number followed by"
                                 + " ms, s, m, h or d");
     }
 
     @Test
-    void aPurgeIntervalThatNoThreadCanWaitForIsRefused() throws Exception {
-        assertThat(sentence("clientPort=1\nautopurge.purgeInterval=9223372036854775807s\n"))
+    void overflowingPurgeIntervalIsRejected() throws Exception {
+        assertThat(errorMessage("clientPort=1\nautopurge.purgeInterval=9223372036854775807s\n"))
                 .startsWith("autopurge.purgeInterval=9223372036854775807s cannot be used");
     }
 
     @Test
     void aTickWhoseMultiplesOverflowIsRefused() throws Exception {
-        assertThat(sentence("clientPort=1\ntickTime=2000000000\n")).startsWith("tickTime=2000000000 cannot be used");
+        assertThat(errorMessage("clientPort=1\ntickTime=2000000000\n"))
+                .startsWith("tickTime=2000000000 cannot be used");
     }
 
     @Test
-    void noSessionIsGivenATimeoutThatWouldEndIt() throws Exception {
+    void sessionTimeoutIsNeverZero() throws Exception {
         assertThat(read("clientPort=1\nminSessionTimeout=0\n").timing().minSessionTimeoutMillis())
                 .isEqualTo(1);
     }
 
     @Test
-    void framesAreNoLargerThanBuffersCanBe() throws Exception {
+    void theFrameLimitIsCappedAtTheMaxBufferSize() throws Exception {
         ServerConfig most = read("clientPort=1\njute.maxbuffer=2147483647\njute.maxbuffer.extrasize=2147483647\n");
         assertThat(most.clients().maxFrameBytes()).isEqualTo(1 << 30);
         assertThat(most.warnings()).singleElement().asString().endsWith("Using 1073741824.");
@@ -298,7 +299,7 @@ final class ConfigReaderTest {
 
     /// Records that were written with higher limits must stay readable.
     @Test
-    void txnsOfTheUsualSizeAreReadHoweverSmallFramesAre() throws Exception {
+    void txnsOfTheDefaultSizeStayReadableWithASmallFrameLimit() throws Exception {
         for (String small : List.of("jute.maxbuffer=4096", "jute.maxbuffer.extrasize=0")) {
             assertThat(read("clientPort=1\n" + small + "\n").storage().maxRecordBytes())
                     .as(small)
@@ -321,7 +322,7 @@ final class ConfigReaderTest {
     }
 
     @Test
-    void nobodyIsThrottledUnlessItIsAskedFor() throws Exception {
+    void throttlingIsOffByDefault() throws Exception {
         assertThat(read("clientPort=1\n").clients().throttling())
                 .isEqualTo(new ServerConfig.Throttling(
                         0, 0, -1, 100 << 20, new ServerConfig.ConnectionTokens(0, 1, 1, -1, 0.02, 0.002, 0, 1, 1)));
@@ -353,7 +354,7 @@ final class ConfigReaderTest {
     }
 
     @Test
-    void throttlingThatHasNoMeaningHereIsSaid() throws Exception {
+    void ignoredThrottlingKeysCauseWarnings() throws Exception {
         ServerConfig config = read("""
                 clientPort=1
                 request_throttle_stall_time=50
@@ -377,14 +378,14 @@ final class ConfigReaderTest {
     }
 
     @Test
-    void aServerAloneHasNoLocalSessions() throws Exception {
+    void standaloneServerHasNoLocalSessions() throws Exception {
         ServerConfig config = read("clientPort=1\nlocalSessionsEnabled=true\n");
         assertThat(config.membership().service().newSessions()).isEqualTo(NewSessions.GLOBAL);
         assertThat(config.warnings()).hasSize(1).first().asString().startsWith("localSessionsEnabled has no effect");
     }
 
     @Test
-    void aServerMayOfferReadsWithoutALeaderAndThenSaysSo() throws Exception {
+    void readOnlyModeEnablesIsro() throws Exception {
         assertThat(member("").membership().service().readOnlyMode()).isFalse();
         ServerConfig config = member("readonlymode.enabled=true\n");
         assertThat(config.membership().service().readOnlyMode()).isTrue();
@@ -424,7 +425,7 @@ final class ConfigReaderTest {
     }
 
     @Test
-    void howTheLogAndTheSnapshotsAreKept() throws Exception {
+    void storageKeysAreRead() throws Exception {
         ServerConfig.Storage usual = read("clientPort=1\n").storage();
         assertThat(usual.snapshotLimits()).isEqualTo(new SnapshotLimits(100_000, 4L << 30));
         assertThat(usual.snapshotForm()).isEqualTo(SnapshotForm.PLAIN);
@@ -456,12 +457,12 @@ final class ConfigReaderTest {
                         .snapshotLimits()
                         .bytes())
                 .isZero();
-        assertThat(sentence("clientPort=1\ncloseSessionTxn.enabled=false\n"))
+        assertThat(errorMessage("clientPort=1\ncloseSessionTxn.enabled=false\n"))
                 .startsWith("closeSessionTxn.enabled=false cannot be used");
     }
 
     @Test
-    void howPatientThisServerIsWithTheOthers() throws Exception {
+    void peerTimeoutsAreRead() throws Exception {
         assertThat(member("").peers()).isEqualTo(new ServerConfig.PeerTiming(PeerLimits.DEFAULT, 5 * 3000, 100, false));
         assertThat(member("""
                         connectToLearnerMasterLimit=7
@@ -485,10 +486,10 @@ final class ConfigReaderTest {
     }
 
     @Test
-    void aServerMayHaveSeveralAddressesIfThatIsSaid() throws Exception {
+    void multipleAddressesMustBeEnabled() throws Exception {
         myid("1");
         String lines = THREE_SERVERS + "server.4=h:1:2|[::1]:3:4\n";
-        assertThat(sentence("clientPort=1\n" + lines))
+        assertThat(errorMessage("clientPort=1\n" + lines))
                 .isEqualTo("server.4 has 2 addresses: expected one, or multiAddress.enabled=true on all servers");
         ServerConfig config = read("clientPort=1\nmultiAddress.enabled=true\n" + lines);
         assertThat(config.membership().severalAddresses()).isTrue();
@@ -518,7 +519,7 @@ final class ConfigReaderTest {
     }
 
     @Test
-    void knownKeysWithoutSupportAreSaidOnceAndWithoutTheirValue() throws Exception {
+    void unsupportedKeysAreReportedOnceWithoutValue() throws Exception {
         ServerConfig config = read("""
                 clientPort=1
                 audit.impl.class=x
@@ -573,7 +574,7 @@ final class ConfigReaderTest {
     }
 
     @Test
-    void operatorsFindTheHttpServerOnThisMachineUnlessTheyWantMore() throws Exception {
+    void adminServerListensOnLoopbackByDefault() throws Exception {
         assertThat(read("clientPort=1\n").admin())
                 .isEqualTo(new ServerConfig.Admin(
                         true, "127.0.0.1", 8080, "/commands", false, SnapshotCommands.USUAL, null, null, List.of()));
@@ -598,8 +599,8 @@ final class ConfigReaderTest {
                         null,
                         null,
                         List.of(new ServerConfig.MetricsPort("0.0.0.0", 7000, false, null))));
-        assertThat(sentence("clientPort=1\nadmin.serverPort=65536\n")).startsWith("admin.serverPort=65536");
-        assertThat(sentence("clientPort=1\nadmin.commandURL=zk\n")).startsWith("admin.commandURL=zk");
+        assertThat(errorMessage("clientPort=1\nadmin.serverPort=65536\n")).startsWith("admin.serverPort=65536");
+        assertThat(errorMessage("clientPort=1\nadmin.commandURL=zk\n")).startsWith("admin.commandURL=zk");
     }
 
     @Test
@@ -611,7 +612,7 @@ final class ConfigReaderTest {
                 .membership();
         assertThat(membership.observerMasterPort()).isEqualTo(2191);
         assertThat(membership.settings().observers()).isEqualTo(new ObserverSettings(200, true, 70));
-        assertThat(sentence(three + "observerMasterPort=70000\n")).startsWith("observerMasterPort=70000");
+        assertThat(errorMessage(three + "observerMasterPort=70000\n")).startsWith("observerMasterPort=70000");
     }
 
     @Test
@@ -624,74 +625,76 @@ final class ConfigReaderTest {
     }
 
     @Test
-    void whatDoesNotFitTogetherStopsTheStart() throws Exception {
+    void inconsistentSettingsPreventTheStart() throws Exception {
         myid("1");
-        assertThat(sentence("dataDir=\n")).isEqualTo("dataDir is not set");
-        assertThat(sentence("dataDir=\ndatadir=/x\n")).startsWith("dataDir is not set; the file has datadir, but");
-        assertThat(sentence("clientPortAddress=h\n")).isEqualTo("clientPortAddress is set but clientPort is not set");
-        assertThat(sentence("secureClientPortAddress=h\n"))
+        assertThat(errorMessage("dataDir=\n")).isEqualTo("dataDir is not set");
+        assertThat(errorMessage("dataDir=\ndatadir=/x\n")).startsWith("dataDir is not set; the file has datadir, but");
+        assertThat(errorMessage("clientPortAddress=h\n"))
+                .isEqualTo("clientPortAddress is set but clientPort is not set");
+        assertThat(errorMessage("secureClientPortAddress=h\n"))
                 .isEqualTo("secureClientPortAddress is set but secureClientPort is not set");
-        assertThat(sentence("tickTime=0\n")).isEqualTo("tickTime is not set");
-        assertThat(sentence("minSessionTimeout=3\nmaxSessionTimeout=2\n"))
+        assertThat(errorMessage("tickTime=0\n")).isEqualTo("tickTime is not set");
+        assertThat(errorMessage("minSessionTimeout=3\nmaxSessionTimeout=2\n"))
                 .isEqualTo("minSessionTimeout must not be larger than maxSessionTimeout");
-        assertThat(sentence("electionAlg=2\n")).isEqualTo("Invalid electionAlg value. Only 3 is supported.");
-        assertThat(sentence("peerType=arbiter\n" + THREE_SERVERS)).isEqualTo("Unrecognised peertype: arbiter");
-        assertThat(sentence("reconfigEnabled=yes\n"))
+        assertThat(errorMessage("electionAlg=2\n")).isEqualTo("Invalid electionAlg value. Only 3 is supported.");
+        assertThat(errorMessage("peerType=arbiter\n" + THREE_SERVERS)).isEqualTo("Unrecognised peertype: arbiter");
+        assertThat(errorMessage("reconfigEnabled=yes\n"))
                 .isEqualTo("Invalid option yes for reconfigEnabled. Choose 'true' or 'false.'");
-        assertThat(sentence("standaloneEnabled=false\n"))
+        assertThat(errorMessage("standaloneEnabled=false\n"))
                 .isEqualTo("standaloneEnabled = false then number of participants should be >0");
-        assertThat(sentence("server.1=h:1:2:observer\n"))
+        assertThat(errorMessage("server.1=h:1:2:observer\n"))
                 .isEqualTo("Observers w/o participants is an invalid configuration");
-        assertThat(sentence("server.1=h:1:2\nserver.2=h:3:4:observer\n"))
+        assertThat(errorMessage("server.1=h:1:2\nserver.2=h:3:4:observer\n"))
                 .isEqualTo("Observers w/o quorum is an invalid configuration");
-        assertThat(sentence(THREE_SERVERS.replace("initLimit", "#"))).isEqualTo("initLimit is not set");
-        assertThat(sentence(THREE_SERVERS.replace("syncLimit", "#"))).isEqualTo("syncLimit is not set");
-        assertThat(sentence("quorum.auth.serverRequireSasl=true\n"))
+        assertThat(errorMessage(THREE_SERVERS.replace("initLimit", "#"))).isEqualTo("initLimit is not set");
+        assertThat(errorMessage(THREE_SERVERS.replace("syncLimit", "#"))).isEqualTo("syncLimit is not set");
+        assertThat(errorMessage("quorum.auth.serverRequireSasl=true\n"))
                 .isEqualTo("quorum.auth.enableSasl is disabled, so cannot enable quorum.auth.serverRequireSasl");
-        assertThat(sentence(
+        assertThat(errorMessage(
                         "clientPort=1\nclientPortAddress=a\n" + THREE_SERVERS.replace("zk1:2888:3888", "h:1:2;b:1")))
                 .isEqualTo("Client address in the line of server.1 is b:1, but clientPortAddress and clientPort are"
                         + " a:1: expected the same, or no clientPortAddress");
     }
 
     @Test
-    void wrongValuesAreNamedWithWhatWasExpected() throws Exception {
-        assertThat(sentence("clientPort=http\n"))
+    void invalidValuesAreReportedWithTheExpectedFormat() throws Exception {
+        assertThat(errorMessage("clientPort=http\n"))
                 .isEqualTo("clientPort=http cannot be used: expected a port from 1 to 65535, or 0 for any free port");
-        assertThat(sentence("clientPort=70000\n")).startsWith("clientPort=70000 cannot be used");
-        assertThat(sentence("tickTime=2s\n"))
+        assertThat(errorMessage("clientPort=70000\n")).startsWith("clientPort=70000 cannot be used");
+        assertThat(errorMessage("tickTime=2s\n"))
                 .isEqualTo("tickTime=2s cannot be used: expected milliseconds, a whole number, such as 2000");
-        assertThat(sentence("a=\\u00zz\n")).startsWith("The configuration is not in properties syntax");
+        assertThat(errorMessage("a=\\u00zz\n")).startsWith("The configuration is not in properties syntax");
     }
 
     @Test
     void serverLinesAreCheckedPartByPart() throws Exception {
-        assertThat(sentence("server.1=h:2888\n"))
+        assertThat(errorMessage("server.1=h:2888\n"))
                 .startsWith("server.1=h:2888 does not have the form host:port:port or host:port:port:type");
-        assertThat(sentence("server.1=[::1:2888:3888\n")).contains("does not have the form");
-        assertThat(sentence("server.1=h:2888:\n")).isEqualTo("Missing election port for server: 1");
-        assertThat(sentence("server.1=h:2888:2888\n")).startsWith("Client and election port must be different!");
-        assertThat(sentence("server.1=h:2888:99999\n")).contains("expected a port from 1 to 65535 instead of '99999'");
-        assertThat(sentence("server.one=h:1:2\n")).startsWith("server.one does not name a server");
-        assertThat(sentence("server.1=h:1:2:arbiter\n")).isEqualTo("Unrecognised peertype: arbiter");
-        assertThat(sentence("server.1=h:1:2\nserver.01=g:1:2\n")).startsWith("server.1 is named twice");
+        assertThat(errorMessage("server.1=[::1:2888:3888\n")).contains("does not have the form");
+        assertThat(errorMessage("server.1=h:2888:\n")).isEqualTo("Missing election port for server: 1");
+        assertThat(errorMessage("server.1=h:2888:2888\n")).startsWith("Client and election port must be different!");
+        assertThat(errorMessage("server.1=h:2888:99999\n"))
+                .contains("expected a port from 1 to 65535 instead of '99999'");
+        assertThat(errorMessage("server.one=h:1:2\n")).startsWith("server.one does not name a server");
+        assertThat(errorMessage("server.1=h:1:2:arbiter\n")).isEqualTo("Unrecognised peertype: arbiter");
+        assertThat(errorMessage("server.1=h:1:2\nserver.01=g:1:2\n")).startsWith("server.1 is named twice");
     }
 
     @Test
     void anEnsembleNeedsAMyidThatIsInTheList() throws Exception {
-        assertThat(sentence(THREE_SERVERS)).startsWith("myid file is missing");
+        assertThat(errorMessage(THREE_SERVERS)).startsWith("myid file is missing");
         myid("two");
-        assertThat(sentence(THREE_SERVERS))
+        assertThat(errorMessage(THREE_SERVERS))
                 .startsWith("serverid two is not a number")
                 .endsWith("myid");
         myid("4");
-        assertThat(sentence(THREE_SERVERS)).endsWith("but the configuration lists only 1, 2, 3");
+        assertThat(errorMessage(THREE_SERVERS)).endsWith("but the configuration lists only 1, 2, 3");
     }
 
     @Test
-    void whatProtectsSomethingAndIsNotSupportedStopsTheStart() throws Exception {
+    void unusableSecuritySettingsPreventTheStart() throws Exception {
         myid("1");
-        assertThat(sentence(THREE_SERVERS + "quorum.auth.enableSasl=true\n"))
+        assertThat(errorMessage(THREE_SERVERS + "quorum.auth.enableSasl=true\n"))
                 .isEqualTo("quorum.auth.enableSasl=true requires a section QuorumServer in the file that"
                         + " -Djava.security.auth.login.config names");
     }
@@ -718,7 +721,7 @@ final class ConfigReaderTest {
         return read("clientPort=1\n" + THREE_SERVERS + text);
     }
 
-    private String sentence(String text) throws IOException {
+    private String errorMessage(String text) throws IOException {
         try {
             read(text);
             return "accepted";

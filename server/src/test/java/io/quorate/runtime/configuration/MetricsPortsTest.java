@@ -40,7 +40,7 @@ class MetricsPortsTest {
     }
 
     @Test
-    void withoutAPortOfItsOwnHttpsIsNotSpoken() throws Exception {
+    void httpsNeedsHttpsPort() throws Exception {
         assertThat(ports("")).containsExactly(new MetricsPort("0.0.0.0", 7000, true, null));
         assertThat(ports("metricsProvider.httpPort=7001\nmetricsProvider.httpsPort=-1\n"))
                 .containsExactly(new MetricsPort("0.0.0.0", 7001, true, null));
@@ -57,7 +57,7 @@ class MetricsPortsTest {
     }
 
     @Test
-    void theSamePortSpeaksBoth() throws Exception {
+    void onePortServesHttpAndHttps() throws Exception {
         String open = "metricsProvider.ssl.need.client.auth=false\nmetricsProvider.ssl.want.client.auth=false\n" + KEYS;
         List<MetricsPort> one = ports("metricsProvider.httpPort=7443\nmetricsProvider.httpsPort=7443\n" + open);
         assertThat(one).hasSize(1);
@@ -70,7 +70,7 @@ class MetricsPortsTest {
     }
 
     @Test
-    void whatOnlyZooKeepersProviderNeedsIsNamed() throws Exception {
+    void ignoredProviderKeysAreReported() throws Exception {
         assertThat(read("metricsProvider.httpVersion=11\n").warnings())
                 .anyMatch(warning -> warning.contains("metricsProvider.httpVersion"));
     }

@@ -12,17 +12,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class MonitoringSectionTest {
     private static ServerConfig.Monitoring read(Map<String, String> file) throws InvalidConfigException {
-        return MonitoringSection.read(new Values(file, new Properties()));
+        return MonitoringSection.read(new ConfigValues(file, new Properties()));
     }
 
     @Test
-    void nothingIsWatchedUnlessSomebodyWantsIt() throws Exception {
+    void monitorsAreOffByDefault() throws Exception {
         assertThat(read(Map.of("jvm.pause.sleep.time.ms", "10")))
                 .isEqualTo(new ServerConfig.Monitoring(null, null, null));
     }
 
     @Test
-    void theUsualNumbersAreZooKeepers() throws Exception {
+    void defaultsMatchZooKeeper() throws Exception {
         ServerConfig.Monitoring monitoring = read(Map.of("jvm.pause.monitor", "true", "pathStats.enabled", "true"));
 
         assertThat(monitoring.pauses()).isEqualTo(new ServerConfig.Pauses(500, 1000, 10_000));
@@ -35,7 +35,7 @@ final class MonitoringSectionTest {
             https://collector:4318/,         https://collector:4318/v1/traces
             http://collector/otlp/v1/traces, http://collector/otlp/v1/traces
             """)
-    void tracesGoWhereCollectorsTakeThem(String endpoint, URI traces) throws Exception {
+    void traceEndpointGetsTheDefaultPath(String endpoint, URI traces) throws Exception {
         assertThat(read(Map.of("traceEndpoint", endpoint)).traces()).isEqualTo(traces);
     }
 
@@ -45,7 +45,7 @@ final class MonitoringSectionTest {
             traceEndpoint,           http://
             traceEndpoint,           grpc://collector:4317
             """)
-    void whatMeansNothingStopsTheStart(String key, String value) {
+    void invalidValuePreventsTheStart(String key, String value) {
         assertThatThrownBy(() -> read(Map.of(key, value)))
                 .isInstanceOf(InvalidConfigException.class)
                 .hasMessageContaining(key);

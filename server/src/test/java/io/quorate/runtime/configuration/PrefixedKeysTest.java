@@ -58,13 +58,13 @@ final class PrefixedKeysTest {
 
     /// A new key is without effect until it gets a rule.
     @Test
-    void ofAllKeysOnlyTheseTakeEffectAlone() {
+    void onlyTheListedKeysTakeEffectOnTheirOwn() {
         List<String> effective = new ArrayList<>();
-        for (String key : new TreeSet<>(KnownKeys.honoured())) {
+        for (String key : new TreeSet<>(KnownKeys.implemented())) {
             List<String> values =
                     List.of("true", "false", "yes", "no", "need", "0", "7", "900000", "127.0.0.1", "TLSv1.3");
             List<String> taken = values.stream()
-                    .filter(value -> !PrefixedKeys.inForce(Map.of("zookeeper." + key, value), system)
+                    .filter(value -> !PrefixedKeys.effectiveEntries(Map.of("zookeeper." + key, value), system)
                             .isEmpty())
                     .toList();
             if (taken.size() > 1 && taken.contains("true") && taken.contains("false")) {
@@ -168,7 +168,7 @@ final class PrefixedKeysTest {
     }
 
     @Test
-    void aSystemPropertyIsOverriddenOnlyByWhatIsSurelyStricter() throws Exception {
+    void onlyAStricterValueOverridesASystemProperty() throws Exception {
         system.setProperty("zookeeper.skipACL", "yes");
         system.setProperty("zookeeper.admin.tokenPath", "/b");
         ServerConfig config = read("zookeeper.skipACL=no\nzookeeper.admin.tokenPath=/a\n");
@@ -209,7 +209,7 @@ final class PrefixedKeysTest {
 
     @Test
     void aChangeOfTheFileIsNoticed() throws Exception {
-        Revision revision = Revision.of(
+        ConfigReload revision = ConfigReload.of(
                 directory.resolve("zoo.cfg"),
                 text("zookeeper.maxCnxns=5\n"),
                 text("zookeeper.maxCnxns=7\nzookeeper.hardened=true\nzookeeper.snapCount=7\n"),
@@ -217,6 +217,6 @@ final class PrefixedKeysTest {
 
         assertThat(revision.config().clients().maxConnections()).isEqualTo(7);
         assertThat(revision.changed()).containsOnlyKeys("zookeeper.maxCnxns");
-        assertThat(revision.later()).containsExactly("zookeeper.hardened");
+        assertThat(revision.needRestart()).containsExactly("zookeeper.hardened");
     }
 }

@@ -9,11 +9,12 @@ import org.junit.jupiter.api.Test;
 
 class ServiceSectionTest {
     private static ReadSettings reads(Map<String, String> file) throws InvalidConfigException {
-        return ServiceSection.read(new Values(file, new Properties()), false).reads();
+        return ServiceSection.read(new ConfigValues(file, new Properties()), false)
+                .reads();
     }
 
     @Test
-    void readsMayGatherAQuarterOfTheHeapAndAsManyValuesAsFitThere() throws Exception {
+    void multiReadDefaultsToAQuarterOfTheHeap() throws Exception {
         ReadSettings usual = reads(Map.of());
         assertThat(usual.multiReadOps()).isZero();
         assertThat(usual.answerBytes()).isEqualTo(Runtime.getRuntime().maxMemory() / 4);

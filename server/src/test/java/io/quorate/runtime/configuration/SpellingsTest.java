@@ -211,9 +211,9 @@ final class SpellingsTest {
             authProvider.1=org.apache.zookeeper.server.auth.X509AuthenticationProvider | true | starts | -
             metricsProvider.className=org.apache.zookeeper.metrics.impl.NullMetricsProvider | false | org.apache.zookeeper.metrics.impl.NullMetricsProvider | -
             """)
-    void whatALineMeans(String line, String here, String apache, String said) throws Exception {
+    void lineHasTheExpectedEffect(String line, String here, String apache, String said) throws Exception {
         String key = line.substring(0, line.indexOf('='));
-        Effect effect = Objects.requireNonNull(EFFECTS.get(KnownKeys.plain(key)), key);
+        Effect effect = Objects.requireNonNull(EFFECTS.get(KnownKeys.withoutPrefix(key)), key);
         Path file = write(key, line);
 
         assertThat(ApacheConfig.ask(file, effect.apache()))

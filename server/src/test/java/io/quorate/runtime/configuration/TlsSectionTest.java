@@ -20,12 +20,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class TlsSectionTest {
-    private static Values values(String... pairs) {
+    private static ConfigValues values(String... pairs) {
         Map<String, String> file = new HashMap<>();
         for (int i = 0; i < pairs.length; i += 2) {
             file.put(pairs[i], pairs[i + 1]);
         }
-        return new Values(file, new Properties());
+        return new ConfigValues(file, new Properties());
     }
 
     private static ClientTls ofClients(String... pairs) throws InvalidConfigException {
@@ -42,14 +42,14 @@ class TlsSectionTest {
     }
 
     @Test
-    void nothingIsEncryptedUnlessSomebodyAsksForIt() throws Exception {
+    void tlsIsOffByDefault() throws Exception {
         assertThat(TlsSection.ofClients(values(), new ClientAddress(null, -1))).isNull();
         assertThat(TlsSection.ofPeers(values())).isNull();
     }
 
     @ParameterizedTest
     @CsvSource({"server.pem,PEM", "server.p12,PKCS12", "server.jks,JKS", "server.bcfks,BCFKS"})
-    void theEndingTellsWhatAFileIs(String name, KeyFile.Form form) throws Exception {
+    void fileExtensionSelectsTheFormat(String name, KeyFile.Form form) throws Exception {
         ClientTls tls = ofClients("ssl.keyStore.location", name);
 
         assertThat(tls.settings().accepting().keys()).isEqualTo(new KeyFile(Path.of(name), form, null));
@@ -57,7 +57,7 @@ class TlsSectionTest {
     }
 
     @Test
-    void aPasswordFromAFileCountsBeforeTheOther(@TempDir Path directory) throws Exception {
+    void passwordPathOverridesPassword(@TempDir Path directory) throws Exception {
         Path secret = Files.writeString(directory.resolve("secret"), "from file\n");
         ClientTls tls = ofClients(
                 "ssl.keyStore.location",
@@ -75,7 +75,7 @@ class TlsSectionTest {
     @CsvSource({"TLS, '', false", "TLSv1.3, TLSv1.3, false", "tlsv1.2, TLSv1.2, false", "SSLv3, '', true"})
     void theProtocolRestrictsOnlyIfItIsAnEnabledVersion(String protocol, String versions, boolean warns)
             throws Exception {
-        Values values =
+        ConfigValues values =
                 values("sslQuorum", "true", "ssl.quorum.keyStore.location", "a.pem", "ssl.quorum.protocol", protocol);
         TlsSettings tls = Objects.requireNonNull(TlsSection.ofPeers(values)).settings();
 
@@ -101,7 +101,7 @@ class TlsSectionTest {
     }
 
     @Test
-    void whatIsMissingOrWrongIsNamed() {
+    void missingOrInvalidKeysAreReported() {
         assertRefused("expected ssl.keyStore.location to name");
         assertRefused("ssl.keyStore.type to set the format", "ssl.keyStore.location", "keys");
         assertRefused("JKS, PKCS12, PEM or BCFKS", "ssl.keyStore.location", "keys", "ssl.keyStore.type", "zip");
@@ -120,7 +120,7 @@ class TlsSectionTest {
 
     @Test
     void eachDirectionMayHaveItsOwnStore() throws Exception {
-        Values values = values(
+        ConfigValues values = values(
                 "sslQuorum", "true",
                 "ssl.quorum.keyStore.location", "server.p12",
                 "ssl.quorum.keyStore.password", "first",
@@ -154,7 +154,7 @@ class TlsSectionTest {
 
     @Test
     void aPasswordWithoutItsStoreIsNamed() throws Exception {
-        Values values = values(
+        ConfigValues values = values(
                 "sslQuorum", "true",
                 "ssl.quorum.keyStore.location", "server.p12",
                 "ssl.quorum.client.keyStore.password", "second");

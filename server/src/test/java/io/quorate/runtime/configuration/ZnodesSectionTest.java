@@ -15,11 +15,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ZnodesSectionTest {
     private static ServerConfig.Znodes read(Map<String, String> file, long id) throws InvalidConfigException {
-        return ZnodesSection.read(new Values(file, new Properties()), new ServerId(id));
+        return ZnodesSection.read(new ConfigValues(file, new Properties()), new ServerId(id));
     }
 
     @Test
-    void withoutAWordItIsAsInZooKeeper() throws Exception {
+    void defaultsMatchZooKeeper() throws Exception {
         assertThat(read(Map.of(), 255))
                 .isEqualTo(new ServerConfig.Znodes(
                         new WriteSettings(false, false), new CleanerSettings(60_000, 10_000, 0), TtlForms.MARKED));
@@ -43,7 +43,7 @@ class ZnodesSectionTest {
         system.setProperty("znode.container.checkIntervalMs", "500");
         system.setProperty("znode.container.maxPerMinute", "600");
         system.setProperty("znode.container.maxNeverUsedIntervalMs", "3000000000");
-        assertThat(ZnodesSection.read(new Values(Map.of(), system), new ServerId(1))
+        assertThat(ZnodesSection.read(new ConfigValues(Map.of(), system), new ServerId(1))
                         .cleaner())
                 .isEqualTo(new CleanerSettings(500, 600, 3_000_000_000L));
     }
@@ -55,7 +55,7 @@ class ZnodesSectionTest {
             znode.container.maxNeverUsedIntervalMs, -1
             znode.container.maxNeverUsedIntervalMs, soon
             """)
-    void numbersThatMeanNothingLeaveTheUsualOnes(String key, String value) throws Exception {
+    void invalidNumbersKeepTheDefaults(String key, String value) throws Exception {
         assertThat(read(Map.of(key, value), 1).cleaner()).isEqualTo(CleanerSettings.DEFAULT);
     }
 

@@ -12,7 +12,7 @@ final class MailboxTest {
     private final Mailbox<String> mailbox = new Mailbox<>(10, String::length);
 
     @Test
-    void givesAllThereIsInTheOrderOfItsComing() {
+    void returnsItemsInOrder() {
         mailbox.add(List.of("a", "b"));
         mailbox.add(List.of("c"));
 
@@ -20,7 +20,7 @@ final class MailboxTest {
     }
 
     @Test
-    void waitsForSomethingAndThenGetsAllThatCameTogether() throws InterruptedException {
+    void takeBlocksAndReturnsTheWholeBatch() throws InterruptedException {
         List<String> taken = new ArrayList<>();
         Thread taker = Thread.ofPlatform().start(() -> taken.addAll(mailbox.take(100)));
         mailbox.add(List.of());
@@ -31,7 +31,7 @@ final class MailboxTest {
     }
 
     @Test
-    void thereIsRoomAgainAsSoonAsEnoughHasBeenTaken() {
+    void capacityIsFreedWhenEnoughItemsAreTaken() {
         mailbox.add(List.of("012", "345", "678", "9ab", "cde"));
         assertThat(mailbox.take(3)).containsExactly("012");
         assertThat(mailbox.hasRoom()).isFalse();
@@ -41,7 +41,7 @@ final class MailboxTest {
     }
 
     @Test
-    void whoAddsNeverWaits() {
+    void addNeverBlocks() {
         mailbox.add(List.of("0123456789"));
         mailbox.add(List.of("more"));
 
@@ -49,7 +49,7 @@ final class MailboxTest {
     }
 
     @Test
-    void whatWasInsideWhenItClosedCanStillBeTaken() {
+    void queuedItemsCanBeTakenAfterClose() {
         mailbox.add(List.of("last"));
         mailbox.close();
         mailbox.add(List.of("too late"));

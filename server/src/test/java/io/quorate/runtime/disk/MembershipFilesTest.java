@@ -53,7 +53,7 @@ class MembershipFilesTest {
     }
 
     @Test
-    void whatIsInForceIsDividedFromWhatDoesNotChange() throws Exception {
+    void membershipMovesToADynamicFile() throws Exception {
         EnsembleConfig config = config(MEMBERS + "version=100000003");
         files.backUp();
         files.save(Configurations.of(config));
@@ -75,7 +75,7 @@ class MembershipFilesTest {
     }
 
     @Test
-    void whatIsProposedLiesBesideUntilItIsInForce() throws Exception {
+    void proposalStaysInTheNextFileUntilCommitted() throws Exception {
         EnsembleConfig current = config(MEMBERS + "version=100000003");
         EnsembleConfig next = config(MEMBERS.replace("observer", "participant") + "version=100000009");
         files.save(Configurations.of(current));
@@ -97,7 +97,7 @@ class MembershipFilesTest {
     }
 
     @Test
-    void theClientPortStaysWhereTheListDoesNotSayIt() throws Exception {
+    void clientPortStaysIfTheServerLineHasNone() throws Exception {
         files.save(Configurations.of(config(MEMBERS.replace(";127.0.0.1:2181", "") + "version=5")));
         assertThat(Files.readString(file)).contains("clientPort=2181");
         assertThat(read().clients().port()).isEqualTo(2181);
@@ -105,7 +105,7 @@ class MembershipFilesTest {
 
     /// The running server also keeps that port.
     @Test
-    void theClientPortStaysWhereOnlyTheListBeforeHasSaidIt() throws Exception {
+    void clientPortOfTheOldServerLineIsKept() throws Exception {
         files.save(Configurations.of(config(MEMBERS.replace("127.0.0.1:2181", "127.0.0.1:2191") + "version=5")));
         assertThat(Files.readString(file)).doesNotContain("clientPort");
         String silent = MEMBERS.replace(";127.0.0.1:2181", "") + "version=";
@@ -117,7 +117,7 @@ class MembershipFilesTest {
     }
 
     @Test
-    void thePortForTlsClientsIsWhereTheListSaysIt() throws Exception {
+    void tlsPortFollowsTheServerLine() throws Exception {
         String keys = "secureClientPort=2281\nssl.keyStore.location=/keys.p12\n";
         Files.writeString(file, Files.readString(file) + keys);
         files.save(Configurations.of(config(MEMBERS + "version=5")));
@@ -142,14 +142,14 @@ class MembershipFilesTest {
     }
 
     @Test
-    void linesThatGoOnInTheNextOneGoAsAWhole() throws Exception {
+    void continuedLinesAreRemovedCompletely() throws Exception {
         Files.writeString(file, Files.readString(file) + "server.9=h:\\\n  1:2\nsnapCount=7\n");
         files.save(Configurations.of(config(MEMBERS + "version=5")));
         assertThat(Files.readString(file)).contains("snapCount=7").doesNotContain("1:2\n");
     }
 
     @Test
-    void linesAreKnownBehindByteOrderMarksAndNoBreakSpaces() throws Exception {
+    void linesAreRecognizedAfterByteOrderMarksAndNoBreakSpaces() throws Exception {
         Files.writeString(
                 file,
                 "\ufeffserver.1=a:1:2\n\u00a0server.2=b:1:2\n"
@@ -167,7 +167,7 @@ class MembershipFilesTest {
     }
 
     @Test
-    void aFileThatCannotBeWrittenNamesAnotherDirectoryForWhatReconfigurationsWrite() throws Exception {
+    void aReadOnlyZooCfgCanNameAnotherDirectoryForReconfigurations() throws Exception {
         Path elsewhere = Files.createDirectory(directory.resolve("elsewhere"));
         String before = Files.readString(file) + "reconfigDirectory=" + elsewhere + "\n";
         Files.writeString(file, before);

@@ -15,10 +15,10 @@ import io.quorate.protocol.txn.TxnHeader;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.runtime.lifecycle.FatalErrorHandler;
-import io.quorate.storage.DataDirectory;
 import io.quorate.storage.RealDisk;
-import io.quorate.storage.RecoveredState;
-import io.quorate.storage.StorageSettings;
+import io.quorate.storage.directory.DataDirectory;
+import io.quorate.storage.directory.RecoveredState;
+import io.quorate.storage.directory.StorageSettings;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TtlForms;
 import java.nio.file.Files;
@@ -41,8 +41,8 @@ final class StorageThreadTest {
     Path dataDir;
 
     private final List<Event> told = new CopyOnWriteArrayList<>();
-    private final List<Integer> ends = new CopyOnWriteArrayList<>();
-    private final FatalErrorHandler fatalErrors = new FatalErrorHandler(ends::add);
+    private final List<Integer> exitCodes = new CopyOnWriteArrayList<>();
+    private final FatalErrorHandler fatalErrors = new FatalErrorHandler(exitCodes::add);
     private final DiskCondition condition = DiskCondition.healthy();
     private DataDirectory directory;
     private SnapshotThread snapshots;
@@ -64,7 +64,7 @@ final class StorageThreadTest {
     }
 
     @Test
-    void txnsThatWaitAreFlushedTogetherAndToldOnce() throws InterruptedException {
+    void queuedTxnsShareOneFlush() throws InterruptedException {
         storage.add(List.of(new Effect.Append(txn(1, 1))));
         storage.add(List.of(new Effect.Append(txn(1, 2))));
         storage.add(List.of(new Effect.Append(txn(1, 3))));
@@ -74,31 +74,31 @@ final class StorageThreadTest {
     }
 
     @Test
-    void whoeverOrdersMayWaitForTheDiskHimselfWhileNothingElseWaits() throws InterruptedException {
-        List<Effect.StorageOrder> first = List.of(new Effect.Append(txn(1, 1)));
-        assertThat(storage.isWorthWaitingFor(first)).isTrue();
-        storage.carryOut(first);
+    void callerMayFlushInlineWhileTheQueueIsEmpty() throws InterruptedException {
+        List<Effect.StorageCommand> first = List.of(new Effect.Append(txn(1, 1)));
+        assertThat(storage.canExecuteInline(first)).isTrue();
+        storage.executeInline(first);
         assertThat(told).containsExactly(new Event.LogFlushed(Zxid.of(1, 1)));
 
         storage.add(List.of(new Effect.Append(txn(1, 2))));
-        assertThat(storage.isWorthWaitingFor(List.of(new Effect.Append(txn(1, 3)))))
+        assertThat(storage.canExecuteInline(List.of(new Effect.Append(txn(1, 3)))))
                 .isFalse();
         carryOut();
         assertThat(told).endsWith(new Event.LogFlushed(Zxid.of(1, 2)));
     }
 
     @Test
-    void onlyFewTxnsAreWorthWaitingFor() {
-        assertThat(storage.isWorthWaitingFor(List.of())).isFalse();
-        assertThat(storage.isWorthWaitingFor(List.of(new Effect.SaveEpochs(2, 1))))
+    void onlySmallBatchesAreFlushedInline() {
+        assertThat(storage.canExecuteInline(List.of())).isFalse();
+        assertThat(storage.canExecuteInline(List.of(new Effect.SaveEpochs(2, 1))))
                 .isFalse();
-        assertThat(storage.isWorthWaitingFor(List.of(
+        assertThat(storage.canExecuteInline(List.of(
                         new Effect.Append(txn(1, 1)), new Effect.Append(txn(1, 2)), new Effect.Append(txn(1, 3)))))
                 .isFalse();
     }
 
     @Test
-    void everythingElseKeepsItsPlaceAmongTheTxns() throws InterruptedException {
+    void otherCommandsStayInOrderWithTxns() throws InterruptedException {
         storage.add(List.of(new Effect.Append(txn(1, 1))));
         storage.add(List.of(new Effect.SaveEpochs(2, 1)));
         storage.add(List.of(new Effect.Append(txn(1, 2))));
@@ -115,7 +115,7 @@ final class StorageThreadTest {
     }
 
     @Test
-    void whatWasToldIsThereAfterARestart() throws InterruptedException {
+    void flushedTxnsSurviveARestart() throws InterruptedException {
         storage.add(List.of(new Effect.Append(txn(1, 1))));
         storage.add(List.of(new Effect.Append(txn(1, 2))));
         storage.add(List.of(new Effect.SaveEpochs(3, 1)));
@@ -131,7 +131,7 @@ final class StorageThreadTest {
     }
 
     @Test
-    void aTruncationAnswersWithTheStateThatIsLeft() throws InterruptedException {
+    void aTruncationReturnsTheRemainingState() throws InterruptedException {
         storage.add(List.of(new Effect.SaveEpochs(2, 2)));
         storage.add(List.of(new Effect.Append(txn(1, 1))));
         storage.add(List.of(new Effect.Append(txn(1, 2))));
@@ -155,7 +155,7 @@ final class StorageThreadTest {
         carryOut();
 
         assertThat(told).contains(new Event.TruncationRefused(Zxid.of(1, 7)));
-        assertThat(ends).isEmpty();
+        assertThat(exitCodes).isEmpty();
     }
 
     @Test
@@ -191,7 +191,7 @@ final class StorageThreadTest {
         storage.add(List.of(new Effect.Append(txn(1, 3))));
         carryOut();
 
-        assertThat(ends).containsExactly(1);
+        assertThat(exitCodes).containsExactly(1);
         assertThat(told).isEmpty();
     }
 
@@ -206,26 +206,26 @@ final class StorageThreadTest {
     }
 
     @Test
-    void aSnapshotThatCannotBeWrittenEndsNothing() throws Exception {
+    void failedSnapshotIsNotFatal() throws Exception {
         Files.createDirectories(dataDir.resolve("version-2/unfinished-snapshot.100000001/obstacle"));
         storage.add(List.of(new Effect.Append(txn(1, 1)), new Effect.TakeSnapshot(treeAt(1, 1))));
         carryOut();
         snapshots.stop(Duration.ofSeconds(20));
 
-        assertThat(ends).isEmpty();
+        assertThat(exitCodes).isEmpty();
         assertThat(told).contains(new Event.SnapshotTaken(Zxid.of(1, 1)));
         assertThat(condition.failures()).singleElement().asString().contains("cannot write the snapshot");
     }
 
     @Test
-    void aPurgeThatFailsEndsNothingAndIsTriedAgain() throws Exception {
+    void failedPurgeIsRetried() throws Exception {
         Path obstacle = Files.createDirectories(dataDir.resolve("version-2/snapshot.1/obstacle"));
         directory.writeSnapshot(treeAt(1, 1));
         snapshots.purgeEvery(Duration.ofMillis(5), 1);
-        while (condition.failures().isEmpty() && ends.isEmpty()) {
+        while (condition.failures().isEmpty() && exitCodes.isEmpty()) {
             Thread.onSpinWait();
         }
-        assertThat(ends).isEmpty();
+        assertThat(exitCodes).isEmpty();
 
         Files.delete(obstacle);
         while (!condition.failures().isEmpty()) {
@@ -249,7 +249,7 @@ final class StorageThreadTest {
 
     private static Tree treeAt(long epoch, long counter) {
         LoggedTxn txn = txn(epoch, counter);
-        return Tree.fresh().apply(txn.header(), txn.txn()).tree();
+        return Tree.initial().apply(txn.header(), txn.txn()).tree();
     }
 
     private static LoggedTxn txn(long epoch, long counter) {
@@ -258,7 +258,7 @@ final class StorageThreadTest {
 
     private static LoggedTxn txn(long epoch, long counter, int dataBytes) {
         Zxid zxid = Zxid.of(epoch, counter);
-        return TxnCodec.seal(
+        return TxnCodec.toLogged(
                 new TxnHeader(new SessionId(1), 0, zxid, 1_700_000_000_000L),
                 new Txn.Create(OpCode.CREATE, "/t" + counter, new byte[dataBytes], Acl.OPEN, false, -1, 0),
                 null);

@@ -16,14 +16,14 @@ import org.junit.jupiter.api.Test;
 
 final class TimedRecoveryTest {
     @Test
-    void itTellsHowManyTxnsWereBehindTheSnapshot() {
+    void reportsTheNumberOfReplayedTxns() {
         TimedRecovery recovery = new TimedRecovery(new TreeRecovery(TtlForms.MARKED));
         Tree tree = recovery.empty();
         for (int zxid = 1; zxid <= 3; zxid++) {
             tree = recovery.apply(tree, txn(zxid));
         }
         Measurements measurements = new Measurements();
-        recovery.tell(measurements);
+        recovery.report(measurements);
 
         assertThat(tree.sessionCount()).isEqualTo(3);
         assertThat(measurements.distributionOf(Metric.STARTUP_TXNS_LOADED).sum())

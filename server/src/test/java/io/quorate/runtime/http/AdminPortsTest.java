@@ -114,7 +114,7 @@ final class AdminPortsTest {
                         .startsWith("HTTP/1.1 405");
             }
         }
-        for (String command : List.of("stmk?traceMask=1", "restore", ShedPage.NAME)) {
+        for (String command : List.of("stmk?traceMask=1", "restore", ShedConnectionsCommand.NAME)) {
             assertThat(request("OST", "/commands/" + command, "Host: localhost"))
                     .as(command)
                     .startsWith("HTTP/1.1 405");

@@ -9,16 +9,16 @@ class CommandRateLimitTest {
     @Test
     void onePassesInEachInterval() {
         CommandRateLimit turns = new CommandRateLimit(Duration.ofNanos(10));
-        assertThat(turns.next(-5)).isTrue();
-        assertThat(turns.next(4)).isFalse();
-        assertThat(turns.next(5)).isTrue();
-        assertThat(turns.next(6)).isFalse();
+        assertThat(turns.tryAcquire(-5)).isTrue();
+        assertThat(turns.tryAcquire(4)).isFalse();
+        assertThat(turns.tryAcquire(5)).isTrue();
+        assertThat(turns.tryAcquire(6)).isFalse();
     }
 
     @Test
     void withoutAnIntervalAllPass() {
         CommandRateLimit turns = new CommandRateLimit(Duration.ZERO);
-        assertThat(turns.next(1)).isTrue();
-        assertThat(turns.next(1)).isTrue();
+        assertThat(turns.tryAcquire(1)).isTrue();
+        assertThat(turns.tryAcquire(1)).isTrue();
     }
 }

@@ -1,7 +1,7 @@
 package io.quorate.runtime.http;
 
 import io.quorate.admin.Connections;
-import io.quorate.admin.FixedSubject;
+import io.quorate.admin.FixedServerStats;
 import io.quorate.admin.http.Commands;
 import io.quorate.admin.words.FourLetterAnswers;
 import io.quorate.reference.ReferencePage;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /// `docs/commands.md` has every four-letter word and every HTTP command.
 final class CommandReferenceTest {
-    private static final FixedSubject NO_LEADER = new FixedSubject(FixedSubject.LOOKING);
+    private static final FixedServerStats NO_LEADER = new FixedServerStats(FixedServerStats.LOOKING);
 
     @Test
     void pageHasEveryWordAndCommand() throws IOException {
@@ -45,16 +45,16 @@ final class CommandReferenceTest {
             String methods = commands.isChange(name) ? "GET, POST" : "GET";
             rows.put(name, row(commands.aliases(name), methods, !commands.isSensitive(name)));
         }
-        for (String name : Set.copyOf(SnapshotPages.NAMES.values())) {
-            List<String> aliases = SnapshotPages.NAMES.keySet().stream()
-                    .filter(alias -> !alias.equals(name) && name.equals(SnapshotPages.NAMES.get(alias)))
+        for (String name : Set.copyOf(SnapshotEndpoints.NAMES.values())) {
+            List<String> aliases = SnapshotEndpoints.NAMES.keySet().stream()
+                    .filter(alias -> !alias.equals(name) && name.equals(SnapshotEndpoints.NAMES.get(alias)))
                     .toList();
-            rows.put(name, row(aliases, SnapshotPages.method(name), false));
+            rows.put(name, row(aliases, SnapshotEndpoints.method(name), false));
         }
-        List<String> aliases = ShedPage.NAMES.stream()
-                .filter(alias -> !alias.equals(ShedPage.NAME))
+        List<String> aliases = ShedConnectionsCommand.NAMES.stream()
+                .filter(alias -> !alias.equals(ShedConnectionsCommand.NAME))
                 .toList();
-        rows.put(ShedPage.NAME, row(aliases, "POST", false));
+        rows.put(ShedConnectionsCommand.NAME, row(aliases, "POST", false));
         return rows;
     }
 

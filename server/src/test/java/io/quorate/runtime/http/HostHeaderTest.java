@@ -23,7 +23,7 @@ final class HostHeaderTest {
             127.0.0.1.other.example, false
             '',                      false
             """)
-    void theNamesOfLoopbackInTheHostsFileAreOwn(String asked, boolean isOwn, @TempDir Path directory)
+    void loopbackNamesInTheHostsFileAreAccepted(String asked, boolean isOwn, @TempDir Path directory)
             throws IOException {
         Path hosts = Files.writeString(directory.resolve("hosts"), """
                 127.0.0.1\tlocalhost zk1.example.org  zk1 # former

@@ -1,9 +1,9 @@
 package io.quorate.runtime.http;
 
-import static io.quorate.runtime.http.HttpAuthorizer.Verdict.ENOUGH;
-import static io.quorate.runtime.http.HttpAuthorizer.Verdict.MISSING;
-import static io.quorate.runtime.http.HttpAuthorizer.Verdict.NONE;
-import static io.quorate.runtime.http.HttpAuthorizer.Verdict.TOO_LITTLE;
+import static io.quorate.runtime.http.HttpAuthorizer.Verdict.AUTHORIZED;
+import static io.quorate.runtime.http.HttpAuthorizer.Verdict.NOT_AUTHENTICATED;
+import static io.quorate.runtime.http.HttpAuthorizer.Verdict.NOT_AUTHORIZED;
+import static io.quorate.runtime.http.HttpAuthorizer.Verdict.NO_CREDENTIALS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.auth.AuthSettings;
@@ -25,34 +25,34 @@ class HttpAuthorizerTest {
     private static HttpAuthorizer.Verdict judge(Map<String, String> headers, List<Acl> acl) {
         WebRequest request = new WebRequest(
                 "GET", "/", Map.of(), headers, InetAddress.getLoopbackAddress(), null, InputStream.nullInputStream());
-        return new HttpAuthorizer(AuthSettings.DEFAULT).judge(request, acl);
+        return new HttpAuthorizer(AuthSettings.DEFAULT).authorize(request, acl);
     }
 
     @Test
-    void whoSaysNothingOrNonsenseIsNobody() {
-        assertThat(judge("", Acl.OPEN)).isEqualTo(MISSING);
+    void missingOrInvalidCredentialsAreRejected() {
+        assertThat(judge("", Acl.OPEN)).isEqualTo(NO_CREDENTIALS);
         for (String nonsense : List.of("digest", "digest a:b c", "ip 127.0.0.1", "Basic YTpi", "x509", " ")) {
-            assertThat(judge(nonsense, Acl.OPEN)).as(nonsense).isEqualTo(NONE);
+            assertThat(judge(nonsense, Acl.OPEN)).as(nonsense).isEqualTo(NOT_AUTHENTICATED);
         }
     }
 
     @Test
     void everyPermissionIsNeeded() {
         Identity here = new Identity("ip", "127.0.0.1");
-        assertThat(judge("ip", List.of(new Acl(Acl.ALL, here)))).isEqualTo(ENOUGH);
-        assertThat(judge("ip", List.of(new Acl(Acl.ALL & ~Acl.ADMIN, here)))).isEqualTo(TOO_LITTLE);
+        assertThat(judge("ip", List.of(new Acl(Acl.ALL, here)))).isEqualTo(AUTHORIZED);
+        assertThat(judge("ip", List.of(new Acl(Acl.ALL & ~Acl.ADMIN, here)))).isEqualTo(NOT_AUTHORIZED);
         assertThat(judge("digest alice:wonder", List.of(new Acl(Acl.ALL, here))))
-                .isEqualTo(TOO_LITTLE);
-        assertThat(judge("digest alice:wonder", Acl.OPEN)).isEqualTo(ENOUGH);
+                .isEqualTo(NOT_AUTHORIZED);
+        assertThat(judge("digest alice:wonder", Acl.OPEN)).isEqualTo(AUTHORIZED);
     }
 
     @Test
-    void anAddressIsThatOfTheConnectionWhateverHeadersSay() {
+    void theClientAddressComesFromTheConnectionNotFromHeaders() {
         List<Acl> acl = List.of(new Acl(Acl.ALL, new Identity("ip", "10.0.0.7")));
         for (String header : List.of("x-forwarded-for", "forwarded", "x-real-ip", "client-ip")) {
             assertThat(judge(Map.of("authorization", "ip", header, "10.0.0.7"), acl))
                     .as(header)
-                    .isEqualTo(TOO_LITTLE);
+                    .isEqualTo(NOT_AUTHORIZED);
         }
     }
 }

@@ -14,15 +14,15 @@ final class FatalErrorHandlerTest {
     private final FatalErrorHandler fatalErrors = new FatalErrorHandler(codes::add);
 
     @Test
-    void workThatSucceedsEndsNothing() {
-        fatalErrors.guarded("work", FailureKind.UNEXPECTED, () -> {});
+    void successfulWorkDoesNotHalt() {
+        fatalErrors.runGuarded("work", FailureKind.UNEXPECTED, () -> {});
 
         assertThat(codes).isEmpty();
     }
 
     @Test
     void whateverIsThrownEndsTheProcess() {
-        fatalErrors.guarded("work", FailureKind.SNAPSHOT, () -> {
+        fatalErrors.runGuarded("work", FailureKind.SNAPSHOT, () -> {
             throw new AssertionError("unforeseen");
         });
 
@@ -31,16 +31,16 @@ final class FatalErrorHandlerTest {
 
     /// Simulates running out of memory while the failure is logged.
     @Test
-    void whatCannotBeLoggedEndsTheProcessToo() {
-        assertThatThrownBy(() -> fatalErrors.guarded("work", FailureKind.SNAPSHOT, () -> {
-                    throw new Unspeakable();
+    void haltsEvenIfLoggingFails() {
+        assertThatThrownBy(() -> fatalErrors.runGuarded("work", FailureKind.SNAPSHOT, () -> {
+                    throw new UnloggableError();
                 }))
                 .isInstanceOf(OutOfMemoryError.class);
 
         assertThat(codes).containsExactly(10);
     }
 
-    private static final class Unspeakable extends RuntimeException {
+    private static final class UnloggableError extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
         @Override
@@ -51,11 +51,11 @@ final class FatalErrorHandlerTest {
 
     @Test
     void onlyTheFirstFailureCounts() {
-        fatalErrors.guarded("work", FailureKind.UNEXPECTED, () -> {
-            throw Invariant.broken("first");
+        fatalErrors.runGuarded("work", FailureKind.UNEXPECTED, () -> {
+            throw Invariant.violation("first");
         });
-        fatalErrors.guarded("work", FailureKind.SNAPSHOT, () -> {
-            throw Invariant.broken("second");
+        fatalErrors.runGuarded("work", FailureKind.SNAPSHOT, () -> {
+            throw Invariant.violation("second");
         });
 
         assertThat(codes).containsExactly(1);

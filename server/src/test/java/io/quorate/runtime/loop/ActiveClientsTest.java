@@ -15,17 +15,17 @@ final class ActiveClientsTest {
 
     private void heard(int connection, long atMillis) {
         Request ping = new Request.PathOnly(OpCode.SYNC, "/");
-        activeClients.heard(
+        activeClients.record(
                 List.of(new Event.ClientRequest(new ConnectionId(connection), 1, ping)),
                 TimeUnit.MILLISECONDS.toNanos(atMillis));
     }
 
     private boolean isOneAtMost(long atMillis) {
-        return activeClients.isOneAtMost(TimeUnit.MILLISECONDS.toNanos(atMillis));
+        return activeClients.hasAtMostOne(TimeUnit.MILLISECONDS.toNanos(atMillis));
     }
 
     @Test
-    void aClientThatGoesOnAloneIsAloneAfterAWhile() {
+    void silentClientBecomesInactive() {
         heard(1, 100);
         assertThat(isOneAtMost(101)).isFalse();
         heard(1, 106);
@@ -33,7 +33,7 @@ final class ActiveClientsTest {
     }
 
     @Test
-    void twoThatTakeTurnsAreNeverAlone() {
+    void alternatingClientsStayActive() {
         for (int millis = 100; millis < 200; millis++) {
             heard(millis % 2, millis);
             assertThat(isOneAtMost(millis)).isFalse();

@@ -21,7 +21,7 @@ final class EventInboxTest {
     private final EventInbox inbox = new EventInbox();
 
     @Test
-    void whoAsksLittleWaitsForOneTurnOfEachOther() {
+    void lightClientWaitsOneTurnPerOtherClient() {
         for (int xid = 1; xid <= 1000; xid++) {
             inbox.post(request(LOUD, xid));
         }
@@ -35,7 +35,7 @@ final class EventInboxTest {
     }
 
     @Test
-    void whoComesWhileManyWaitHasHisTurnInTheNextRound() {
+    void newClientIsServedInTheNextRound() {
         for (int xid = 1; xid <= 100; xid++) {
             inbox.post(request(LOUD, xid));
         }
@@ -46,15 +46,15 @@ final class EventInboxTest {
     }
 
     @Test
-    void whatOneConnectionSaysKeepsItsOrder() {
+    void eventsOfAConnectionStayInOrder() {
         List<Event> said = new ArrayList<>();
         for (int xid = 1; xid <= 20; xid++) {
             said.add(request(LOUD, xid));
             inbox.post(request(LOUD, xid));
             inbox.post(request(QUIET, xid));
         }
-        said.add(new Event.ClientGone(LOUD));
-        inbox.post(new Event.ClientGone(LOUD));
+        said.add(new Event.ClientDisconnected(LOUD));
+        inbox.post(new Event.ClientDisconnected(LOUD));
 
         List<Event> heard = new ArrayList<>();
         for (List<Event> some = inbox.take(7); !some.isEmpty(); some = inbox.take(7)) {
@@ -67,11 +67,11 @@ final class EventInboxTest {
     void aClosedConnectionKeepsItsRoomUntilItsRequestsAreTaken() {
         List<String> returned = new ArrayList<>();
         inbox.post(List.of(request(LOUD, 1), request(LOUD, 2)));
-        inbox.postLast(new Event.ClientGone(LOUD), () -> returned.add("room"));
+        inbox.postLast(new Event.ClientDisconnected(LOUD), () -> returned.add("room"));
 
         assertThat(inbox.take(1)).hasSize(1);
         assertThat(returned).isEmpty();
-        assertThat(inbox.take(2)).containsExactly(request(LOUD, 2), new Event.ClientGone(LOUD));
+        assertThat(inbox.take(2)).containsExactly(request(LOUD, 2), new Event.ClientDisconnected(LOUD));
         assertThat(returned).hasSize(1);
     }
 
@@ -83,17 +83,17 @@ final class EventInboxTest {
         Event lost = new Event.LinkLost(new LinkId(1));
         Event flushed = new Event.LogFlushed(new Zxid(1));
         inbox.post(lost);
-        inbox.postAtOnce(flushed);
+        inbox.postWithoutBlocking(flushed);
 
         assertThat(inbox.take(1)).containsExactly(lost, flushed, request(LOUD, 1));
     }
 
     @Test
-    void whatWasHeardTogetherStaysInOrderAndRingsOnce() {
+    void eventsOfOneReadStayInOrderAndWakeUpOnce() {
         List<Event> together =
-                List.of(new Event.LearnerArrived(new LinkId(1)), request(LOUD, 1), new Event.LinkLost(new LinkId(1)));
+                List.of(new Event.LearnerConnected(new LinkId(1)), request(LOUD, 1), new Event.LinkLost(new LinkId(1)));
         List<String> rings = new ArrayList<>();
-        inbox.ring(() -> rings.add("rung"));
+        inbox.setWakeUp(() -> rings.add("rung"));
         inbox.post(together);
 
         assertThat(rings).hasSize(1);
@@ -101,7 +101,7 @@ final class EventInboxTest {
     }
 
     @Test
-    void whatWasInsideWhenItClosedCanStillBeTaken() {
+    void queuedEventsCanBeTakenAfterClose() {
         inbox.post(request(LOUD, 1));
         inbox.close();
         inbox.post(request(LOUD, 2));
@@ -112,10 +112,10 @@ final class EventInboxTest {
     }
 
     @Test
-    void theBellRingsOnceForAllThatComesBeforeTheTakerHasSeenThatNothingIsLeft() {
+    void wakesUpOnceUntilTheConsumerFindsItEmpty() {
         List<String> rings = new ArrayList<>();
         inbox.post(request(LOUD, 1));
-        inbox.ring(() -> rings.add("ring"));
+        inbox.setWakeUp(() -> rings.add("ring"));
         inbox.post(request(LOUD, 2));
         assertThat(rings).hasSize(1);
 
@@ -132,7 +132,7 @@ final class EventInboxTest {
     }
 
     @Test
-    void whoBringsTooMuchIsSlowedDownAndNeverStuck() {
+    void fullInboxBlocksProducersOnlyBriefly() {
         for (int xid = 1; xid <= 16 * 1024 + 1; xid++) {
             inbox.post(request(LOUD, xid));
         }
@@ -140,17 +140,17 @@ final class EventInboxTest {
     }
 
     @Test
-    void batchesAreAsLongAsTheirEventsAreCheap() {
-        BatchPace pace = new BatchPace();
-        assertThat(pace.events()).isEqualTo(BatchPace.MOST);
+    void cheapEventsGetLargerBatches() {
+        BatchSizer pace = new BatchSizer();
+        assertThat(pace.events()).isEqualTo(BatchSizer.MAX_EVENTS);
         for (int i = 0; i < 50; i++) {
-            pace.took(10, 10 * 1_000_000);
+            pace.recordBatch(10, 10 * 1_000_000);
         }
         assertThat(pace.events()).isOne();
         for (int i = 0; i < 50; i++) {
-            pace.took(1000, 1000 * 500);
+            pace.recordBatch(1000, 1000 * 500);
         }
-        assertThat(pace.events()).isEqualTo(BatchPace.MOST);
+        assertThat(pace.events()).isEqualTo(BatchSizer.MAX_EVENTS);
     }
 
     private static Event request(ConnectionId connection, int xid) {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.metrics.Distribution;
 import io.quorate.metrics.Measurements;
+import io.quorate.metrics.MergedPathStats;
 import io.quorate.metrics.Metric;
-import io.quorate.metrics.PathUses;
 import io.quorate.model.Acl;
 import io.quorate.model.ErrorCode;
 import io.quorate.model.EventType;
@@ -35,7 +35,7 @@ final class ReplicaMetricsTest {
     private final ReplicaMetrics replicaMetrics = new ReplicaMetrics(measured, () -> nanos);
 
     private void become(ServerState state, boolean serving, Zxid zxid) {
-        replicaMetrics.became(new Status(
+        replicaMetrics.onStatus(new Status(
                 state,
                 "",
                 serving,
@@ -69,7 +69,7 @@ final class ReplicaMetricsTest {
     }
 
     @Test
-    void itTimesTheWayFromLookingToServing() {
+    void measuresTheTimeFromLookingToServing() {
         become(ServerState.LOOKING, false, Zxid.ZERO);
         pass(200);
         become(ServerState.FOLLOWING, false, Zxid.ZERO);
@@ -84,7 +84,7 @@ final class ReplicaMetricsTest {
     }
 
     @Test
-    void itTimesOneTxnAfterTheOtherAndCountsAll() {
+    void timesOneTxnAtATimeButCountsAll() {
         become(ServerState.LEADING, true, Zxid.startOf(1));
         replicaMetrics.proposed(Zxid.of(1, 1));
         pass(2);
@@ -115,12 +115,12 @@ final class ReplicaMetricsTest {
         Txn creation = new Txn.Create(OpCode.CREATE_TTL, "/brief", null, Acl.OPEN, false, 1, 9);
         Txn deletion = new Txn.Delete(OpCode.DELETE_CONTAINER, "/brief");
         for (int loaded = 1; loaded <= 2; loaded++) {
-            Tree with = Tree.fresh().apply(header(1), creation).tree();
-            replicaMetrics.holds(with);
-            replicaMetrics.holds(with.apply(header(2), deletion).tree());
+            Tree with = Tree.initial().apply(header(1), creation).tree();
+            replicaMetrics.onTree(with);
+            replicaMetrics.onTree(with.apply(header(2), deletion).tree());
             assertThat(measured.countOf(Metric.TTL_NODE_CREATED_COUNT)).isEqualTo(loaded);
             assertThat(measured.countOf(Metric.TTL_NODE_DELETED_COUNT)).isEqualTo(loaded);
-            replicaMetrics.holds(Tree.fresh());
+            replicaMetrics.onTree(Tree.initial());
         }
     }
 
@@ -144,7 +144,7 @@ final class ReplicaMetricsTest {
     }
 
     @Test
-    void itCountsWhatTxnsWrite() {
+    void countsTheBytesThatTxnsWrite() {
         replicaMetrics.written(new Txn.SetData(OpCode.SET_DATA, "/app/a", new byte[10], 1));
         replicaMetrics.written(new Txn.CloseSession(List.of("/app/lock", "/other")));
         replicaMetrics.written(
@@ -152,13 +152,13 @@ final class ReplicaMetricsTest {
         replicaMetrics.written(
                 new Txn.Multi(List.of(new Txn.Delete(OpCode.DELETE, "/app/a"), new Txn.Failed(ErrorCode.NO_NODE))));
         Distribution app =
-                new PathUses(List.of(measured.writes())).namespaces().getOrDefault("app", Distribution.EMPTY);
+                new MergedPathStats(List.of(measured.writes())).namespaces().getOrDefault("app", Distribution.EMPTY);
         assertThat(app.count()).isEqualTo(3);
         assertThat(app.sum()).isEqualTo(16 + 9 + 6);
     }
 
     @Test
-    void itCountsHowLearnersWereBroughtIntoStep() {
+    void countsDiffAndSnapSyncs() {
         replicaMetrics.sent(new PeerMessage.Snap(Zxid.of(1, 1)));
         replicaMetrics.sent(new PeerMessage.Diff(Zxid.of(1, 1)));
         replicaMetrics.sent(new PeerMessage.Commit(Zxid.of(1, 1)));

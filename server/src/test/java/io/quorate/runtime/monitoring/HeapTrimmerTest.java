@@ -62,7 +62,7 @@ final class HeapTrimmerTest {
 
     @Test
     @EnabledOnOs(OS.LINUX)
-    void returnsWhatNoLongerLivesAndKeepsRoom() throws Exception {
+    void returnsFreeMemoryAndKeepsHeadroom() throws Exception {
         String[] said = run(
                         "-XX:+UseG1GC",
                         "-XX:+ExplicitGCInvokesConcurrent",
@@ -77,7 +77,7 @@ final class HeapTrimmerTest {
     }
 
     @Test
-    void leavesAloneWhatWouldStopForIt() throws Exception {
+    void isDisabledWhereGcWouldStopTheWorld() throws Exception {
         assertThat(run("-XX:+UseG1GC")).isEqualTo("none");
         assertThat(run("-XX:+UseSerialGC", "-XX:+ExplicitGCInvokesConcurrent")).isEqualTo("none");
     }

@@ -18,7 +18,7 @@ final class PauseMonitorTest {
     private final Measurements measurements = new Measurements();
 
     @Test
-    void onlyLongPausesAreToldAndAllAreMeasured() {
+    void logsLongPausesAndMeasuresAll() {
         Logger logger = (Logger) LoggerFactory.getLogger(PauseMonitor.class);
         ListAppender<ILoggingEvent> told = new ListAppender<>();
         told.start();
@@ -26,9 +26,9 @@ final class PauseMonitorTest {
         logger.setLevel(Level.INFO);
         try {
             PauseMonitor monitor = new PauseMonitor(new ServerConfig.Pauses(500, 1000, 10_000), measurements);
-            monitor.overslept(TimeUnit.MILLISECONDS.toNanos(1000), 0);
-            monitor.overslept(TimeUnit.MILLISECONDS.toNanos(2000), 1500);
-            monitor.overslept(TimeUnit.MILLISECONDS.toNanos(12_000), 0);
+            monitor.recordPause(TimeUnit.MILLISECONDS.toNanos(1000), 0);
+            monitor.recordPause(TimeUnit.MILLISECONDS.toNanos(2000), 1500);
+            monitor.recordPause(TimeUnit.MILLISECONDS.toNanos(12_000), 0);
         } finally {
             logger.setLevel(null);
             logger.detachAppender(told);
@@ -44,7 +44,7 @@ final class PauseMonitorTest {
 
     @Test
     @Timeout(60)
-    void itLooksAgainAndAgainUntilItIsStopped() throws InterruptedException {
+    void runsUntilStopped() throws InterruptedException {
         PauseMonitor monitor = new PauseMonitor(new ServerConfig.Pauses(1, 60_000, 60_000), measurements);
         monitor.start();
         while (measurements.distributionOf(Metric.JVM_PAUSE_TIME_MS).count() < 2) {

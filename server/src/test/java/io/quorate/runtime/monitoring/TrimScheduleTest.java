@@ -32,7 +32,7 @@ final class TrimScheduleTest {
     }
 
     @Test
-    void garbageMayWeighAsMuchAsWhatLives() {
+    void collectsWhenTheOldGenerationHasDoubled() {
         assertThat(next(1, 200)).isEqualTo(Step.NOTHING);
         assertThat(next(2, 400)).isEqualTo(Step.NOTHING);
         assertThat(next(3, 401)).isEqualTo(Step.COLLECT);
@@ -44,7 +44,7 @@ final class TrimScheduleTest {
     }
 
     @Test
-    void aLittleGarbageIsNoReason() {
+    void smallGrowthCausesNoCollection() {
         assertThat(next(1, 10)).isEqualTo(Step.NOTHING);
         assertThat(next(2, 74)).isEqualTo(Step.NOTHING);
         assertThat(next(3, 75)).isEqualTo(Step.COLLECT);

@@ -18,7 +18,7 @@ final class OracleFileTest {
     private final BlockingQueue<Event> told = new LinkedBlockingQueue<>();
 
     @Test
-    void onlyAFileThatBeginsWithOnePermitsSomething() throws Exception {
+    void onlyALeadingOneGrantsPermission() throws Exception {
         assertThat(answer("1")).isTrue();
         assertThat(answer("1\n")).isTrue();
         assertThat(answer("0")).isFalse();
@@ -29,13 +29,13 @@ final class OracleFileTest {
     }
 
     @Test
-    void itIsAskedAgainAndAgain() throws Exception {
+    void fileIsPolledRepeatedly() throws Exception {
         Path file = Files.writeString(directory.resolve("oracle"), "0");
         OracleFile oracle = new OracleFile(file, told::add);
         try {
-            oracle.askEvery(1);
+            oracle.pollEvery(1);
             String _ = Files.writeString(file, "1").toString();
-            while (!(told.take() instanceof Event.OracleSpoke(boolean mayGoOnAlone, long _) && mayGoOnAlone)) {
+            while (!(told.take() instanceof Event.OracleRead(boolean mayGoOnAlone, long _) && mayGoOnAlone)) {
                 // The file has not been polled since the change.
             }
         } finally {
@@ -50,8 +50,8 @@ final class OracleFileTest {
     private boolean firstAnswer(Path file) {
         told.clear();
         OracleFile oracle = new OracleFile(file, told::add);
-        oracle.askEvery(60_000);
+        oracle.pollEvery(60_000);
         oracle.stop();
-        return told.remove() instanceof Event.OracleSpoke(boolean mayGoOnAlone, long _) && mayGoOnAlone;
+        return told.remove() instanceof Event.OracleRead(boolean mayGoOnAlone, long _) && mayGoOnAlone;
     }
 }

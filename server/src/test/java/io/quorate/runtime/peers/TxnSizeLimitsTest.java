@@ -2,8 +2,8 @@ package io.quorate.runtime.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.replica.TxnLimits;
 import io.quorate.runtime.configuration.ConfigReader;
-import io.quorate.zab.election.TxnLimits;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,7 +29,7 @@ class TxnSizeLimitsTest {
     }
 
     @Test
-    void aZooKeeperReadsNoMoreThanItsOptionsSay() throws Exception {
+    void aZooKeepersLimitComesFromItsJvmOptions() throws Exception {
         assertThat(read("")).isEqualTo(new TxnLimits(USUAL, USUAL, USUAL));
         assertThat(read("4194304")).isEqualTo(new TxnLimits(8 << 20, 8 << 20, 8 << 20));
         assertThat(read("", "jute.maxbuffer=4194304")).isEqualTo(new TxnLimits(8 << 20, 8 << 20, USUAL));
@@ -39,8 +39,8 @@ class TxnSizeLimitsTest {
     @Test
     void itTakesTheExtraSizeFromTheFileAsWell() throws Exception {
         assertThat(read("", "jute.maxbuffer=4194304", "jute.maxbuffer.extrasize=1048576")
-                        .silentBytes())
+                        .assumedPeerBytes())
                 .isEqualTo(1_048_575 + 1_048_576);
-        assertThat(read("", "jute.maxbuffer.extrasize=0").silentBytes()).isEqualTo(1_048_575 + 1024);
+        assertThat(read("", "jute.maxbuffer.extrasize=0").assumedPeerBytes()).isEqualTo(1_048_575 + 1024);
     }
 }

@@ -92,7 +92,7 @@ final class TracesTest {
     }
 
     @Test
-    void aSlowWriteIsATraceWithASpanForEachPartOfItsWay() throws Exception {
+    void slowWriteHasASpanPerStage() throws Exception {
         long arrived = System.nanoTime() - 1500 * MILLI;
         try (Traces traces = traces()) {
             List.of(TxnTimes.Stage.values()).forEach(stage -> times.reached(stage, ZXID.value()));
@@ -121,7 +121,7 @@ final class TracesTest {
     }
 
     @Test
-    void aSlowReadHasWaitedForItsTurnOnly() throws Exception {
+    void slowReadHasNoLogOrQuorumSpan() throws Exception {
         try (Traces traces = traces()) {
             List.of(TxnTimes.Stage.values()).forEach(stage -> times.reached(stage, ZXID.value()));
             traces.accept(slow(new Request.Watchable(OpCode.GET_DATA, "/app", false), System.nanoTime()));
@@ -152,7 +152,7 @@ final class TracesTest {
     }
 
     @Test
-    void aCollectorThatIsGoneHoldsUpNobody() throws Exception {
+    void unreachableCollectorDoesNotBlock() throws Exception {
         try (Traces traces = traces()) {
             collector.stop(0);
             for (int i = 0; i < 100_000; i++) {

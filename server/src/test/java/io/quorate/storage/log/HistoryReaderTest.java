@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.quorate.model.Zxid;
-import io.quorate.storage.StorageSettings;
-import io.quorate.storage.Txns;
+import io.quorate.storage.directory.StorageSettings;
+import io.quorate.storage.directory.Txns;
 import io.quorate.storage.log.LogReader.Entry;
 import io.quorate.storage.memory.FaultyDisk;
 import java.io.IOException;
@@ -60,19 +60,19 @@ class HistoryReaderTest {
         return zxids;
     }
 
-    private void refuses(Zxid from, String why) {
-        assertThatIOException().isThrownBy(() -> read(from, END, from)).withMessageContaining(why);
+    private void refuses(Zxid from, String reason) {
+        assertThatIOException().isThrownBy(() -> read(from, END, from)).withMessageContaining(reason);
     }
 
     /// Clears the previous zxid in the header, as in ZooKeeper's files.
-    private void forgetWhatCameBefore(Path file) {
+    private void clearPreviousZxid(Path file) {
         byte[] content = disk.contentOf(file);
         ByteBuffer.wrap(content).putLong(Long.BYTES, 0);
         disk.put(file, content);
     }
 
     @Test
-    void leadsOverFilesAndEpochsToTheEndThatIsWanted() throws IOException {
+    void readsAcrossFilesAndEpochs() throws IOException {
         assertThat(read(Zxid.of(1, 5), Zxid.of(2, 1), Zxid.of(1, 5)))
                 .containsExactly(Zxid.of(1, 6), Zxid.of(1, 7), Zxid.of(2, 1));
         assertThat(read(Zxid.of(1, 6), END, Zxid.of(1, 6))).containsExactly(Zxid.of(1, 7), Zxid.of(2, 1), END);
@@ -85,14 +85,14 @@ class HistoryReaderTest {
     }
 
     @Test
-    void whereThePastWasPurgedTheRestLeadsOnFromItsEnd() throws IOException {
+    void readsTheRemainingFilesAfterAPurge() throws IOException {
         disk.delete(FIRST);
         assertThat(read(Zxid.of(1, 3), Zxid.of(1, 5), Zxid.of(1, 3))).containsExactly(Zxid.of(1, 4), Zxid.of(1, 5));
         refuses(Zxid.of(1, 2), "begin after 0x100000003");
     }
 
     @Test
-    void onlyTheProcessThatBeganAHistoryTakesItsFirstFileForThat() throws IOException {
+    void onlyTheCreatingProcessTrustsTheFirstFile() throws IOException {
         refuses(Zxid.of(1, 2), "does not record the previous zxid");
         disk.wipe();
         disk.createDirectories(DIRECTORY);
@@ -105,8 +105,8 @@ class HistoryReaderTest {
     /// ZOOKEEPER-2846: after a snapshot from a leader, ZooKeeper's log still has an uncommitted txn that looks
     /// committed.
     @Test
-    void nothingInFilesOfZooKeepersCounts() {
-        forgetWhatCameBefore(SECOND);
+    void filesWrittenByZooKeeperAreNotUsed() {
+        clearPreviousZxid(SECOND);
         refuses(Zxid.of(1, 3), "does not record the previous zxid");
         refuses(Zxid.of(1, 5), "does not record the previous zxid");
     }
@@ -144,7 +144,7 @@ class HistoryReaderTest {
     }
 
     @Test
-    void whatIsBeingWrittenBehindTheEndIsLeftAlone() throws IOException {
+    void txnsAfterTheRequestedEndAreIgnored() throws IOException {
         log = begin(END);
         log.append(Txns.at(2, 3));
         log.append(Txns.at(2, 4));

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.quorate.model.Invariant;
 import io.quorate.model.Zxid;
 import io.quorate.storage.StorageFailure;
-import io.quorate.storage.StorageSettings;
-import io.quorate.storage.Txns;
+import io.quorate.storage.directory.StorageSettings;
+import io.quorate.storage.directory.Txns;
 import io.quorate.storage.memory.FaultyDisk;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -66,7 +66,7 @@ class TxnLogTest {
     }
 
     @Test
-    void aFileBeyondTheLimitIsTheLastOfItsFlushes() throws IOException {
+    void theLogRollsAtItsSizeLimit() throws IOException {
         TxnLog log = log(0, 500);
         for (int i = 1; i <= 20; i++) {
             log.append(Txns.at(1, i));
@@ -93,7 +93,7 @@ class TxnLogTest {
         TxnLog log = log(0, 0);
         log.append(Txns.at(1, 1));
         for (Zxid wrong : new Zxid[] {Zxid.of(1, 1), Zxid.of(0, 9), Zxid.of(1, 3), Zxid.of(2, 2)}) {
-            assertThatExceptionOfType(Invariant.Broken.class)
+            assertThatExceptionOfType(Invariant.ViolationException.class)
                     .isThrownBy(() -> log.append(Txns.at(wrong)))
                     .withMessage("%s is appended to a log that ends at 0x100000001", wrong);
         }

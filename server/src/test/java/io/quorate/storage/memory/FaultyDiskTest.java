@@ -43,7 +43,7 @@ class FaultyDiskTest {
     // ---- without faults
 
     @Test
-    void whatWasWrittenIsReadFromAnywhere() throws IOException {
+    void readsStartAtAnyOffset() throws IOException {
         Output output = write(FILE, "abcdef");
         output.write(bytes("xghiy"), 1, 3);
         assertThat(read(FILE, 0)).isEqualTo("abcdefghi");
@@ -55,7 +55,7 @@ class FaultyDiskTest {
     }
 
     @Test
-    void aFileGrowsWithZerosAndForgetsWhatWasCut() throws IOException {
+    void extendingAfterATruncationAddsZeros() throws IOException {
         Output output = write(FILE, "abcdef");
         output.truncateTo(3);
         output.extendTo(5);
@@ -74,7 +74,7 @@ class FaultyDiskTest {
     }
 
     @Test
-    void whatIsNotThereIsSaidAsByARealDisk() throws IOException {
+    void missingPathsFailAsOnARealDisk() throws IOException {
         Path missing = DIRECTORY.resolve("missing");
         Path lost = Path.of("/lost/file");
         for (Path path : List.of(missing, lost)) {
@@ -105,7 +105,7 @@ class FaultyDiskTest {
     }
 
     @Test
-    void appendingCostsWhatIsAppended() {
+    void appendingDoesNotCopyTheFile() {
         assertTimeout(Duration.ofSeconds(10), () -> {
             byte[] record = new byte[100];
             Output output = disk.create(FILE);
@@ -120,7 +120,7 @@ class FaultyDiskTest {
     // ---- power
 
     @Test
-    void whatWasSyncedSurvivesIfItsNameDoes() throws IOException {
+    void aSyncedFileSurvivesOnlyIfItsDirectoryWasSynced() throws IOException {
         write(FILE, "content").sync();
         FaultyDisk other = disk.copy();
         disk.crash(random, Unsynced.LOST);
@@ -162,7 +162,7 @@ class FaultyDiskTest {
     }
 
     @Test
-    void soAreTheSizeAndTheNames() throws IOException {
+    void sizesAndDirectoryChangesAreLostIndependently() throws IOException {
         TreeSet<String> outcomes = new TreeSet<>();
         write(FILE, "old").sync();
         disk.syncDirectory(DIRECTORY);
@@ -204,8 +204,8 @@ class FaultyDiskTest {
     }
 
     @Test
-    void insideAnOperationItEndsEverythingUntilItComesBack() throws IOException {
-        disk.loseInsideOperation(3);
+    void afterAPowerLossAllOperationsFailUntilTheReboot() throws IOException {
+        disk.losePowerDuringOperation(3);
         Output output = write(FILE, "abc");
         assertThatExceptionOfType(PowerLost.class).isThrownBy(output::sync);
         assertThatExceptionOfType(PowerLost.class).isThrownBy(() -> disk.exists(FILE));
@@ -224,7 +224,7 @@ class FaultyDiskTest {
             FaultyDisk copy = disk.copy();
             Output output = copy.create(FILE);
             output.write(bytes("abc"), 0, 3);
-            copy.killInsideOperation(1, random);
+            copy.killDuringOperation(1, random);
             assertThatExceptionOfType(ProcessKilled.class).isThrownBy(() -> output.write(bytes("defg"), 0, 4));
             assertThatExceptionOfType(ProcessKilled.class).isThrownBy(() -> copy.list(DIRECTORY));
             copy.restartProcess();
@@ -237,7 +237,7 @@ class FaultyDiskTest {
     // ---- errors
 
     @Test
-    void fromAnOperationOnTheChosenKindsFail() throws IOException {
+    void onlyTheChosenKindsOfOperationFail() throws IOException {
         disk.failFromOperation(4, EnumSet.of(DiskOperation.SYNC, DiskOperation.READ, DiskOperation.RENAME));
         Output output = write(FILE, "abc");
         output.sync();
@@ -253,7 +253,7 @@ class FaultyDiskTest {
     }
 
     @Test
-    void whatAFailedSyncLeavesInMemoryIsNeverWrittenByALaterOne() throws IOException {
+    void aLaterSyncDoesNotRepairAFailedOne() throws IOException {
         Output output = write(FILE, "abc");
         output.sync();
         disk.syncDirectory(DIRECTORY);
@@ -326,7 +326,7 @@ class FaultyDiskTest {
     // ---- interruptions
 
     @Test
-    void othersCanWorkBeforeEachOperationAndAreNotInterruptedThemselves() throws IOException {
+    void theCallbackRunsBeforeEachOperationExceptItsOwn() throws IOException {
         List<String> seen = new ArrayList<>();
         disk.interruptedBy((operation, path) -> {
             seen.add(operation + " " + path.getFileName());
@@ -343,10 +343,10 @@ class FaultyDiskTest {
     }
 
     @Test
-    void ifTheProcessEndsMeanwhileNothingMoreHappens() throws IOException {
+    void anOperationIsSkippedIfTheProcessDiesInTheCallback() throws IOException {
         write(FILE, "abc");
         disk.interruptedBy((operation, path) -> {
-            disk.loseInsideOperation(1);
+            disk.losePowerDuringOperation(1);
             assertThatExceptionOfType(PowerLost.class).isThrownBy(() -> write(DIRECTORY.resolve("other"), "x"));
         });
         assertThatExceptionOfType(PowerLost.class).isThrownBy(() -> disk.delete(FILE));
@@ -356,9 +356,9 @@ class FaultyDiskTest {
     }
 
     @Test
-    void aCopyGoesItsOwnWay() throws IOException {
+    void aCopyIsIndependent() throws IOException {
         Output output = write(FILE, "abc");
-        disk.loseInsideOperation(100);
+        disk.losePowerDuringOperation(100);
         FaultyDisk copy = disk.copy();
         output.write(bytes("def"), 0, 3);
         copy.open(FILE, 0).write(bytes("x"), 0, 1);
@@ -370,12 +370,12 @@ class FaultyDiskTest {
     }
 
     @Test
-    void theSameOperationsAndTheSameRandomNumbersLeaveTheSame() throws IOException {
-        assertThat(life(5)).isEqualTo(life(5));
-        assertThat(life(5)).isNotEqualTo(life(6));
+    void theSameSeedGivesTheSameBytes() throws IOException {
+        assertThat(traceOfRun(5)).isEqualTo(traceOfRun(5));
+        assertThat(traceOfRun(5)).isNotEqualTo(traceOfRun(6));
     }
 
-    private static String life(long seed) throws IOException {
+    private static String traceOfRun(long seed) throws IOException {
         RandomGenerator random = new SplittableRandom(seed);
         FaultyDisk disk = new FaultyDisk();
         disk.createDirectories(DIRECTORY);

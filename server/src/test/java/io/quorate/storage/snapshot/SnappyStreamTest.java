@@ -18,7 +18,7 @@ class SnappyStreamTest {
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
     @Test
-    void aBlockThatCannotBeAsLongAsItSaysTakesNoMemory() {
+    void anImpossibleBlockLengthIsRejectedBeforeAllocation() {
         // A block that claims 64 MiB, followed by a one-byte literal.
         byte[] block = {(byte) 0x80, (byte) 0x80, (byte) 0x80, 0x20, 0, 1};
         byte[] file = ByteBuffer.allocate(SnappyStream.MAGIC.length + 8 + Integer.BYTES + block.length)
@@ -36,7 +36,7 @@ class SnappyStreamTest {
     }
 
     @Test
-    void everybodyReadsWhatWeCompress() throws IOException {
+    void bothDecodersReadWhatWeCompress() throws IOException {
         Random random = new Random(7);
         for (int size : new int[] {0, 1, 3, 4, 5, 60, 61, 256, 257, 300, 32_767, 32_768, 32_769, 200_000}) {
             for (int letters : new int[] {1, 2, 5, 256}) {
@@ -75,7 +75,7 @@ class SnappyStreamTest {
     }
 
     @Test
-    void whatRepeatsIsReadHoweverSmallItBecame() throws IOException {
+    void highlyCompressedBlocksAreRead() throws IOException {
         ByteArrayOutputStream compressed = new ByteArrayOutputStream();
         try (SnappyOutputStream out = new SnappyOutputStream(compressed, 1 << 20)) {
             out.write(new byte[5 << 20]);

@@ -10,10 +10,10 @@ import org.junit.jupiter.api.Test;
 /// The test controls the clock and the random numbers.
 final class ConnectionThrottleTest {
     private long nowNanos;
-    private double chance;
+    private double random;
 
     @Test
-    void withoutABucketEverybodyIsLetIn() {
+    void withoutABucketAllHandshakesAreAdmitted() {
         ConnectionThrottle throttle = throttle(Settings.OFF);
         for (int i = 0; i < 1000; i++) {
             assertThat(throttle.admits(false)).isTrue();
@@ -22,19 +22,19 @@ final class ConnectionThrottleTest {
     }
 
     @Test
-    void anEmptyBucketFillsAgainAtItsPaceAndNoMoreThanItHolds() {
+    void theBucketRefillsAtItsRateUpToItsSize() {
         ConnectionThrottle throttle = throttle(new Settings(3, 100, 2, Blue.OFF, Weights.EQUAL));
         assertThat(admitted(throttle)).isEqualTo(3);
-        pass(100);
+        advanceClock(100);
         assertThat(admitted(throttle)).isEqualTo(2);
-        pass(99);
+        advanceClock(99);
         assertThat(admitted(throttle)).isEqualTo(1);
-        pass(10_000);
+        advanceClock(10_000);
         assertThat(admitted(throttle)).isEqualTo(3);
     }
 
     @Test
-    void sessionsThatGoOnMayTakeLess() {
+    void resumedSessionsMayCostFewerTokens() {
         ConnectionThrottle throttle = throttle(new Settings(5, 100, 1, Blue.OFF, new Weights(3, 2)));
         assertThat(throttle.admits(false)).isTrue();
         assertThat(throttle.admits(false)).isFalse();
@@ -43,30 +43,30 @@ final class ConnectionThrottleTest {
     }
 
     @Test
-    void theChanceToBeTurnedAwayGrowsWhileTheBucketIsEmptyAndShrinksWhenItIsFull() {
+    void dropProbabilityGrowsWhenEmptyAndShrinksWhenFull() {
         Blue blue = new Blue(10, 0.5, 0.25, 0.5);
         ConnectionThrottle throttle = throttle(new Settings(1, 1000, 1, blue, Weights.EQUAL));
-        chance = 0.4;
+        random = 0.4;
         assertThat(throttle.admits(false)).isTrue();
-        pass(10);
+        advanceClock(10);
         assertThat(throttle.admits(false)).isFalse();
         assertThat(throttle.dropProbability()).isEqualTo(0.5);
-        pass(2000);
+        advanceClock(2000);
         // The bucket is full again and the drop probability is one step lower, but still above the random
         // number.
-        chance = 0.2;
+        random = 0.2;
         assertThat(throttle.admits(false)).isFalse();
         assertThat(throttle.dropProbability()).isEqualTo(0.25);
-        pass(10);
+        advanceClock(10);
         assertThat(throttle.admits(false)).isTrue();
         assertThat(throttle.dropProbability()).isZero();
     }
 
     private ConnectionThrottle throttle(Settings settings) {
-        return new ConnectionThrottle(settings, () -> nowNanos, () -> chance);
+        return new ConnectionThrottle(settings, () -> nowNanos, () -> random);
     }
 
-    private void pass(long millis) {
+    private void advanceClock(long millis) {
         nowNanos += millis * 1_000_000;
     }
 

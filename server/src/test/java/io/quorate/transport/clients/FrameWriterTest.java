@@ -24,7 +24,7 @@ final class FrameWriterTest {
     private final Random random = new Random(3);
     private final FrameWriter writer = new FrameWriter();
 
-    private ServerMessage answer(int... lengths) {
+    private ServerMessage reply(int... lengths) {
         List<Response.Result> results = new ArrayList<>();
         for (int length : lengths) {
             byte[] data = new byte[length];
@@ -45,14 +45,14 @@ final class FrameWriterTest {
     /// Two connections take turns, writing `pieces` pieces each.
     private void assertWritten(int pieces, ServerMessage one, ServerMessage other) {
         ServerMessage[] messages = {one, other};
-        int[] said = {0, 0};
+        int[] offsets = {0, 0};
         boolean[] done = {false, false};
         ByteBuf[] out = {Unpooled.buffer(), Unpooled.buffer()};
         while (!done[0] || !done[1]) {
             for (int i = 0; i < 2; i++) {
                 for (int piece = 0; piece < pieces && !done[i]; piece++) {
-                    said[i] = writer.append(messages[i], said[i], out[i]);
-                    done[i] = said[i] == 0;
+                    offsets[i] = writer.append(messages[i], offsets[i], out[i]);
+                    done[i] = offsets[i] == 0;
                 }
             }
             if (random.nextInt(10) == 0) {
@@ -67,15 +67,15 @@ final class FrameWriterTest {
     }
 
     @Test
-    void shortFramesLeaveAtOnce() {
-        assertWritten(1, answer(), answer(10, 0, 1000));
+    void shortFramesAreWrittenWhole() {
+        assertWritten(1, reply(), reply(10, 0, 1000));
     }
 
     @Test
-    void longFramesLeaveInPieces() {
+    void longFramesAreWrittenInPieces() {
         int window = FrameWindow.BYTES;
-        assertWritten(1, answer(300_000, 5, 400_000), answer(window, window, 10));
-        assertWritten(7, answer(3 * window, 1), answer(window - 200, window + 1, 2 * window));
-        assertWritten(100, answer(new int[20_000]), answer(window / 2, window / 2, window / 2, window / 2));
+        assertWritten(1, reply(300_000, 5, 400_000), reply(window, window, 10));
+        assertWritten(7, reply(3 * window, 1), reply(window - 200, window + 1, 2 * window));
+        assertWritten(100, reply(new int[20_000]), reply(window / 2, window / 2, window / 2, window / 2));
     }
 }

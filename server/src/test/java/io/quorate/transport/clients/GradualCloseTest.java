@@ -10,19 +10,19 @@ class GradualCloseTest {
     private static final List<Integer> TEN = IntStream.range(0, 10).boxed().toList();
 
     @Test
-    void aShareIsExactWhereItIsWhole() {
-        assertThat(GradualClose.share(TEN, 0)).isEmpty();
-        assertThat(GradualClose.share(TEN, 30))
+    void aWholeSampleSizeIsExact() {
+        assertThat(GradualClose.sample(TEN, 0)).isEmpty();
+        assertThat(GradualClose.sample(TEN, 30))
                 .hasSize(3)
                 .doesNotHaveDuplicates()
                 .isSubsetOf(TEN);
-        assertThat(GradualClose.share(TEN, 100)).containsExactlyInAnyOrderElementsOf(TEN);
+        assertThat(GradualClose.sample(TEN, 100)).containsExactlyInAnyOrderElementsOf(TEN);
     }
 
     @Test
-    void aFractionOfOneIsOneNowAndThen() {
+    void aFractionalSampleSizeIsRoundedAtRandom() {
         List<Integer> sizes = IntStream.range(0, 1000)
-                .mapToObj(ignored -> GradualClose.share(TEN, 25).size())
+                .mapToObj(ignored -> GradualClose.sample(TEN, 25).size())
                 .distinct()
                 .toList();
         assertThat(sizes).containsExactlyInAnyOrder(2, 3);

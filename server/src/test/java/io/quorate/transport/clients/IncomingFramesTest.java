@@ -35,19 +35,19 @@ final class IncomingFramesTest {
     }
 
     private void takeAll(List<byte[]> frames) {
-        while (incoming.tellsLength() && incoming.isWhole(incoming.length())) {
+        while (incoming.hasLength() && incoming.isComplete(incoming.length())) {
             frames.add(incoming.take(incoming.length()));
         }
     }
 
     /// 64 MB of frames, where each read ends in a partial frame.
     @Test
-    void whatHasBeenReadIsGivenBackAlthoughSomethingIsAlwaysLeft() {
+    void consumedBuffersAreReleasedDespitePartialFrames() {
         byte[] frame = framed(new byte[10_000]);
         byte[] stream = new byte[READ_BYTES];
         List<byte[]> frames = new ArrayList<>();
         long sent = 0;
-        long most = 0;
+        long max = 0;
         for (int reads = 0; reads < 1000; reads++) {
             for (int i = 0; i < stream.length; i++) {
                 stream[i] = frame[(int) ((sent + i) % frame.length)];
@@ -55,11 +55,11 @@ final class IncomingFramesTest {
             sent += stream.length;
             incoming.add(read(stream, 0, stream.length, READ_BYTES));
             takeAll(frames);
-            most = Math.max(most, heldBytes());
+            max = Math.max(max, heldBytes());
         }
         assertThat(frames).hasSize((int) (sent / frame.length));
-        assertThat(most).isLessThanOrEqualTo(2 * READ_BYTES);
-        incoming.forget();
+        assertThat(max).isLessThanOrEqualTo(2 * READ_BYTES);
+        incoming.discard();
         assertThat(heldBytes()).isZero();
     }
 
@@ -67,7 +67,7 @@ final class IncomingFramesTest {
     void framesAreTheSameWhereverTheyWereCut() {
         Random random = new Random(1);
         List<byte[]> sent = new ArrayList<>();
-        List<byte[]> heard = new ArrayList<>();
+        List<byte[]> received = new ArrayList<>();
         for (int i = 0; i < 2000; i++) {
             byte[] body = new byte[random.nextInt(40)];
             random.nextBytes(body);
@@ -78,12 +78,12 @@ final class IncomingFramesTest {
                 incoming.add(read(frame, from, length, length + random.nextInt(20)));
                 from += length;
                 if (random.nextInt(3) == 0) {
-                    takeAll(heard);
+                    takeAll(received);
                 }
             }
         }
-        takeAll(heard);
-        assertThat(heard).usingElementComparator(Arrays::compare).isEqualTo(sent);
+        takeAll(received);
+        assertThat(received).usingElementComparator(Arrays::compare).isEqualTo(sent);
         assertThat(heldBytes()).isLessThanOrEqualTo(100);
     }
 

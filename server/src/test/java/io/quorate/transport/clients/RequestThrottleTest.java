@@ -12,32 +12,32 @@ class RequestThrottleTest {
 
     private final TransportSettings settings =
             TransportSettings.defaults().with(new TransportSettings.Memory(OUTPUT_BYTES, OUTPUT_BYTES, OUTPUT_BYTES));
-    private final AtomicInteger underWay = new AtomicInteger();
+    private final AtomicInteger inFlight = new AtomicInteger();
 
     @Test
-    void smallRequestsAreManyUntilTheOperatorsLimit() {
+    void smallRequestsAreLimitedOnlyByCount() {
         RequestThrottle requestThrottle = requestThrottle(settings, 200);
-        hear(TransportSettings.USUAL_OUTSTANDING);
+        addInFlight(TransportSettings.DEFAULT_OUTSTANDING);
         assertThat(requestThrottle.isBusy()).isFalse();
-        hear(1);
+        addInFlight(1);
         assertThat(requestThrottle.isBusy()).isTrue();
     }
 
     @Test
-    void largeAnswersLeaveRoomForFewer() {
+    void largeRepliesLowerTheLimit() {
         RequestThrottle requestThrottle = requestThrottle(settings, 16 << 10);
-        hear(2000);
+        addInFlight(2000);
         assertThat(requestThrottle.isBusy()).isFalse();
-        hear(200);
+        addInFlight(200);
         assertThat(requestThrottle.isBusy()).isTrue();
     }
 
     @Test
-    void aThousandMayAlwaysBeUnderWay() {
+    void aThousandMayAlwaysBeInFlight() {
         RequestThrottle requestThrottle = requestThrottle(settings, 1 << 20);
-        hear(1000);
+        addInFlight(1000);
         assertThat(requestThrottle.isBusy()).isFalse();
-        hear(1);
+        addInFlight(1);
         assertThat(requestThrottle.isBusy()).isTrue();
     }
 
@@ -49,33 +49,33 @@ class RequestThrottleTest {
         int requests = 0;
         while (!requestThrottle.isBusy()) {
             connection.begin(60_000, OpCode.SET_DATA);
-            hear(1);
+            addInFlight(1);
             requests++;
         }
         assertThat(requests * 60_000L).isLessThan(OUTPUT_BYTES);
 
-        connection.giveUp(60_000);
+        connection.release(60_000);
         assertThat(requestThrottle.isBusy()).isFalse();
     }
 
     @Test
-    void theOperatorMayWantLess() {
+    void aLowerConfiguredLimitApplies() {
         RequestThrottle requestThrottle = requestThrottle(settings.withOutstandingLimits(1000, 10), 200);
-        hear(10);
+        addInFlight(10);
         assertThat(requestThrottle.isBusy()).isFalse();
-        hear(1);
+        addInFlight(1);
         assertThat(requestThrottle.isBusy()).isTrue();
     }
 
-    private RequestThrottle requestThrottle(TransportSettings limits, long usualBytes) {
-        RequestThrottle requestThrottle = new RequestThrottle(limits, underWay);
+    private RequestThrottle requestThrottle(TransportSettings limits, long averageBytes) {
+        RequestThrottle requestThrottle = new RequestThrottle(limits, inFlight);
         for (int i = 0; i < 2000; i++) {
-            requestThrottle.exchanged(usualBytes);
+            requestThrottle.recordExchange(averageBytes);
         }
         return requestThrottle;
     }
 
-    private void hear(int requests) {
-        underWay.addAndGet(requests);
+    private void addInFlight(int requests) {
+        inFlight.addAndGet(requests);
     }
 }

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /// The test plays the replica, and controls the clock.
 final class ResponseDispatcherTest {
-    private static final int EACH = 20;
+    private static final int REQUESTS_PER_CLIENT = 20;
 
     private final Mailbox mailbox = new Mailbox();
     private final SocketLoops loops = new SocketLoops(1);
@@ -44,7 +44,7 @@ final class ResponseDispatcherTest {
     @BeforeEach
     void start() throws Exception {
         port = listener.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-        first = ask();
+        first = connectAndSendRequests();
         now = System.nanoTime();
     }
 
@@ -58,15 +58,15 @@ final class ResponseDispatcherTest {
     }
 
     @Test
-    void answersLeaveAtOnceWhileFewRequestsAreUnderWay() throws Exception {
+    void repliesAreNotDelayedUnderLightLoad() throws Exception {
         answer(1);
         assertThat(listener.wakeAtNanos()).isEqualTo(Long.MAX_VALUE);
         assertThat(nextXid()).isEqualTo(1);
     }
 
     @Test
-    void whoIsOwedMoreWaitsAMomentForItWhileManyAreUnderWay() throws Exception {
-        askMuch();
+    void repliesAreDelayedUnderLoadIfMoreArePending() throws Exception {
+        createLoad();
         answer(1);
         answer(2);
         long end = listener.wakeAtNanos();
@@ -78,9 +78,9 @@ final class ResponseDispatcherTest {
     }
 
     @Test
-    void nobodyWaitsWhoIsOwedNothingMore() throws Exception {
-        askMuch();
-        for (int xid = 1; xid <= EACH; xid++) {
+    void theLastPendingReplyIsNotDelayed() throws Exception {
+        createLoad();
+        for (int xid = 1; xid <= REQUESTS_PER_CLIENT; xid++) {
             answer(xid);
         }
         assertThat(listener.wakeAtNanos()).isEqualTo(Long.MAX_VALUE);
@@ -88,35 +88,37 @@ final class ResponseDispatcherTest {
     }
 
     @Test
-    void eventsDoNotWaitAndTakeWhatWasSaidBeforeThemAlong() throws Exception {
-        askMuch();
+    void aNotificationFlushesEarlierReplies() throws Exception {
+        createLoad();
         answer(1);
-        listener.say(first, new ServerMessage.Notification(EventType.DELETED, "/a", new Zxid(5)));
+        listener.send(first, new ServerMessage.Notification(EventType.DELETED, "/a", new Zxid(5)));
         listener.flush(now);
         assertThat(listener.wakeAtNanos()).isEqualTo(Long.MAX_VALUE);
         assertThat(nextXid()).isEqualTo(1);
         assertThat(nextXid()).isEqualTo(ClientCodec.NOTIFICATION_XID);
     }
 
-    private void askMuch() throws Exception {
-        for (int asked = EACH; asked < ResponseDispatcher.MANY_REQUESTS + EACH; asked += EACH) {
-            ConnectionId _ = ask();
+    private void createLoad() throws Exception {
+        for (int asked = REQUESTS_PER_CLIENT;
+                asked < ResponseDispatcher.MANY_REQUESTS + REQUESTS_PER_CLIENT;
+                asked += REQUESTS_PER_CLIENT) {
+            ConnectionId _ = connectAndSendRequests();
         }
     }
 
     /// Connects another client, which sends several requests that stay unanswered.
-    private ConnectionId ask() throws IOException, InterruptedException {
+    private ConnectionId connectAndSendRequests() throws IOException, InterruptedException {
         RawClient client = new RawClient(port);
         clients.add(client);
         client.send(RawClient.handshake());
         ConnectionId connection = mailbox.next(Event.ClientHandshake.class).connection();
-        listener.say(
+        listener.send(
                 connection,
                 new ServerMessage.Handshake(
                         new ConnectResponse(30_000, new SessionId(0x100), new byte[16], true, false)));
         listener.flush();
         client.readFrame();
-        for (int xid = 1; xid <= EACH; xid++) {
+        for (int xid = 1; xid <= REQUESTS_PER_CLIENT; xid++) {
             client.send(RawClient.request(xid, new Request.Bare(OpCode.PING)));
             Event.ClientRequest _ = mailbox.next(Event.ClientRequest.class);
         }
@@ -124,7 +126,7 @@ final class ResponseDispatcherTest {
     }
 
     private void answer(int xid) {
-        listener.say(first, new ServerMessage.Reply(xid, new Zxid(1), ErrorCode.OK, new Response.Empty()));
+        listener.send(first, new ServerMessage.Reply(xid, new Zxid(1), ErrorCode.OK, new Response.Empty()));
         listener.flush(now);
     }
 

@@ -44,34 +44,35 @@ final class ElectionPortTest {
     // ---- between ports
 
     @Test
-    void threeServersHearOneAnother() throws Exception {
+    void threeServersExchangeNotifications() throws Exception {
         Map<ServerId, ElectionPort> ports = new HashMap<>();
         Map<ServerId, Mailbox> mailboxes = new HashMap<>();
         Map<ServerId, List<InetSocketAddress>> members = new HashMap<>();
         for (long id = 1; id <= 3; id++) {
-            Mailbox ear = new Mailbox();
-            ElectionPort port = new ElectionPort(ElectionSettings.of(new ServerId(id), ANYWHERE, ""), ear);
+            Mailbox inbox = new Mailbox();
+            ElectionPort port = new ElectionPort(ElectionSettings.of(new ServerId(id), ANYWHERE, ""), inbox);
             opened.add(port);
             ports.put(new ServerId(id), port);
-            mailboxes.put(new ServerId(id), ear);
+            mailboxes.put(new ServerId(id), inbox);
             members.put(new ServerId(id), List.of(local(port.start())));
         }
         ports.values().forEach(port -> port.members(members));
-        ports.forEach((self, port) -> members.keySet().forEach(other -> port.notify(other, saying(self.value()))));
-        for (Mailbox ear : mailboxes.values()) {
-            Set<ServerId> heard = new HashSet<>();
-            while (heard.size() < 3) {
-                Event.NotificationReceived received = ear.nextOf(Event.NotificationReceived.class);
+        ports.forEach((self, port) ->
+                members.keySet().forEach(other -> port.notify(other, notification(self.value()))));
+        for (Mailbox inbox : mailboxes.values()) {
+            Set<ServerId> senders = new HashSet<>();
+            while (senders.size() < 3) {
+                Event.NotificationReceived received = inbox.nextOf(Event.NotificationReceived.class);
                 assertThat(received.notification())
-                        .isEqualTo(saying(received.from().value()));
-                heard.add(received.from());
+                        .isEqualTo(notification(received.from().value()));
+                senders.add(received.from());
             }
         }
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 3})
-    void whoeverSpeaksFirstIsHeard(long other) throws Exception {
+    void eitherSideMaySendFirst(long other) throws Exception {
         ElectionPort two = open(2);
         Mailbox othersMailbox = new Mailbox();
         ElectionPort port = new ElectionPort(ElectionSettings.of(new ServerId(other), ANYWHERE, ""), othersMailbox);
@@ -79,63 +80,65 @@ final class ElectionPortTest {
         members(two, other, local(port.start()));
         members(port, 2, local(two.start()));
 
-        port.notify(new ServerId(2), saying(7));
+        port.notify(new ServerId(2), notification(7));
         assertThat(mailbox.nextOf(Event.NotificationReceived.class))
-                .isEqualTo(new Event.NotificationReceived(new ServerId(other), saying(7)));
-        two.notify(new ServerId(other), saying(8));
+                .isEqualTo(new Event.NotificationReceived(new ServerId(other), notification(7)));
+        two.notify(new ServerId(other), notification(8));
         assertThat(othersMailbox.nextOf(Event.NotificationReceived.class).notification())
-                .isEqualTo(saying(8));
+                .isEqualTo(notification(8));
     }
 
     @Test
-    void peerThatStartsLateHearsOnlyTheNewest() throws Exception {
+    void aLatePeerGetsOnlyTheNewestNotification() throws Exception {
         InetSocketAddress later = vacantAddress();
         ElectionPort early = new ElectionPort(ElectionSettings.of(new ServerId(3), ANYWHERE, ""), new Mailbox());
         opened.add(early);
         int earlyPort = early.start();
         members(early, 2, later);
         for (int i = 1; i <= 20; i++) {
-            early.notify(new ServerId(2), saying(i));
+            early.notify(new ServerId(2), notification(i));
         }
         ElectionPort late = new ElectionPort(ElectionSettings.of(new ServerId(2), later, ""), mailbox);
         opened.add(late);
         members(late, 3, local(earlyPort));
         late.start();
         assertThat(mailbox.nextOf(Event.NotificationReceived.class).notification())
-                .isEqualTo(saying(20));
+                .isEqualTo(notification(20));
     }
 
     @Test
-    void serverHearsItself() throws Exception {
+    void aServerReceivesItsOwnNotification() throws Exception {
         ElectionPort two = open(2);
-        two.notify(new ServerId(2), saying(1));
+        two.notify(new ServerId(2), notification(1));
         assertThat(mailbox.nextOf(Event.NotificationReceived.class).from()).isEqualTo(new ServerId(2));
     }
 
     // ---- with a larger peer, which dials
 
     @Test
-    void largerPeersConnectionIsKeptAndUnderstoodByteForByte() throws Exception {
+    void aLargerPeersConnectionIsKeptAndDecodedByteByByte() throws Exception {
         ElectionPort two = open(2);
         int port = two.start();
         members(two, 3, vacantAddress());
         try (RawPeer three = new RawPeer(port)) {
-            byte[] bytes = RawClient.together(
-                    RawPeer.hello(3, "127.0.0.1:3888"), RawPeer.framed(saying(1)), RawPeer.framed(saying(2)));
+            byte[] bytes = RawClient.concat(
+                    RawPeer.hello(3, "127.0.0.1:3888"),
+                    RawPeer.framed(notification(1)),
+                    RawPeer.framed(notification(2)));
             for (byte one : bytes) {
                 three.send(new byte[] {one});
             }
             assertThat(mailbox.nextOf(Event.NotificationReceived.class))
-                    .isEqualTo(new Event.NotificationReceived(new ServerId(3), saying(1)));
+                    .isEqualTo(new Event.NotificationReceived(new ServerId(3), notification(1)));
             assertThat(mailbox.nextOf(Event.NotificationReceived.class).notification())
-                    .isEqualTo(saying(2));
-            two.notify(new ServerId(3), saying(5));
-            assertThat(three.readNotification()).isEqualTo(saying(5));
+                    .isEqualTo(notification(2));
+            two.notify(new ServerId(3), notification(5));
+            assertThat(three.readNotification()).isEqualTo(notification(5));
         }
     }
 
     @Test
-    void whoHasSeveralAddressesListensAtAllAndTellsThem() throws Exception {
+    void allAddressesAreBoundAndAdvertised() throws Exception {
         InetSocketAddress second = new InetSocketAddress(InetAddress.getByName("127.0.0.2"), 0);
         ElectionPort two = new ElectionPort(
                 new ElectionSettings(new ServerId(2), List.of(ANYWHERE, second), List.of(), 1, 5_000, 10_000, false),
@@ -146,66 +149,67 @@ final class ElectionPortTest {
         assertThat(hello.addresses()).hasSize(2).element(1).asString().startsWith("127.0.0.2:");
         for (String address : hello.addresses()) {
             int colon = address.lastIndexOf(':');
-            Mailbox ear = new Mailbox();
-            ElectionPort three = new ElectionPort(ElectionSettings.of(new ServerId(3), ANYWHERE, ""), ear);
+            Mailbox inbox = new Mailbox();
+            ElectionPort three = new ElectionPort(ElectionSettings.of(new ServerId(3), ANYWHERE, ""), inbox);
             opened.add(three);
             three.start();
             InetSocketAddress place = InetSocketAddress.createUnresolved(
                     address.substring(0, colon), Integer.parseInt(address.substring(colon + 1)));
             three.members(Map.of(new ServerId(2), List.of(place)));
-            three.notify(new ServerId(2), saying(3));
+            three.notify(new ServerId(2), notification(3));
             assertThat(mailbox.nextOf(Event.NotificationReceived.class).from()).isEqualTo(new ServerId(3));
             three.close();
         }
     }
 
     @Test
-    void helloWithSeveralAddressesOrNoneWillDo() throws Exception {
+    void aHelloMayHaveSeveralAddressesOrNone() throws Exception {
         int port = open(2).start();
         try (RawPeer three = new RawPeer(port);
                 RawPeer four = new RawPeer(port)) {
-            three.send(RawClient.together(RawPeer.hello(3, "127.0.0.1:3888", "[::1]:3888"), RawPeer.framed(saying(1))));
+            three.send(RawClient.concat(
+                    RawPeer.hello(3, "127.0.0.1:3888", "[::1]:3888"), RawPeer.framed(notification(1))));
             assertThat(mailbox.nextOf(Event.NotificationReceived.class).from()).isEqualTo(new ServerId(3));
-            four.send(RawClient.together(RawPeer.hello(4), RawPeer.framed(saying(1))));
+            four.send(RawClient.concat(RawPeer.hello(4), RawPeer.framed(notification(1))));
             assertThat(mailbox.nextOf(Event.NotificationReceived.class).from()).isEqualTo(new ServerId(4));
         }
     }
 
     @Test
-    void theEndOfAPeersConnectionIsTold() throws Exception {
+    void aLostConnectionIsReported() throws Exception {
         int port = open(2).start();
         try (RawPeer three = new RawPeer(port)) {
-            three.send(RawClient.together(RawPeer.hello(3), RawPeer.framed(saying(1))));
+            three.send(RawClient.concat(RawPeer.hello(3), RawPeer.framed(notification(1))));
             mailbox.next(Event.NotificationReceived.class);
         }
         assertThat(mailbox.next(Event.PeerLost.class).peer()).isEqualTo(new ServerId(3));
     }
 
     @Test
-    void newConnectionReplacesTheOldAndHearsTheLastAgain() throws Exception {
+    void aNewConnectionReplacesTheOldAndGetsTheLastNotification() throws Exception {
         ElectionPort two = open(2);
         int port = two.start();
         members(two, 3, vacantAddress());
         try (RawPeer first = new RawPeer(port)) {
-            first.send(RawClient.together(RawPeer.hello(3, "127.0.0.1:3888"), RawPeer.framed(saying(1))));
+            first.send(RawClient.concat(RawPeer.hello(3, "127.0.0.1:3888"), RawPeer.framed(notification(1))));
             mailbox.nextOf(Event.NotificationReceived.class);
-            two.notify(new ServerId(3), saying(5));
-            assertThat(first.readNotification()).isEqualTo(saying(5));
+            two.notify(new ServerId(3), notification(5));
+            assertThat(first.readNotification()).isEqualTo(notification(5));
             try (RawPeer second = new RawPeer(port)) {
                 second.send(RawPeer.hello(3, "127.0.0.1:3888"));
-                assertThat(second.readNotification()).isEqualTo(saying(5));
+                assertThat(second.readNotification()).isEqualTo(notification(5));
                 assertThat(first.isClosed()).isTrue();
             }
         }
     }
 
     @Test
-    void largerPeerIsOnlyWoken() throws Exception {
+    void aLargerPeerGetsOnlyAHello() throws Exception {
         ElectionPort two = open(2);
         int port = two.start();
         try (ServerSocket three = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             members(two, 3, (InetSocketAddress) three.getLocalSocketAddress());
-            two.notify(new ServerId(3), saying(5));
+            two.notify(new ServerId(3), notification(5));
             try (RawPeer woken = new RawPeer(three.accept())) {
                 var hello = woken.readHello();
                 assertThat(hello.server()).isEqualTo(new ServerId(2));
@@ -218,7 +222,7 @@ final class ElectionPortTest {
             }
             try (RawPeer back = new RawPeer(port)) {
                 back.send(RawPeer.hello(3, "127.0.0.1:3888"));
-                assertThat(back.readNotification()).isEqualTo(saying(5));
+                assertThat(back.readNotification()).isEqualTo(notification(5));
             }
         }
     }
@@ -231,18 +235,18 @@ final class ElectionPortTest {
         two.start();
         try (ServerSocket one = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             members(two, 1, (InetSocketAddress) one.getLocalSocketAddress());
-            two.notify(new ServerId(1), saying(5));
+            two.notify(new ServerId(1), notification(5));
             try (RawPeer first = new RawPeer(one.accept())) {
                 assertThat(first.readHello().server()).isEqualTo(new ServerId(2));
-                assertThat(first.readNotification()).isEqualTo(saying(5));
-                first.send(RawPeer.framed(saying(6)));
+                assertThat(first.readNotification()).isEqualTo(notification(5));
+                first.send(RawPeer.framed(notification(6)));
                 assertThat(mailbox.nextOf(Event.NotificationReceived.class))
-                        .isEqualTo(new Event.NotificationReceived(new ServerId(1), saying(6)));
+                        .isEqualTo(new Event.NotificationReceived(new ServerId(1), notification(6)));
             }
             // After the connection is lost, the port reconnects and resends the last notification.
             try (RawPeer second = new RawPeer(one.accept())) {
                 second.readHello();
-                assertThat(second.readNotification()).isEqualTo(saying(5));
+                assertThat(second.readNotification()).isEqualTo(notification(5));
             }
         }
     }
@@ -277,15 +281,15 @@ final class ElectionPortTest {
         try (ServerSocket one = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
                 ServerSocket known = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             members(two, 0, (InetSocketAddress) known.getLocalSocketAddress());
-            two.notify(new ServerId(1), saying(1));
+            two.notify(new ServerId(1), notification(1));
             try (RawPeer stranger = new RawPeer(port)) {
                 stranger.send(RawPeer.hello(1, "127.0.0.1:" + one.getLocalPort()));
                 assertThat(stranger.isClosed()).isTrue();
             }
             // If the unknown server were dialed, that would happen before the known one is dialed.
-            two.notify(new ServerId(0), saying(1));
-            try (RawPeer dialled = new RawPeer(known.accept())) {
-                dialled.readHello();
+            two.notify(new ServerId(0), notification(1));
+            try (RawPeer dialed = new RawPeer(known.accept())) {
+                dialed.readHello();
             }
             one.setSoTimeout(1);
             assertThatThrownBy(one::accept).isInstanceOf(IOException.class);
@@ -295,20 +299,20 @@ final class ElectionPortTest {
     // ---- failures
 
     @Test
-    void silentPeerIsClosedAndHindersNobody() throws Exception {
+    void aSilentPeerTimesOutWithoutBlockingOthers() throws Exception {
         ElectionPort two = new ElectionPort(
                 new ElectionSettings(new ServerId(2), List.of(ANYWHERE), List.of(), 1, 5_000, 500, false), mailbox);
         opened.add(two);
         int port = two.start();
         try (RawPeer silent = new RawPeer(port);
                 RawPeer three = new RawPeer(port)) {
-            three.send(RawClient.together(RawPeer.hello(3, "127.0.0.1:3888"), RawPeer.framed(saying(1))));
+            three.send(RawClient.concat(RawPeer.hello(3, "127.0.0.1:3888"), RawPeer.framed(notification(1))));
             mailbox.nextOf(Event.NotificationReceived.class);
             assertThat(silent.isClosed()).isTrue();
             // The timeout applies only to the hello.
-            three.send(RawPeer.framed(saying(2)));
+            three.send(RawPeer.framed(notification(2)));
             assertThat(mailbox.nextOf(Event.NotificationReceived.class).notification())
-                    .isEqualTo(saying(2));
+                    .isEqualTo(notification(2));
         }
     }
 
@@ -318,35 +322,35 @@ final class ElectionPortTest {
         int port = open(2).start();
         try (RawPeer three = new RawPeer(port);
                 RawPeer four = new RawPeer(port)) {
-            four.send(RawClient.together(RawPeer.hello(4, "127.0.0.1:3888"), RawPeer.framed(saying(1))));
+            four.send(RawClient.concat(RawPeer.hello(4, "127.0.0.1:3888"), RawPeer.framed(notification(1))));
             mailbox.nextOf(Event.NotificationReceived.class);
-            three.send(RawClient.together(RawPeer.hello(3, "127.0.0.1:3888"), RawClient.length(length)));
+            three.send(RawClient.concat(RawPeer.hello(3, "127.0.0.1:3888"), RawClient.length(length)));
             assertThat(three.isClosed()).isTrue();
-            four.send(RawPeer.framed(saying(2)));
+            four.send(RawPeer.framed(notification(2)));
             assertThat(mailbox.nextOf(Event.NotificationReceived.class).from()).isEqualTo(new ServerId(4));
         }
     }
 
     @Test
-    void notificationThatMakesNoSenseIsPassedOver() throws Exception {
+    void aMalformedNotificationIsIgnored() throws Exception {
         int port = open(2).start();
         try (RawPeer three = new RawPeer(port)) {
-            three.send(RawClient.together(
+            three.send(RawClient.concat(
                     RawPeer.hello(3, "127.0.0.1:3888"),
                     RawClient.framed(new byte[36]),
                     RawClient.framed(new byte[] {1}),
-                    RawPeer.framed(saying(2))));
+                    RawPeer.framed(notification(2))));
             assertThat(mailbox.nextOf(Event.NotificationReceived.class).notification())
-                    .isEqualTo(saying(2));
+                    .isEqualTo(notification(2));
         }
     }
 
     @Test
-    void helloThatIsNoneCloses() throws Exception {
+    void anInvalidHelloClosesTheConnection() throws Exception {
         int port = open(2).start();
         try (RawPeer wrong = new RawPeer(port);
                 RawPeer impostor = new RawPeer(port)) {
-            wrong.send(RawClient.together(RawClient.length(-1), RawClient.length(-1)));
+            wrong.send(RawClient.concat(RawClient.length(-1), RawClient.length(-1)));
             assertThat(wrong.isClosed()).isTrue();
             impostor.send(RawPeer.hello(2, "127.0.0.1:3888"));
             assertThat(impostor.isClosed()).isTrue();
@@ -354,7 +358,7 @@ final class ElectionPortTest {
     }
 
     @Test
-    void busyPortIsToldInOneSentence() throws Exception {
+    void busyPortIsReportedInOneSentence() throws Exception {
         InetSocketAddress taken = local(open(1).start());
         ElectionPort two = new ElectionPort(
                 new ElectionSettings(new ServerId(2), List.of(taken), List.of(), 1, 5_000, 10_000, false), mailbox);
@@ -375,7 +379,7 @@ final class ElectionPortTest {
         port.members(Map.of(new ServerId(other), List.of(address)));
     }
 
-    private static ElectionNotification saying(long number) {
+    private static ElectionNotification notification(long number) {
         Vote vote = new Vote(new ServerId(number), new Zxid(0x100000001L), 1, 1);
         return new ElectionNotification(ServerState.LOOKING, vote, 2, "version=0");
     }

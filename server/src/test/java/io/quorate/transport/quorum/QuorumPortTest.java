@@ -40,9 +40,9 @@ import org.junit.jupiter.api.Test;
 
 /// A leader's and a learner's port in one JVM, or one of them with a test socket as the other side.
 final class QuorumPortTest {
-    private static final LinkId DIALLED = new LinkId(-1);
+    private static final LinkId DIALED = new LinkId(-1);
     private static final InetSocketAddress ANYWHERE = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-    private static final PeerMessage.FromLearner GREETING =
+    private static final PeerMessage.FromLearner LEARNER_INFO =
             new PeerMessage.LearnerInfo(false, 3, new ServerId(2), PeerCodec.PROTOCOL_VERSION, 0);
 
     /// Private loopback addresses, so that no other program takes a port that a test has released.
@@ -66,9 +66,9 @@ final class QuorumPortTest {
     @Test
     void leaderAndLearnerTalk() throws Exception {
         LinkId accepted = connect();
-        learner.send(DIALLED, GREETING);
+        learner.send(DIALED, LEARNER_INFO);
         learner.flush();
-        assertThat(leaders.next(Event.FromLearner.class)).isEqualTo(new Event.FromLearner(accepted, GREETING));
+        assertThat(leaders.next(Event.FromLearner.class)).isEqualTo(new Event.FromLearner(accepted, LEARNER_INFO));
 
         leader.send(accepted, new PeerMessage.LeaderInfo(4, PeerCodec.PROTOCOL_VERSION));
         leader.send(accepted, new PeerMessage.Diff(new Zxid(7)));
@@ -77,8 +77,8 @@ final class QuorumPortTest {
                 .isEqualTo(new PeerMessage.LeaderInfo(4, PeerCodec.PROTOCOL_VERSION));
         assertThat(learners.next(Event.FromLeader.class).message()).isEqualTo(new PeerMessage.Diff(new Zxid(7)));
 
-        learner.send(DIALLED, new PeerMessage.AckEpoch(new Zxid(7), OptionalLong.empty()));
-        learner.send(DIALLED, new PeerMessage.LearnerPing(Zxid.ZERO, Map.of(new SessionId(5), 4000)));
+        learner.send(DIALED, new PeerMessage.AckEpoch(new Zxid(7), OptionalLong.empty()));
+        learner.send(DIALED, new PeerMessage.LearnerPing(Zxid.ZERO, Map.of(new SessionId(5), 4000)));
         learner.flush();
         leaders.next(Event.FromLearner.class);
         assertThat(leaders.next(Event.FromLearner.class).message())
@@ -86,58 +86,58 @@ final class QuorumPortTest {
     }
 
     @Test
-    void whatGoesToSeveralLearnersIsTheSameForAll() throws Exception {
+    void aBroadcastReachesAllLearners() throws Exception {
         LinkId first = connect();
         learner.dial(new LinkId(-2), List.of(leadersAddress()), 5_000);
-        learners.next(Event.LeaderDialled.class);
-        LinkId second = leaders.next(Event.LearnerArrived.class).link();
-        List<PeerMessage.FromLeader> said =
+        learners.next(Event.LeaderConnected.class);
+        LinkId second = leaders.next(Event.LearnerConnected.class).link();
+        List<PeerMessage.FromLeader> sent =
                 List.of(new PeerMessage.Commit(Zxid.of(1, 1)), new PeerMessage.NewLeader(new Zxid(9), "config"));
-        for (PeerMessage.FromLeader message : said) {
+        for (PeerMessage.FromLeader message : sent) {
             leader.send(first, message);
             leader.send(second, message);
         }
         leader.send(first, new PeerMessage.UpToDate());
         leader.flush();
 
-        List<Event> heard = new ArrayList<>();
+        List<Event> received = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
-            heard.add(learners.next(Event.FromLeader.class));
+            received.add(learners.next(Event.FromLeader.class));
         }
-        assertThat(heard)
+        assertThat(received)
                 .containsSubsequence(
-                        new Event.FromLeader(DIALLED, said.getFirst()),
-                        new Event.FromLeader(DIALLED, said.getLast()),
-                        new Event.FromLeader(DIALLED, new PeerMessage.UpToDate()))
+                        new Event.FromLeader(DIALED, sent.getFirst()),
+                        new Event.FromLeader(DIALED, sent.getLast()),
+                        new Event.FromLeader(DIALED, new PeerMessage.UpToDate()))
                 .containsSubsequence(
-                        new Event.FromLeader(new LinkId(-2), said.getFirst()),
-                        new Event.FromLeader(new LinkId(-2), said.getLast()));
+                        new Event.FromLeader(new LinkId(-2), sent.getFirst()),
+                        new Event.FromLeader(new LinkId(-2), sent.getLast()));
     }
 
     @Test
-    void whoeverWantsToKnowWhichLearnerIsSlowFindsItsTimes() throws Exception {
+    void latenciesAreRecordedPerLearner() throws Exception {
         LinkId accepted = connect();
-        learner.send(DIALLED, GREETING);
+        learner.send(DIALED, LEARNER_INFO);
         learner.flush();
         leaders.next(Event.FromLearner.class);
         TxnHeader header = new TxnHeader(new SessionId(1), 1, Zxid.of(1, 1), 0);
-        leader.send(accepted, new PeerMessage.Proposal(TxnCodec.seal(header, new Txn.CreateSession(4000), null)));
+        leader.send(accepted, new PeerMessage.Proposal(TxnCodec.toLogged(header, new Txn.CreateSession(4000), null)));
         leader.flush();
         learners.next(Event.FromLeader.class);
-        learner.send(DIALLED, new PeerMessage.Ack(Zxid.of(1, 1)));
+        learner.send(DIALED, new PeerMessage.Ack(Zxid.of(1, 1)));
         learner.flush();
         leaders.next(Event.FromLearner.class);
 
         LearnerTimes times = leader.learnerTimes();
         assertThat(times.acks())
                 .hasEntrySatisfying("2", acks -> assertThat(acks.count()).isOne());
-        assertThat(times.waits())
+        assertThat(times.sendTimes())
                 .hasEntrySatisfying("2", waits -> assertThat(waits.count()).isOne());
-        assertThat(times.packetsWaiting()).containsOnlyKeys("2");
+        assertThat(times.queuedPackets()).containsOnlyKeys("2");
     }
 
     @Test
-    void commitWaitsForNothingThatMayNeverCome() throws Exception {
+    void aCommitIsSentWithoutAFollowingProposal() throws Exception {
         LinkId accepted = connect();
         for (int counter = 1; counter <= 3; counter++) {
             PeerMessage commit = new PeerMessage.Commit(Zxid.of(1, counter));
@@ -148,12 +148,12 @@ final class QuorumPortTest {
     }
 
     @Test
-    void endOfALinkIsToldOnBothSidesOnce() throws Exception {
+    void aClosedLinkIsReportedOnceOnBothSides() throws Exception {
         LinkId accepted = connect();
-        learner.drop(DIALLED);
-        assertThat(learners.next(Event.LinkLost.class).link()).isEqualTo(DIALLED);
+        learner.drop(DIALED);
+        assertThat(learners.next(Event.LinkLost.class).link()).isEqualTo(DIALED);
         assertThat(leaders.next(Event.LinkLost.class).link()).isEqualTo(accepted);
-        learner.drop(DIALLED);
+        learner.drop(DIALED);
         leader.drop(accepted);
         leader.send(accepted, new PeerMessage.UpToDate());
         leader.flush();
@@ -163,7 +163,7 @@ final class QuorumPortTest {
     }
 
     @Test
-    void whatWasSentBeforeADropLeaves() throws Exception {
+    void messagesBeforeADropAreSent() throws Exception {
         LinkId accepted = connect();
         PeerMessage commit = new PeerMessage.Commit(Zxid.of(1, 1));
         leader.send(accepted, new PeerMessage.UpToDate());
@@ -176,24 +176,24 @@ final class QuorumPortTest {
     }
 
     @Test
-    void dialThatNobodyAnswersIsALostLink() throws Exception {
-        learner.dial(DIALLED, List.of(vacantAddress()), 5_000);
-        assertThat(learners.next(Event.LinkLost.class).link()).isEqualTo(DIALLED);
+    void anUnansweredDialIsALostLink() throws Exception {
+        learner.dial(DIALED, List.of(vacantAddress()), 5_000);
+        assertThat(learners.next(Event.LinkLost.class).link()).isEqualTo(DIALED);
         close();
         assertThat(learners.nextIfAny()).isNull();
     }
 
     @Test
-    void dialEndsWithItsTime() throws Exception {
-        learner.dial(DIALLED, List.of(vacantAddress()), 1);
-        assertThat(learners.next(Event.LinkLost.class).link()).isEqualTo(DIALLED);
+    void aDialTimesOut() throws Exception {
+        learner.dial(DIALED, List.of(vacantAddress()), 1);
+        assertThat(learners.next(Event.LinkLost.class).link()).isEqualTo(DIALED);
     }
 
     @Test
-    void dialThatIsNoLongerWantedIsALostLink() throws Exception {
-        learner.dial(DIALLED, List.of(vacantAddress()), 60_000);
-        learner.drop(DIALLED);
-        assertThat(learners.next(Event.LinkLost.class).link()).isEqualTo(DIALLED);
+    void aCanceledDialIsALostLink() throws Exception {
+        learner.dial(DIALED, List.of(vacantAddress()), 60_000);
+        learner.drop(DIALED);
+        assertThat(learners.next(Event.LinkLost.class).link()).isEqualTo(DIALED);
         close();
         assertThat(learners.nextIfAny()).isNull();
     }
@@ -203,13 +203,13 @@ final class QuorumPortTest {
         leader.acceptLearners(true);
         InetSocketAddress named = InetSocketAddress.createUnresolved(
                 "localhost", leader.learnersPort().orElseThrow());
-        learner.dial(DIALLED, List.of(vacantAddress(), named), 5_000);
-        learners.next(Event.LeaderDialled.class);
-        leaders.next(Event.LearnerArrived.class);
+        learner.dial(DIALED, List.of(vacantAddress(), named), 5_000);
+        learners.next(Event.LeaderConnected.class);
+        leaders.next(Event.LearnerConnected.class);
     }
 
     @Test
-    void learnersAreLetInAtEveryAddress() throws Exception {
+    void learnersAreAcceptedAtEveryAddress() throws Exception {
         List<InetSocketAddress> addresses = new ArrayList<>();
         for (InetAddress host : List.of(OWN, OWN_TOO)) {
             try (ServerSocket free = new ServerSocket(0, 1, host)) {
@@ -221,8 +221,8 @@ final class QuorumPortTest {
             several.acceptLearners(true);
             for (int i = 0; i < addresses.size(); i++) {
                 learner.dial(new LinkId(-10 - i), List.of(addresses.get(i)), 5_000);
-                learners.next(Event.LeaderDialled.class);
-                leaders.next(Event.LearnerArrived.class);
+                learners.next(Event.LeaderConnected.class);
+                leaders.next(Event.LearnerConnected.class);
             }
             several.acceptLearners(false);
             assertThat(several.learnersPort()).isEmpty();
@@ -248,13 +248,13 @@ final class QuorumPortTest {
                 link--;
                 end = learners.next(Event.class);
             } while (end instanceof Event.LinkLost);
-            assertThat(end).isInstanceOf(Event.LeaderDialled.class);
-            leaders.next(Event.LearnerArrived.class);
+            assertThat(end).isInstanceOf(Event.LeaderConnected.class);
+            leaders.next(Event.LearnerConnected.class);
         }
     }
 
     @Test
-    void whoNoLongerLeadsHasNoLearners() throws Exception {
+    void closingThePortDropsAllLearners() throws Exception {
         LinkId accepted = connect();
         leader.acceptLearners(false);
         assertThat(leaders.next(Event.LinkLost.class).link()).isEqualTo(accepted);
@@ -265,7 +265,7 @@ final class QuorumPortTest {
     }
 
     @Test
-    void whoNoLongerLeadsGivesUpThePortAtOnce() throws Exception {
+    void closingThePortReleasesItAtOnce() throws Exception {
         try (QuorumPort port = port(leaders, QuorumSettings.listeningOn(new InetSocketAddress(OWN, 0)))) {
             port.acceptLearners(true);
             int number = port.learnersPort().orElseThrow();
@@ -283,17 +283,17 @@ final class QuorumPortTest {
     // ---- bytes
 
     @Test
-    void packetsAreUnderstoodByteForByte() throws Exception {
+    void packetsMayArriveByteByByte() throws Exception {
         leader.acceptLearners(true);
         try (Socket socket = socketToLeader()) {
             JuteWriter out = new JuteWriter();
-            PeerCodec.write(GREETING, out);
+            PeerCodec.write(LEARNER_INFO, out);
             PeerCodec.write(new PeerMessage.LearnerPing(Zxid.ZERO, Map.of(new SessionId(5), 4000)), out);
             for (byte one : out.toByteArray()) {
                 socket.getOutputStream().write(one);
             }
-            leaders.next(Event.LearnerArrived.class);
-            assertThat(leaders.next(Event.FromLearner.class).message()).isEqualTo(GREETING);
+            leaders.next(Event.LearnerConnected.class);
+            assertThat(leaders.next(Event.FromLearner.class).message()).isEqualTo(LEARNER_INFO);
             assertThat(leaders.next(Event.FromLearner.class).message()).isInstanceOf(PeerMessage.LearnerPing.class);
         }
         leaders.next(Event.LinkLost.class);
@@ -312,12 +312,12 @@ final class QuorumPortTest {
             PeerCodec.write(new PeerMessage.LearnerPing(Zxid.ZERO, Map.of()), out);
             PeerCodec.write(new PeerMessage.Ack(Zxid.of(1, 4)), out);
             socket.getOutputStream().write(out.toByteArray());
-            leaders.next(Event.LearnerArrived.class);
-            List<PeerMessage> heard = new ArrayList<>();
-            while (!heard.contains(new PeerMessage.Ack(Zxid.of(1, 4)))) {
-                heard.add(leaders.next(Event.FromLearner.class).message());
+            leaders.next(Event.LearnerConnected.class);
+            List<PeerMessage> received = new ArrayList<>();
+            while (!received.contains(new PeerMessage.Ack(Zxid.of(1, 4)))) {
+                received.add(leaders.next(Event.FromLearner.class).message());
             }
-            assertThat(heard)
+            assertThat(received)
                     .startsWith(new PeerMessage.Ack(Zxid.startOf(1)))
                     .containsSubsequence(
                             new PeerMessage.Ack(Zxid.of(1, 3)), new PeerMessage.LearnerPing(Zxid.ZERO, Map.of()));
@@ -325,10 +325,10 @@ final class QuorumPortTest {
     }
 
     @Test
-    void unreasonablePacketCostsOnlyItsOwnLink() throws Exception {
+    void anOversizedPacketClosesOnlyItsOwnLink() throws Exception {
         LinkId accepted = connect();
         try (Socket socket = socketToLeader()) {
-            LinkId bad = leaders.next(Event.LearnerArrived.class).link();
+            LinkId bad = leaders.next(Event.LearnerConnected.class).link();
             JuteWriter out = new JuteWriter();
             out.writeInt(11);
             out.writeLong(0);
@@ -337,29 +337,29 @@ final class QuorumPortTest {
             assertThat(leaders.next(Event.LinkLost.class).link()).isEqualTo(bad);
             assertThat(socket.getInputStream().read()).isNegative();
         }
-        learner.send(DIALLED, GREETING);
+        learner.send(DIALED, LEARNER_INFO);
         learner.flush();
         assertThat(leaders.next(Event.FromLearner.class).link()).isEqualTo(accepted);
     }
 
     @Test
-    void observersComeInThroughAPortOfTheirOwn() throws Exception {
+    void observersUseASeparatePort() throws Exception {
         InetSocketAddress own = vacantAddress();
         try (QuorumPort master = port(
                 leaders,
                 new QuorumSettings(List.of(ANYWHERE), List.of(own), JuteReader.MAX_BUFFER_BYTES, 1 << 20, 10, 100))) {
             master.acceptObservers(true);
             assertThat(master.learnersPort()).isEmpty();
-            learner.dial(DIALLED, List.of(own), 5_000);
-            learners.next(Event.LeaderDialled.class);
-            LinkId accepted = leaders.next(Event.LearnerArrived.class).link();
+            learner.dial(DIALED, List.of(own), 5_000);
+            learners.next(Event.LeaderConnected.class);
+            LinkId accepted = leaders.next(Event.LearnerConnected.class).link();
 
             master.acceptObservers(false);
             assertThat(leaders.next(Event.LinkLost.class).link()).isEqualTo(accepted);
             master.acceptLearners(true);
             assertThat(master.learnersPort()).isPresent();
             learner.dial(new LinkId(-2), List.of(own), 5_000);
-            assertThat(learners.next(Event.LinkLost.class).link()).isEqualTo(DIALLED);
+            assertThat(learners.next(Event.LinkLost.class).link()).isEqualTo(DIALED);
             assertThat(learners.next(Event.LinkLost.class).link()).isEqualTo(new LinkId(-2));
         }
     }
@@ -372,7 +372,7 @@ final class QuorumPortTest {
             strict.acceptLearners(true);
             try (Socket socket = new Socket(
                     InetAddress.getLoopbackAddress(), strict.learnersPort().orElseThrow())) {
-                LinkId link = leaders.next(Event.LearnerArrived.class).link();
+                LinkId link = leaders.next(Event.LearnerConnected.class).link();
                 PeerMessage large = new PeerMessage.NewLeader(new Zxid(1), "x".repeat(1 << 20));
                 for (int i = 0; i < 64; i++) {
                     strict.send(link, large);
@@ -386,7 +386,7 @@ final class QuorumPortTest {
 
     /// Several slow peers together must not exceed the memory limit.
     @Test
-    void ofPeersThatHaveTooMuchWaitingTogetherTheSlowOnesAreDropped() throws Exception {
+    void slowPeersAreDroppedAtTheSharedOutputLimit() throws Exception {
         try (QuorumPort strict = port(
                 leaders,
                 new QuorumSettings(List.of(ANYWHERE), List.of(), JuteReader.MAX_BUFFER_BYTES, 64 << 20, 10, 100))) {
@@ -397,7 +397,7 @@ final class QuorumPortTest {
                     Socket fast = new Socket(InetAddress.getLoopbackAddress(), port)) {
                 List<LinkId> links = new ArrayList<>();
                 for (int i = 0; i < 3; i++) {
-                    links.add(leaders.next(Event.LearnerArrived.class).link());
+                    links.add(leaders.next(Event.LearnerConnected.class).link());
                 }
                 LinkId reading = links.removeLast();
                 PeerMessage large = new PeerMessage.NewLeader(new Zxid(1), "x".repeat(1 << 20));
@@ -407,7 +407,7 @@ final class QuorumPortTest {
                     strict.flush();
                 }
                 assertThat(leaders.next(Event.LinkLost.class).link()).isIn(links);
-                strict.send(reading, GREETING);
+                strict.send(reading, LEARNER_INFO);
                 strict.flush();
                 assertThat(fast.getInputStream().read()).isNotNegative();
                 assertThat(slow.isConnected() && slower.isConnected()).isTrue();
@@ -432,8 +432,8 @@ final class QuorumPortTest {
         assertThat(learners.next(Event.FromLeader.class).message()).isInstanceOf(PeerMessage.LeaderInfo.class);
         assertThat(learners.next(Event.FromLeader.class).message()).isEqualTo(new PeerMessage.Snap(tree.zxid()));
         Event.SnapshotReceived received = learners.next(Event.SnapshotReceived.class);
-        assertThat(received.link()).isEqualTo(DIALLED);
-        assertThat(received.tree().sameAs(tree)).isTrue();
+        assertThat(received.link()).isEqualTo(DIALED);
+        assertThat(received.tree().contentEquals(tree)).isTrue();
         assertThat(learners.next(Event.FromLeader.class).message())
                 .isEqualTo(new PeerMessage.NewLeader(new Zxid(9), "config"));
         assertThat(learners.next(Event.FromLeader.class).message()).isInstanceOf(PeerMessage.UpToDate.class);
@@ -441,7 +441,7 @@ final class QuorumPortTest {
 
     @Test
     void snapshotMayBeFollowedByAnother() throws Exception {
-        Tree tree = Tree.fresh();
+        Tree tree = Tree.initial();
         LinkId accepted = connect();
         for (int i = 0; i < 3; i++) {
             leader.send(accepted, new PeerMessage.Snap(tree.zxid()));
@@ -457,7 +457,7 @@ final class QuorumPortTest {
     }
 
     @Test
-    void snapshotThatBrokeOffIsResumedOnTheNextLink() throws Exception {
+    void anInterruptedSnapshotIsResumedOnTheNextLink() throws Exception {
         Tree tree = largeTree();
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             learner.dial(new LinkId(-99), List.of((InetSocketAddress) server.getLocalSocketAddress()), 5_000);
@@ -465,19 +465,19 @@ final class QuorumPortTest {
                 JuteWriter out = new JuteWriter();
                 PeerCodec.write(new PeerMessage.Snap(tree.zxid()), out);
                 int packetBytes = out.size();
-                SnapshotEncoder.stream(tree).forEachRemaining(out::writeBytes);
+                SnapshotEncoder.forStream(tree).forEachRemaining(out::writeBytes);
                 socket.getOutputStream().write(out.buffer(), 0, packetBytes + 3_000_001);
             }
         }
-        learners.next(Event.LeaderDialled.class);
+        learners.next(Event.LeaderConnected.class);
         learners.next(Event.FromLeader.class);
         learners.next(Event.LinkLost.class);
 
         LinkId accepted = connect();
-        learner.send(DIALLED, new PeerMessage.AckEpoch(Zxid.ZERO, OptionalLong.empty()));
+        learner.send(DIALED, new PeerMessage.AckEpoch(Zxid.ZERO, OptionalLong.empty()));
         learner.flush();
         SnapshotPart held =
-                ((PeerMessage.AckEpoch) leaders.next(Event.FromLearner.class).message()).held();
+                ((PeerMessage.AckEpoch) leaders.next(Event.FromLearner.class).message()).received();
         assertThat(held.bytes()).isEqualTo(3_000_001);
 
         leader.send(accepted, new PeerMessage.Snap(tree.zxid(), held));
@@ -485,20 +485,20 @@ final class QuorumPortTest {
         leader.flush();
         learners.next(Event.FromLeader.class);
         Event.SnapshotReceived received = learners.next(Event.SnapshotReceived.class);
-        assertThat(received.link()).isEqualTo(DIALLED);
-        assertThat(received.tree().sameAs(tree)).isTrue();
+        assertThat(received.link()).isEqualTo(DIALED);
+        assertThat(received.tree().contentEquals(tree)).isTrue();
     }
 
     @Test
     void damagedSnapshotLosesTheLink() throws Exception {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            learner.dial(DIALLED, List.of((InetSocketAddress) server.getLocalSocketAddress()), 5_000);
+            learner.dial(DIALED, List.of((InetSocketAddress) server.getLocalSocketAddress()), 5_000);
             try (Socket socket = server.accept()) {
                 JuteWriter out = new JuteWriter();
                 PeerCodec.write(new PeerMessage.Snap(new Zxid(1)), out);
                 out.writeInt(-7);
                 socket.getOutputStream().write(out.toByteArray());
-                learners.next(Event.LeaderDialled.class);
+                learners.next(Event.LeaderConnected.class);
                 learners.next(Event.FromLeader.class);
                 learners.next(Event.LinkLost.class);
             }
@@ -511,7 +511,7 @@ final class QuorumPortTest {
         leader.acceptLearners(true);
         LinkId link;
         try (Socket socket = socketToLeader()) {
-            link = leaders.next(Event.LearnerArrived.class).link();
+            link = leaders.next(Event.LearnerConnected.class).link();
             leader.send(link, new PeerMessage.Snap(tree.zxid()));
             leader.sendSnapshot(link, tree, SnapshotPart.NONE);
             leader.send(link, new PeerMessage.UpToDate());
@@ -523,7 +523,7 @@ final class QuorumPortTest {
 
     /// Some megabytes of znodes.
     static Tree largeTree() {
-        Tree tree = Tree.fresh();
+        Tree tree = Tree.initial();
         for (int i = 1; i <= 8_000; i++) {
             TxnHeader header = new TxnHeader(new SessionId(1), i, new Zxid(i), 1_000L * i);
             byte[] data = new byte[1_000];
@@ -536,9 +536,9 @@ final class QuorumPortTest {
 
     private LinkId connect() throws InterruptedException {
         leader.acceptLearners(true);
-        learner.dial(DIALLED, List.of(leadersAddress()), 5_000);
-        assertThat(learners.next(Event.LeaderDialled.class).link()).isEqualTo(DIALLED);
-        LinkId accepted = leaders.next(Event.LearnerArrived.class).link();
+        learner.dial(DIALED, List.of(leadersAddress()), 5_000);
+        assertThat(learners.next(Event.LeaderConnected.class).link()).isEqualTo(DIALED);
+        LinkId accepted = leaders.next(Event.LearnerConnected.class).link();
         assertThat(accepted.value()).isPositive();
         return accepted;
     }

@@ -31,15 +31,15 @@ final class SnapshotTransferTest {
     private static final byte[] STREAM = stream();
     private static final int WINDOW_BYTES = 1 << 20;
 
-    private final SnapshotReadings readings = new SnapshotReadings(WINDOW_BYTES, 0);
+    private final SharedSnapshotEncodings encodings = new SharedSnapshotEncodings(WINDOW_BYTES, 0);
     private final IncomingSnapshots incoming =
             new IncomingSnapshots(zxid -> new TreeReceiver(zxid, new TreeBuilder()), JuteReader.MAX_BUFFER_BYTES);
 
     @Test
     void learnersOfEqualSpeedGetTheVerySameChunks() throws IOException {
-        var first = readings.open(TREE);
+        var first = encodings.open(TREE);
         byte[] chunk = first.next();
-        var second = readings.open(TREE);
+        var second = encodings.open(TREE);
         var all = new JuteWriter();
         for (; chunk != null; chunk = first.next()) {
             assertThat(second.next()).isSameAs(chunk);
@@ -50,17 +50,18 @@ final class SnapshotTransferTest {
     }
 
     @Test
-    void aLearnerThatStallsHoldsUpNobodyAndGetsEverything() throws IOException {
-        var stalled = new SnapshotMessage(readings, TREE, SnapshotPart.NONE);
+    void aStalledLearnerBlocksNoOtherAndGetsEverything() throws IOException {
+        var stalled = new SnapshotMessage(encodings, TREE, SnapshotPart.NONE);
         int had = Objects.requireNonNull(stalled.next()).length;
 
-        assertThat(rest(new SnapshotMessage(readings, TREE, SnapshotPart.NONE))).isEqualTo(STREAM);
+        assertThat(rest(new SnapshotMessage(encodings, TREE, SnapshotPart.NONE)))
+                .isEqualTo(STREAM);
         assertThat(rest(stalled)).isEqualTo(Arrays.copyOfRange(STREAM, had, STREAM.length));
     }
 
     @Test
     void learnersThatComeAtAnyTimeAllGetEverything() throws Exception {
-        var patient = new SnapshotReadings(WINDOW_BYTES, Long.MAX_VALUE);
+        var patient = new SharedSnapshotEncodings(WINDOW_BYTES, Long.MAX_VALUE);
         Callable<Boolean> learner =
                 () -> Arrays.equals(rest(new SnapshotMessage(patient, TREE, SnapshotPart.NONE)), STREAM);
         try (var threads = Executors.newFixedThreadPool(4)) {
@@ -71,18 +72,18 @@ final class SnapshotTransferTest {
     }
 
     @Test
-    void onlyTheRestIsSentWhereverTheStreamBrokeOff() throws IOException {
-        int chunk = SnapshotEncoder.stream(TREE).next().length;
+    void onlyTheRestIsSentAfterAnInterruption() throws IOException {
+        int chunk = SnapshotEncoder.forStream(TREE).next().length;
         for (int at : List.of(1, chunk - 1, chunk, chunk + 1, STREAM.length - 1)) {
-            assertThat(rest(new SnapshotMessage(readings, TREE, breakOffAt(at))))
+            assertThat(rest(new SnapshotMessage(encodings, TREE, interruptAt(at))))
                     .isEqualTo(Arrays.copyOfRange(STREAM, at, STREAM.length));
         }
     }
 
     @Test
     void theBeginningOfAnotherStreamIsNotContinuedAndNotOfferedAgain() {
-        SnapshotPart held = breakOffAt(200);
-        assertThatThrownBy(() -> rest(new SnapshotMessage(readings, Tree.fresh(), held)))
+        SnapshotPart held = interruptAt(200);
+        assertThatThrownBy(() -> rest(new SnapshotMessage(encodings, Tree.initial(), held)))
                 .hasMessageContaining("another snapshot");
 
         begin(held).interrupt();
@@ -90,11 +91,11 @@ final class SnapshotTransferTest {
     }
 
     @Test
-    void otherHistoryEndsTheOffer() {
+    void aNewSyncDiscardsTheHeldPart() {
         Zxid zxid = TREE.zxid();
         for (var other : List.of(new PeerMessage.Diff(zxid), new PeerMessage.Trunc(zxid), new PeerMessage.Snap(zxid))) {
-            SnapshotPart held = breakOffAt(1000);
-            incoming.heard(other);
+            SnapshotPart held = interruptAt(1000);
+            incoming.onLeaderMessage(other);
 
             assertThat(offered()).isEqualTo(SnapshotPart.NONE);
             assertThatThrownBy(() -> begin(held)).isInstanceOf(MalformedException.class);
@@ -113,10 +114,10 @@ final class SnapshotTransferTest {
     }
 
     private IncomingSnapshots.Transfer begin(SnapshotPart held) {
-        return Objects.requireNonNull(incoming.heard(new PeerMessage.Snap(TREE.zxid(), held)));
+        return Objects.requireNonNull(incoming.onLeaderMessage(new PeerMessage.Snap(TREE.zxid(), held)));
     }
 
-    private SnapshotPart breakOffAt(int bytes) {
+    private SnapshotPart interruptAt(int bytes) {
         var transfer = begin(SnapshotPart.NONE);
         transfer.feed(STREAM, 0, bytes);
         transfer.interrupt();
@@ -125,7 +126,7 @@ final class SnapshotTransferTest {
 
     private SnapshotPart offered() {
         var ack = new PeerMessage.AckEpoch(Zxid.ZERO, OptionalLong.empty());
-        return ((PeerMessage.AckEpoch) incoming.offering(ack)).held();
+        return ((PeerMessage.AckEpoch) incoming.withHeldPart(ack)).received();
     }
 
     private static byte[] rest(SnapshotMessage message) throws IOException {
@@ -140,7 +141,7 @@ final class SnapshotTransferTest {
 
     private static byte[] stream() {
         var out = new JuteWriter();
-        SnapshotEncoder.stream(TREE).forEachRemaining(out::writeBytes);
+        SnapshotEncoder.forStream(TREE).forEachRemaining(out::writeBytes);
         return out.toByteArray();
     }
 }

@@ -63,7 +63,7 @@ final class CertificateNamesTest {
 
     @AfterAll
     static void end() {
-        EventLoops.end(LOOPS);
+        EventLoops.shutDown(LOOPS);
     }
 
     /// The result of a handshake. Failures are expected, and not logged.
@@ -93,7 +93,7 @@ final class CertificateNamesTest {
         "127.0.0.1, false, false, true",
         "localhost, true,  true,  false"
     })
-    void aNameIsNotLookedUpByItsAddress(String dialled, boolean ofServers, boolean ofClients, boolean accepted)
+    void aNameIsNotLookedUpByItsAddress(String dialed, boolean ofServers, boolean ofClients, boolean accepted)
             throws Exception {
         KeyFile file = new KeyFile(store(), KeyFile.Form.PKCS12, PASSWORD);
         TlsSettings.Stores stores = new TlsSettings.Stores(file, file);
@@ -119,7 +119,7 @@ final class CertificateNamesTest {
                 .bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .sync()
                 .channel();
-        InetSocketAddress address = new InetSocketAddress(dialled, ((InetSocketAddress) port.localAddress()).getPort());
+        InetSocketAddress address = new InetSocketAddress(dialed, ((InetSocketAddress) port.localAddress()).getPort());
         Channel connection = new Bootstrap()
                 .group(LOOPS)
                 .channel(NioSocketChannel.class)
@@ -131,11 +131,11 @@ final class CertificateNamesTest {
                 .sync()
                 .channel();
         try {
-            Future<Channel> proof = Objects.requireNonNull(encryption.dialled(connection, address));
+            Future<Channel> handshake = Objects.requireNonNull(encryption.onDialed(connection, address));
             connection.pipeline().addLast(new Outcome());
-            boolean byDialler = proof.await().isSuccess();
+            boolean byDialer = handshake.await().isSuccess();
             boolean byListener = arrived.accepted.get();
-            assertThat(byDialler && byListener).isEqualTo(accepted);
+            assertThat(byDialer && byListener).isEqualTo(accepted);
         } finally {
             connection.close().sync();
             port.close().sync();

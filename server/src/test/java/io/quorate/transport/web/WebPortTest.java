@@ -95,21 +95,21 @@ final class WebPortTest {
     }
 
     /// Sends text on a plain socket, and returns the response up to the close.
-    private String say(String words) throws IOException {
-        try (Socket socket = open(words)) {
+    private String exchange(String request) throws IOException {
+        try (Socket socket = open(request)) {
             return new String(socket.getInputStream().readAllBytes(), US_ASCII);
         }
     }
 
-    private Socket open(String firstWords) throws IOException {
+    private Socket open(String firstBytes) throws IOException {
         Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
         socket.setSoTimeout(10_000);
-        socket.getOutputStream().write(firstWords.getBytes(US_ASCII));
+        socket.getOutputStream().write(firstBytes.getBytes(US_ASCII));
         return socket;
     }
 
     @Test
-    void questionsAreAnsweredOneAfterTheOther() throws Exception {
+    void requestsAreAnsweredInSequence() throws Exception {
         for (String name : new String[] {"Ada", "Zo%C3%AB"}) {
             assertThat(get("/hello?name=" + name).body()).startsWith("hello ");
         }
@@ -117,7 +117,7 @@ final class WebPortTest {
     }
 
     @Test
-    void whatIsLongComesInPieces() throws Exception {
+    void longRepliesAreChunked() throws Exception {
         HttpResponse<byte[]> many = client.send(to("/many").build(), BodyHandlers.ofByteArray());
         assertThat(many.body()).hasSize(MANY_BYTES);
         assertThat(many.headers().firstValue("x")).contains("y");
@@ -135,7 +135,7 @@ final class WebPortTest {
     }
 
     @Test
-    void aBodyThatNobodyWantsEndsTheConnectionAndNothingElse() throws Exception {
+    void anUnreadBodyClosesOnlyItsConnection() throws Exception {
         HttpRequest post =
                 to("/ignore").POST(BodyPublishers.ofByteArray(new byte[100])).build();
         HttpResponse<String> answer = client.send(post, BodyHandlers.ofString());
@@ -145,26 +145,28 @@ final class WebPortTest {
     }
 
     @Test
-    void whoAsksBeforeTheAnswerIsThereIsAnsweredInOrder() throws Exception {
+    void pipelinedRequestsAreAnsweredInOrder() throws Exception {
         String one = "GET /hello?name=1 HTTP/1.1\r\nHost: x\r\n\r\n";
         String two = "GET /hello?name=2 HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n";
-        assertThat(say(one + two)).containsSubsequence("HTTP/1.1 200", "hello 1", "HTTP/1.1 200", "hello 2");
+        assertThat(exchange(one + two)).containsSubsequence("HTTP/1.1 200", "hello 1", "HTTP/1.1 200", "hello 2");
     }
 
     @Test
-    void anOldClientHearsTheEndByTheEndOfTheConnection() throws Exception {
-        assertThat(say("GET /many HTTP/1.0\r\n\r\n")).startsWith("HTTP/1.0 200").hasSizeGreaterThan(MANY_BYTES);
+    void anHttp10ReplyEndsWithTheConnection() throws Exception {
+        assertThat(exchange("GET /many HTTP/1.0\r\n\r\n"))
+                .startsWith("HTTP/1.0 200")
+                .hasSizeGreaterThan(MANY_BYTES);
     }
 
     @Test
-    void headersAreAskedForWithoutTheContent() throws Exception {
-        assertThat(say("HEAD /hello?name=x HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n"))
+    void headReturnsNoBody() throws Exception {
+        assertThat(exchange("HEAD /hello?name=x HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n"))
                 .contains("content-length: 7")
                 .endsWith("\r\n\r\n");
     }
 
     @Test
-    void aRequestMayComeInDrops() throws Exception {
+    void aRequestMayArriveByteByByte() throws Exception {
         String request = "GET /hello?name=x HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n";
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             socket.setSoTimeout(10_000);
@@ -180,9 +182,9 @@ final class WebPortTest {
 
     @Test
     void nonsenseIsRefused() throws Exception {
-        assertThat(say("what is this\r\n\r\n")).startsWith("HTTP/1.1 400");
-        assertThat(say("GET /" + "a".repeat(10_000) + " HTTP/1.1\r\n\r\n")).startsWith("HTTP/1.1 414");
-        assertThat(say("GET / HTTP/1.1\r\nx: " + "a".repeat(20_000) + "\r\n\r\n"))
+        assertThat(exchange("what is this\r\n\r\n")).startsWith("HTTP/1.1 400");
+        assertThat(exchange("GET /" + "a".repeat(10_000) + " HTTP/1.1\r\n\r\n")).startsWith("HTTP/1.1 414");
+        assertThat(exchange("GET / HTTP/1.1\r\nx: " + "a".repeat(20_000) + "\r\n\r\n"))
                 .startsWith("HTTP/1.1 431");
     }
 
@@ -198,20 +200,20 @@ final class WebPortTest {
                 "POST /length HTTP/1.1\r\nContent-Length: 99999999999999999999"
             })
     void aMalformedRequestGetsStatus400(String head) throws Exception {
-        assertThat(say(head + "\r\nHost: x\r\nConnection: close\r\n\r\n")).startsWith("HTTP/1.1 400");
+        assertThat(exchange(head + "\r\nHost: x\r\nConnection: close\r\n\r\n")).startsWith("HTTP/1.1 400");
     }
 
     @Test
     void aBodyThatEndsInAMalformedChunkIsNotTakenForComplete() throws Exception {
         String head = "POST /length HTTP/1.1\r\nTransfer-Encoding: chunked\r\nConnection: close\r\n\r\n";
-        assertThat(say(head + "1\r\na\r\n0\r\n\r\n")).endsWith("1");
-        assertThat(say(head + "1\r\na\r\nzz\r\n")).isEmpty();
+        assertThat(exchange(head + "1\r\na\r\n0\r\n\r\n")).endsWith("1");
+        assertThat(exchange(head + "1\r\na\r\nzz\r\n")).isEmpty();
     }
 
     /// Proxies send this form.
     @Test
     void theTargetMayBeAWholeUrl() throws Exception {
-        assertThat(say("GET http://x:8080/hello?name=Ada HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n"))
+        assertThat(exchange("GET http://x:8080/hello?name=Ada HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n"))
                 .endsWith("hello Ada");
     }
 
@@ -244,7 +246,7 @@ final class WebPortTest {
             for (int i = 0; i < 300; i++) {
                 silent.add(open(sentByEach));
             }
-            assertThat(say("GET /hello?name=Ada HTTP/1.1\r\nConnection: close\r\n\r\n"))
+            assertThat(exchange("GET /hello?name=Ada HTTP/1.1\r\nConnection: close\r\n\r\n"))
                     .endsWith("hello Ada");
             slowMayEnd.complete("done");
             assertThat(new String(working.getInputStream().readAllBytes(), US_ASCII))
@@ -268,13 +270,13 @@ final class WebPortTest {
     }
 
     @Test
-    void aPageThatFailsHidesNoOther() throws Exception {
+    void aFailingHandlerDoesNotAffectOthers() throws Exception {
         assertThat(get("/fault").statusCode()).isEqualTo(500);
         assertThat(get("/hello?name=Ada").statusCode()).isEqualTo(200);
     }
 
     @Test
-    void whoStopsListeningIsNoticed() throws Exception {
+    void aDisconnectDuringAReplyIsNoticed() throws Exception {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             socket.getOutputStream().write("GET /endless HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(US_ASCII));
             assertThat(socket.getInputStream().readNBytes(100)).hasSize(100);

@@ -27,19 +27,19 @@ final class ServerClasses extends ClassLoader {
     private static final String COMMANDS = "io.quorate.test.server.Commands";
     private static final String MAIN = "io.quorate.test.server.TestServerMain";
     private static final String FOLDER = "META-INF/quorate-test-server/";
-    private static final ClassLoader OWN = Zk.class.getClassLoader();
+    private static final ClassLoader API_LOADER = Zk.class.getClassLoader();
 
     /// Null in a checkout in which the server is compiled but not packaged. The server is then on the class path.
-    private static final @Nullable URL PACKAGED = OWN.getResource(FOLDER + file(COMMANDS));
+    private static final @Nullable URL PACKAGED = API_LOADER.getResource(FOLDER + classFileName(COMMANDS));
 
     /// Shared by all ensembles, so that classes are loaded only once.
-    private static final ClassLoader LOADER = PACKAGED == null ? OWN : new ServerClasses(OWN);
+    private static final ClassLoader LOADER = PACKAGED == null ? API_LOADER : new ServerClasses(API_LOADER);
 
-    private final ClassLoader jars;
+    private final ClassLoader resourceLoader;
 
-    private ServerClasses(ClassLoader jars) {
+    private ServerClasses(ClassLoader resourceLoader) {
         super("quorate-test-server", ClassLoader.getPlatformClassLoader());
-        this.jars = jars;
+        this.resourceLoader = resourceLoader;
     }
 
     /// Starts servers in this process.
@@ -49,7 +49,7 @@ final class ServerClasses extends ClassLoader {
                     LOADER.loadClass(COMMANDS).getConstructor(List.class).newInstance(options);
             @SuppressWarnings("unchecked") // its declaration is in the other class loader
             var commands = (UnaryOperator<String>) started;
-            return new CommandedZk(commands, () -> close((Closeable) started));
+            return new CommandSendingZk(commands, () -> close((Closeable) started));
         } catch (InvocationTargetException e) {
             Throwable cause = e.getCause();
             throw cause instanceof RuntimeException ? (RuntimeException) cause : new IllegalStateException(cause);
@@ -78,21 +78,21 @@ final class ServerClasses extends ClassLoader {
         if (!(packaged instanceof JarURLConnection)) {
             return System.getProperty("java.class.path");
         }
-        URL own = Zk.class.getProtectionDomain().getCodeSource().getLocation();
-        return Path.of(own.toURI())
+        URL apiLocation = Zk.class.getProtectionDomain().getCodeSource().getLocation();
+        return Path.of(apiLocation.toURI())
                 + File.pathSeparator
                 + Path.of(((JarURLConnection) packaged).getJarFileURL().toURI());
     }
 
     // ---- class loading
 
-    private static String file(String className) {
+    private static String classFileName(String className) {
         return className.replace('.', '/') + ".class";
     }
 
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
-        try (InputStream stream = jars.getResourceAsStream(FOLDER + file(name))) {
+        try (InputStream stream = resourceLoader.getResourceAsStream(FOLDER + classFileName(name))) {
             if (stream == null) {
                 throw new ClassNotFoundException(name);
             }
@@ -105,7 +105,7 @@ final class ServerClasses extends ClassLoader {
 
     @Override
     protected @Nullable URL findResource(String name) {
-        return jars.getResource(FOLDER + name);
+        return resourceLoader.getResource(FOLDER + name);
     }
 
     @Override

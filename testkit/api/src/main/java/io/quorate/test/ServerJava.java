@@ -17,7 +17,7 @@ final class ServerJava {
     static final String PROPERTY = "quorate.test.java";
 
     private static final String VARIABLE = "QUORATE_TEST_JAVA";
-    private static final int OLDEST = 21;
+    private static final int MIN_VERSION = 21;
     private static final Pattern VERSION = Pattern.compile("(?m)^JAVA_VERSION=\"?(\\d{1,4})");
 
     /// Usual locations of Java installations. Relative paths are resolved against the user's home.
@@ -41,28 +41,28 @@ final class ServerJava {
 
     /// Returns the Java home for a child process, or null if the servers run in this process.
     static @Nullable Path find() {
-        String named = System.getProperty(PROPERTY, System.getenv(VARIABLE));
-        if (named == null || named.isBlank()) {
-            return Runtime.version().feature() >= OLDEST ? null : newest(installed());
+        String configured = System.getProperty(PROPERTY, System.getenv(VARIABLE));
+        if (configured == null || configured.isBlank()) {
+            return Runtime.version().feature() >= MIN_VERSION ? null : newest(installedHomes());
         }
-        if (release(Path.of(named)) < OLDEST) {
-            throw new IllegalStateException(PROPERTY + " or " + VARIABLE + " is " + named
-                    + "; expected the home of Java " + OLDEST + " or newer");
+        if (featureVersion(Path.of(configured)) < MIN_VERSION) {
+            throw new IllegalStateException(PROPERTY + " or " + VARIABLE + " is " + configured
+                    + "; expected the home of Java " + MIN_VERSION + " or newer");
         }
-        return Path.of(named);
+        return Path.of(configured);
     }
 
     static Path newest(List<Path> homes) {
         return homes.stream()
-                .filter(home -> release(home) >= OLDEST)
-                .max(Comparator.comparingInt(ServerJava::release))
-                .orElseThrow(() -> new IllegalStateException("The servers need Java " + OLDEST
+                .filter(home -> featureVersion(home) >= MIN_VERSION)
+                .max(Comparator.comparingInt(ServerJava::featureVersion))
+                .orElseThrow(() -> new IllegalStateException("The servers need Java " + MIN_VERSION
                         + " or newer, and none was found: install one in addition to the Java of your tests"
                         + " (https://adoptium.net), and set " + VARIABLE
                         + " to its home directory if it is still not found"));
     }
 
-    private static List<Path> installed() {
+    private static List<Path> installedHomes() {
         var homes = new ArrayList<Path>();
         // CI runners set variables such as JAVA_HOME_21_X64.
         System.getenv().forEach((name, value) -> {
@@ -93,7 +93,7 @@ final class ServerJava {
     }
 
     /// Returns the feature version of the Java in `home`, or 0 if there is none.
-    private static int release(Path home) {
+    private static int featureVersion(Path home) {
         if (!Files.isExecutable(home.resolve("bin/java")) && !Files.exists(home.resolve("bin/java.exe"))) {
             return 0;
         }

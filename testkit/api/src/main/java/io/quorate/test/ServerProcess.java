@@ -32,16 +32,16 @@ final class ServerProcess {
     private ServerProcess(Process process) throws IOException {
         this.process = process;
         var output = new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
-        var before = new StringBuilder();
+        var earlierOutput = new StringBuilder();
         String line = output.readLine();
         // The JVM may print warnings before the first line of JSON.
         for (; line != null && !line.startsWith("{"); line = output.readLine()) {
-            before.append('\n').append(line);
+            earlierOutput.append('\n').append(line);
         }
         if (line == null) {
-            throw new IOException("the process has exited; see its standard error" + before);
+            throw new IOException("the process has exited; see its standard error" + earlierOutput);
         }
-        controlPort = Integer.parseInt(field(checked(line), "controlPort"));
+        controlPort = Integer.parseInt(field(checkReply(line), "controlPort"));
     }
 
     static Zk start(Path javaHome, List<String> options) {
@@ -52,9 +52,9 @@ final class ServerProcess {
             Process process = builder.start();
             try {
                 var servers = new ServerProcess(process);
-                return new CommandedZk(servers::send, servers::close);
+                return new CommandSendingZk(servers::send, servers::close);
             } catch (IOException | RuntimeException e) {
-                end(process);
+                killAndWait(process);
                 throw e;
             }
         } catch (IOException | URISyntaxException e) {
@@ -87,14 +87,15 @@ final class ServerProcess {
             socket.connect(new InetSocketAddress(InetAddress.getAllByName("127.0.0.1")[0], controlPort));
             socket.getOutputStream().write(command.getBytes(StandardCharsets.UTF_8));
             socket.shutdownOutput();
-            return field(checked(new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8)), "result");
+            return field(
+                    checkReply(new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8)), "result");
         } catch (IOException e) {
             throw new IllegalStateException("the ensemble has failed", e);
         }
     }
 
     /// Returns a successful reply. For an error, throws the same exception as in-process servers would.
-    private static String checked(String json) throws IOException {
+    private static String checkReply(String json) throws IOException {
         if (field(json, "ok").equals("true")) {
             return json;
         }
@@ -117,11 +118,11 @@ final class ServerProcess {
 
     private void close() {
         closed = true;
-        end(process);
+        killAndWait(process);
     }
 
     /// Kills the process and waits for it to exit, even if the calling thread is interrupted.
-    private static void end(Process process) {
+    private static void killAndWait(Process process) {
         process.destroyForcibly();
         boolean interrupted = false;
         while (process.isAlive()) {

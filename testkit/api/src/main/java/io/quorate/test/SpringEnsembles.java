@@ -18,7 +18,7 @@ final class SpringEnsembles {
 
     /// Cleanup actions for test classes that replace Spring's default listeners, and so lack
     /// {@link SpringTestListener}.
-    private static final Map<Class<?>, Runnable> ENDINGS = new ConcurrentHashMap<>();
+    private static final Map<Class<?>, Runnable> CLEANUPS = new ConcurrentHashMap<>();
 
     private SpringEnsembles() {}
 
@@ -59,14 +59,14 @@ final class SpringEnsembles {
         return RUNNING.remove(annotated);
     }
 
-    static void endLater(Class<?> annotated, Runnable ending) {
-        ENDINGS.put(annotated, ending);
+    static void registerCleanup(Class<?> annotated, Runnable cleanup) {
+        CLEANUPS.put(annotated, cleanup);
     }
 
-    static void end(Class<?> test) {
-        Runnable ending = ENDINGS.remove(test);
-        if (ending != null) {
-            ending.run();
+    static void runCleanup(Class<?> test) {
+        Runnable cleanup = CLEANUPS.remove(test);
+        if (cleanup != null) {
+            cleanup.run();
         }
     }
 

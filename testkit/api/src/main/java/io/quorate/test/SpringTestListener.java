@@ -72,7 +72,8 @@ final class SpringTestListener implements TestExecutionListener, ContextCustomiz
         public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration merged) {
             // No ensemble means that the listener is not registered, so it will not clean up either.
             if (SpringEnsembles.running(annotated) == null) {
-                SpringEnsembles.endLater(annotated, () -> close(new TestContextManager(annotated).getTestContext()));
+                SpringEnsembles.registerCleanup(
+                        annotated, () -> close(new TestContextManager(annotated).getTestContext()));
             }
             context.getEnvironment()
                     .getPropertySources()

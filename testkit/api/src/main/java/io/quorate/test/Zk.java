@@ -65,11 +65,11 @@ public interface Zk extends AutoCloseable {
 
     /// Delays each request by a random time of up to `maxDelay`. This reorders the requests of different
     /// clients. The requests of one client stay in order.
-    void reorder(Duration most);
+    void reorder(Duration maxDelay);
 
     /// Makes each disk flush take the given time. Writes wait for the flush, and are lost if the server is
     /// killed before it completes.
-    void slowDisk(Duration flush);
+    void slowDisk(Duration flushTime);
 
     /// Blocks all traffic between clients and servers. The connections stay open.
     void cut();

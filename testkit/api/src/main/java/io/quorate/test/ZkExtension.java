@@ -13,14 +13,14 @@ import org.junit.platform.commons.support.AnnotationSupport;
 /// Starts an ensemble when a {@link Zk} parameter is first resolved. Closes it after the test, or after the
 /// class if the parameter was resolved at class level.
 final class ZkExtension implements ParameterResolver, AfterEachCallback, AfterAllCallback {
-    private static final Namespace OWN = Namespace.create(ZkExtension.class);
+    private static final Namespace NAMESPACE = Namespace.create(ZkExtension.class);
 
-    static Zk start(ZkTest wanted) {
-        ZkBuilder builder = Zk.builder().servers(wanted.servers());
-        for (String line : wanted.settings()) {
+    static Zk start(ZkTest annotation) {
+        ZkBuilder builder = Zk.builder().servers(annotation.servers());
+        for (String line : annotation.settings()) {
             builder.add("--set", line);
         }
-        return (wanted.seed() == 0 ? builder : builder.seed(wanted.seed())).start();
+        return (annotation.seed() == 0 ? builder : builder.seed(annotation.seed())).start();
     }
 
     @Override
@@ -37,7 +37,7 @@ final class ZkExtension implements ParameterResolver, AfterEachCallback, AfterAl
                 AnnotatedElement annotated = annotated(test);
                 zk = start(AnnotationSupport.findAnnotation(annotated, ZkTest.class)
                         .orElseThrow());
-                test.getStore(OWN).put(annotated, zk);
+                test.getStore(NAMESPACE).put(annotated, zk);
             }
             return zk;
         }
@@ -46,8 +46,8 @@ final class ZkExtension implements ParameterResolver, AfterEachCallback, AfterAl
     /// A JUnit store lookup also searches the stores of the enclosing classes.
     private static @Nullable Zk running(ExtensionContext test) {
         AnnotatedElement annotated = annotated(test);
-        Zk ofSpring = SpringEnsembles.running(annotated);
-        return ofSpring == null ? test.getStore(OWN).get(annotated, Zk.class) : ofSpring;
+        Zk springEnsemble = SpringEnsembles.running(annotated);
+        return springEnsemble == null ? test.getStore(NAMESPACE).get(annotated, Zk.class) : springEnsemble;
     }
 
     /// Returns the innermost method or class that has {@link ZkTest}.
@@ -70,11 +70,11 @@ final class ZkExtension implements ParameterResolver, AfterEachCallback, AfterAl
     @Override
     public void afterAll(ExtensionContext test) {
         closeOwn(test);
-        SpringEnsembles.end(test.getRequiredTestClass());
+        SpringEnsembles.runCleanup(test.getRequiredTestClass());
     }
 
     private static void closeOwn(ExtensionContext test) {
-        Zk zk = test.getStore(OWN).remove(annotated(test), Zk.class);
+        Zk zk = test.getStore(NAMESPACE).remove(annotated(test), Zk.class);
         if (zk != null) {
             zk.close();
         }
@@ -84,7 +84,7 @@ final class ZkExtension implements ParameterResolver, AfterEachCallback, AfterAl
         try {
             long seed = zk.seed();
             if (seed != 0) {
-                failure.addSuppressed(new Seed(seed));
+                failure.addSuppressed(new SeedNote(seed));
             }
         } catch (IllegalStateException e) {
             failure.addSuppressed(e);
@@ -92,10 +92,10 @@ final class ZkExtension implements ParameterResolver, AfterEachCallback, AfterAl
     }
 
     /// Attached to a test failure as a suppressed exception, so that every report shows the seed.
-    private static final class Seed extends RuntimeException {
+    private static final class SeedNote extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        Seed(long seed) {
+        SeedNote(long seed) {
             super(
                     "this test ran with random faults; to repeat them, use @ZkTest(seed = " + seed + "L)",
                     null,

@@ -52,14 +52,14 @@ final class FaultsTest {
                 var reader = new StockClient(zk.connectString())) {
             zk.freeze();
             zk.slowDisk(Duration.ofSeconds(3));
-            var first = writer.createLater("/first", CreateMode.PERSISTENT);
+            var first = writer.createAsync("/first", CreateMode.PERSISTENT);
             awaitInFlight(zk, 1);
             zk.advance(Duration.ofMillis(2999));
             assertThat(reader.exists("/first")).isFalse();
             zk.advance(Duration.ofMillis(1));
             assertThat(first.get()).isEqualTo("/first");
 
-            var second = writer.createLater("/second", CreateMode.PERSISTENT);
+            var second = writer.createAsync("/second", CreateMode.PERSISTENT);
             awaitInFlight(zk, 1);
             zk.restart();
             zk.heal();
@@ -70,7 +70,7 @@ final class FaultsTest {
     }
 
     @Test
-    void clientsOvertakeEachOtherAsTheSeedSays() throws Exception {
+    void theSeedDeterminesTheOrderOfRequests() throws Exception {
         List<String> order = orderOfWrites(7);
 
         assertThat(orderOfWrites(7)).isEqualTo(order);
@@ -87,9 +87,9 @@ final class FaultsTest {
             zk.reorder(Duration.ofSeconds(1));
             var writes = new ArrayList<CompletableFuture<@Nullable String>>();
             for (int i = 0; i < 3; i++) {
-                writes.add(a.createLater("/a" + i, CreateMode.PERSISTENT_SEQUENTIAL));
-                writes.add(b.createLater("/b" + i, CreateMode.PERSISTENT_SEQUENTIAL));
-                writes.add(c.createLater("/c" + i, CreateMode.PERSISTENT_SEQUENTIAL));
+                writes.add(a.createAsync("/a" + i, CreateMode.PERSISTENT_SEQUENTIAL));
+                writes.add(b.createAsync("/b" + i, CreateMode.PERSISTENT_SEQUENTIAL));
+                writes.add(c.createAsync("/c" + i, CreateMode.PERSISTENT_SEQUENTIAL));
             }
             awaitInFlight(zk, writes.size());
             zk.advance(Duration.ofSeconds(1));
@@ -112,7 +112,7 @@ final class FaultsTest {
                 var client = new StockClient(zk.connectString())) {
             zk.lose(0.01);
             int replies = 0;
-            while (client.createLater("/a", CreateMode.PERSISTENT_SEQUENTIAL).get() != null) {
+            while (client.createAsync("/a", CreateMode.PERSISTENT_SEQUENTIAL).get() != null) {
                 replies++;
             }
             return replies;
@@ -120,7 +120,7 @@ final class FaultsTest {
     }
 
     private static void awaitInFlight(Zk zk, int requests) throws IOException {
-        while (!StockClient.ask(zk.connectString(), "srvr").contains("Outstanding: " + requests + "\n")) {
+        while (!StockClient.fourLetterWord(zk.connectString(), "srvr").contains("Outstanding: " + requests + "\n")) {
             Thread.onSpinWait();
         }
     }

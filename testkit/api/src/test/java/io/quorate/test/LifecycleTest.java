@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(300)
 final class LifecycleTest {
     @AfterEach
-    void nothingIsLeft() {
+    void assertNoLeaks() {
         System.clearProperty(ServerJava.PROPERTY);
         assertThat(Thread.getAllStackTraces().keySet())
                 .noneMatch(thread -> thread.getName().startsWith("quorate"));
@@ -37,31 +37,32 @@ final class LifecycleTest {
 
     @Test
     void aThousandEnsemblesStartAndStopInParallel() throws Exception {
-        live(0);
-        live(1);
+        runEnsemble(0);
+        runEnsemble(1);
         long descriptors = openDescriptors();
-        List<Callable<Boolean>> lives = IntStream.range(0, 1000)
-                .<Callable<Boolean>>mapToObj(i -> () -> live(i))
+        List<Callable<Boolean>> runs = IntStream.range(0, 1000)
+                .<Callable<Boolean>>mapToObj(i -> () -> runEnsemble(i))
                 .toList();
         try (var threads = Executors.newFixedThreadPool(16)) {
-            for (Future<Boolean> life : threads.invokeAll(lives)) {
-                assertThat(life.get()).isTrue();
+            for (Future<Boolean> run : threads.invokeAll(runs)) {
+                assertThat(run.get()).isTrue();
             }
         }
         assertThat(openDescriptors()).isLessThanOrEqualTo(descriptors);
     }
 
     /// Returns whether the ensemble still owns its port after a kill and a restart.
-    private static boolean live(int number) throws IOException {
+    private static boolean runEnsemble(int number) throws IOException {
         try (Zk zk = Zk.builder()
                 .servers(number % 2 == 0 ? 1 : 3)
                 .set("tickTime", 1000 + number)
                 .start()) {
             zk.kill(1);
-            assertThatThrownBy(() -> StockClient.ask(zk.connectString(1), "ruok"))
+            assertThatThrownBy(() -> StockClient.fourLetterWord(zk.connectString(1), "ruok"))
                     .isInstanceOf(ConnectException.class);
             zk.restart();
-            return StockClient.ask(zk.connectString(1), "conf").contains("tickTime=" + (1000 + number) + "\n");
+            return StockClient.fourLetterWord(zk.connectString(1), "conf")
+                    .contains("tickTime=" + (1000 + number) + "\n");
         }
     }
 
@@ -72,10 +73,10 @@ final class LifecycleTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void anInterruptedTestClosesItsEnsemble(boolean inAProcess) throws Exception {
-        System.setProperty(ServerJava.PROPERTY, inAProcess ? System.getProperty("java.home") : "");
+    void anInterruptedTestClosesItsEnsemble(boolean inChildProcess) throws Exception {
+        System.setProperty(ServerJava.PROPERTY, inChildProcess ? System.getProperty("java.home") : "");
         Zk zk = Zk.start(3);
-        assertThat(ProcessHandle.current().children()).hasSize(inAProcess ? 1 : 0);
+        assertThat(ProcessHandle.current().children()).hasSize(inChildProcess ? 1 : 0);
 
         Thread.currentThread().interrupt();
         zk.kill(zk.leader());
@@ -87,7 +88,7 @@ final class LifecycleTest {
     }
 
     @Test
-    void aProcessOfItsOwnBehavesAlike() throws Exception {
+    void aChildProcessBehavesLikeInProcessServers() throws Exception {
         System.setProperty(ServerJava.PROPERTY, System.getProperty("java.home"));
         try (Zk zk = Zk.start(3);
                 var client = new StockClient(zk.connectString(2))) {

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(60)
 final class SettingsTest {
     @Test
-    void takesAZooCfgWithoutItsPortsFilesAndServers(@TempDir Path folder) throws Exception {
+    void readsAZooCfgButIgnoresItsPortsFilesAndServers(@TempDir Path folder) throws Exception {
         Path file = Files.writeString(folder.resolve("zoo.cfg"), """
                 tickTime=100
                 maxSessionTimeout=3000
@@ -45,16 +45,16 @@ final class SettingsTest {
                         .start();
                 var client = new StockClient(zk.connectString())) {
             assertThat(client.zooKeeper.getSessionTimeout()).isEqualTo(15_000);
-            assertThat(StockClient.ask(zk.connectString(1), "conf"))
+            assertThat(StockClient.fourLetterWord(zk.connectString(1), "conf"))
                     .contains("tickTime=100\n")
                     .doesNotContain("=2181\n", "zk7");
-            assertThat(StockClient.ask(zk.connectString(1), "ruok")).contains("not in the whitelist");
+            assertThat(StockClient.fourLetterWord(zk.connectString(1), "ruok")).contains("not in the whitelist");
             assertThat(folder.resolve("data")).doesNotExist();
         }
     }
 
     @ZkTest(settings = "jute.maxbuffer=1000")
-    void limitsHold(Zk zk) throws Exception {
+    void juteMaxBufferIsEnforced(Zk zk) throws Exception {
         try (var client = new StockClient(zk.connectString())) {
             assertThatThrownBy(() -> client.zooKeeper.setData("/", new byte[2000], -1))
                     .isInstanceOf(KeeperException.ConnectionLossException.class);
@@ -101,8 +101,8 @@ final class SettingsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
-    void clientsWithTlsAreKnownByTheirCertificates(String protocol, @TempDir Path folder) throws Exception {
-        String keys = keys(folder).toString();
+    void tlsClientsAreAuthenticatedByTheirCertificates(String protocol, @TempDir Path folder) throws Exception {
+        String keys = createKeyStore(folder).toString();
         var tls = new HashMap<>(Map.of(
                 "ssl.keyStore.location", keys,
                 "ssl.keyStore.password", "secret",
@@ -124,11 +124,12 @@ final class SettingsTest {
             assertThat(unified.zooKeeper.getData("/own", false, null)).isEqualTo(large);
             assertThatThrownBy(() -> plain.zooKeeper.getData("/own", false, null))
                     .isInstanceOf(KeeperException.NoAuthException.class);
-            assertThat(StockClient.ask(zk.secureConnectString(), "ruok\n")).isEmpty();
+            assertThat(StockClient.fourLetterWord(zk.secureConnectString(), "ruok\n"))
+                    .isEmpty();
         }
     }
 
-    private static Path keys(Path folder) throws Exception {
+    private static Path createKeyStore(Path folder) throws Exception {
         var command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/keytool"));
         Collections.addAll(
                 command, "-genkeypair -keyalg EC -dname CN=test -ext san=ip:127.0.0.1,dns:localhost".split(" ", -1));
@@ -160,10 +161,10 @@ final class SettingsTest {
         Configuration.setConfiguration(null);
         try (Zk zk = Zk.start();
                 var bob = new StockClient(zk.connectString(), loginAs("Client"));
-                var forgetful = new StockClient(zk.connectString(), loginAs("WrongPassword"))) {
+                var wrongPassword = new StockClient(zk.connectString(), loginAs("WrongPassword"))) {
             bob.zooKeeper.create("/own", null, ZooDefs.Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
             assertThat(bob.zooKeeper.getACL("/own", null).getFirst().getId()).isEqualTo(new Id("sasl", "bob"));
-            forgetful.awaitState(KeeperState.AuthFailed);
+            wrongPassword.awaitState(KeeperState.AuthFailed);
         } finally {
             System.clearProperty(property);
             Configuration.setConfiguration(null);
@@ -175,7 +176,7 @@ final class SettingsTest {
     }
 
     @Test
-    void saysWhatIsWrongWithTheOptions() {
+    void invalidOptionsAreExplained() {
         assertThatThrownBy(Zk.builder().set("tickTime", "soon")::start).hasMessageContainingAll("tickTime", "soon");
         assertThatThrownBy(Zk.builder().set("secureClientPort", 0)::start)
                 .hasMessageContaining("ssl.keyStore.location");

@@ -19,25 +19,25 @@ final class SharedEnsembleTest {
     private static @Nullable Zk shared;
 
     @BeforeAll
-    static void takeIt(Zk zk) {
+    static void saveEnsemble(Zk zk) {
         shared = zk;
     }
 
     @RepeatedTest(2)
-    void testsShareIt(Zk zk) {
+    void testsShareTheEnsemble(Zk zk) {
         assertThat(zk).isSameAs(shared);
         assertThat(zk.leader()).isPositive();
     }
 
     @ZkTest
-    void aTestWithItsOwnAnnotationDoesNot(Zk zk) {
+    void anAnnotatedMethodGetsItsOwnEnsemble(Zk zk) {
         assertThat(zk.connectString()).doesNotContain(",");
     }
 
     @Nested
     final class Inner {
         @Test
-        void nestedTestsShareIt(Zk zk) {
+        void nestedTestsShareTheEnsemble(Zk zk) {
             assertThat(zk).isSameAs(shared);
         }
     }

@@ -25,12 +25,12 @@ import org.springframework.test.context.support.DependencyInjectionTestExecution
 /// After a Spring test class, the context is closed first, then the ensemble.
 final class SpringTestListenerTest {
     /// The ensembles that were still running when their context was closed.
-    private static final List<Zk> OUTLIVING = new ArrayList<>();
+    private static final List<Zk> RUNNING_AT_CONTEXT_CLOSE = new ArrayList<>();
 
     @ParameterizedTest
     @ValueSource(classes = {WithDefaultListeners.class, WithOwnListeners.class, WithSpringFirst.class})
-    void nothingLingers(Class<?> tests) {
-        OUTLIVING.clear();
+    void theContextClosesBeforeTheEnsemble(Class<?> tests) {
+        RUNNING_AT_CONTEXT_CLOSE.clear();
         var results = new SummaryGeneratingListener();
         var request = LauncherDiscoveryRequestBuilder.request()
                 .selectors(DiscoverySelectors.selectClass(tests))
@@ -40,21 +40,21 @@ final class SpringTestListenerTest {
         assertThat(results.getSummary().getFailures())
                 .extracting(failure -> failure.getException().toString())
                 .isEmpty();
-        assertThat(OUTLIVING).hasSize(1);
-        assertThatThrownBy(OUTLIVING.getFirst()::leader).hasMessage("the ensemble is closed");
+        assertThat(RUNNING_AT_CONTEXT_CLOSE).hasSize(1);
+        assertThatThrownBy(RUNNING_AT_CONTEXT_CLOSE.getFirst()::leader).hasMessage("the ensemble is closed");
     }
 
     static final class NoBeans {}
 
     abstract static class Application {
         @Test
-        void knowsItsServers(Zk zk, ApplicationContext context) {
+        void theContextHasTheConnectString(Zk zk, ApplicationContext context) {
             assertThat(context.getEnvironment().getProperty("quorate.test.connect-string"))
                     .isEqualTo(zk.connectString());
             ((ConfigurableApplicationContext) context)
                     .addApplicationListener((ApplicationListener<ContextClosedEvent>) _ -> {
                         assertThat(zk.leader()).isPositive();
-                        OUTLIVING.add(zk);
+                        RUNNING_AT_CONTEXT_CLOSE.add(zk);
                     });
         }
     }

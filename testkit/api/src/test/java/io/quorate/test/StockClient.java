@@ -42,7 +42,7 @@ final class StockClient implements AutoCloseable {
     }
 
     /// Sends a four-letter word.
-    static String ask(String address, String word) throws IOException {
+    static String fourLetterWord(String address, String word) throws IOException {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port(address))) {
             socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -54,7 +54,7 @@ final class StockClient implements AutoCloseable {
     }
 
     /// Completes with the path that was created, or with null after an error.
-    CompletableFuture<@Nullable String> createLater(String path, CreateMode mode) {
+    CompletableFuture<@Nullable String> createAsync(String path, CreateMode mode) {
         var created = new CompletableFuture<@Nullable String>();
         zooKeeper.create(
                 path, null, ZooDefs.Ids.OPEN_ACL_UNSAFE, mode, (_, _, _, name) -> created.complete(name), null);

@@ -51,22 +51,22 @@ final class ZkEnsembleTest {
     void answersFourLetterWords() throws Exception {
         try (Zk ensemble = Zk.start(3, SEED);
                 StockClient client = new StockClient(ensemble.connectString(1))) {
-            assertThat(ask(ensemble, "ruok")).isEqualTo("imok");
-            assertThat(ask(ensemble, "srvr"))
+            assertThat(fourLetterWord(ensemble, "ruok")).isEqualTo("imok");
+            assertThat(fourLetterWord(ensemble, "srvr"))
                     .startsWith("Zookeeper version: 3.")
                     .contains("Mode: follower\n");
-            assertThat(ask(ensemble, "stat")).contains("Clients:\n /127.0.0.1:");
-            assertThat(ask(ensemble, "cons")).contains("sid=0x" + Long.toHexString(client.session()));
-            assertThat(ask(ensemble, "mntr")).contains("zk_server_state\tfollower\n");
-            assertThat(ask(ensemble, "conf")).contains("clientPort=", "server.3=");
-            assertThat(ask(ensemble, "dump")).contains("Sessions");
-            assertThat(ask(ensemble, "stmk")).contains("not in the whitelist");
-            assertThat(ask(ensemble, "what")).isEmpty();
+            assertThat(fourLetterWord(ensemble, "stat")).contains("Clients:\n /127.0.0.1:");
+            assertThat(fourLetterWord(ensemble, "cons")).contains("sid=0x" + Long.toHexString(client.session()));
+            assertThat(fourLetterWord(ensemble, "mntr")).contains("zk_server_state\tfollower\n");
+            assertThat(fourLetterWord(ensemble, "conf")).contains("clientPort=", "server.3=");
+            assertThat(fourLetterWord(ensemble, "dump")).contains("Sessions");
+            assertThat(fourLetterWord(ensemble, "stmk")).contains("not in the whitelist");
+            assertThat(fourLetterWord(ensemble, "what")).isEmpty();
         }
     }
 
-    private static String ask(Zk ensemble, String word) throws IOException {
-        return StockClient.ask(ensemble.connectString(1), word);
+    private static String fourLetterWord(Zk ensemble, String word) throws IOException {
+        return StockClient.fourLetterWord(ensemble.connectString(1), word);
     }
 
     @Test
@@ -94,7 +94,7 @@ final class ZkEnsembleTest {
     }
 
     @Test
-    void aSessionExpiresWhoseClientIsNotConnected() throws Exception {
+    void aDisconnectedSessionCanBeExpired() throws Exception {
         try (Zk ensemble = Zk.start(3, SEED);
                 StockClient client = new StockClient(ensemble.connectString())) {
             client.create("/lock", CreateMode.EPHEMERAL);
@@ -108,7 +108,7 @@ final class ZkEnsembleTest {
     }
 
     @Test
-    void aDroppedClientGoesOnWithItsSession() throws Exception {
+    void aDroppedClientResumesItsSession() throws Exception {
         try (Zk ensemble = Zk.start(1, SEED);
                 StockClient client = new StockClient(ensemble.connectString())) {
             client.create("/lock", CreateMode.EPHEMERAL);
@@ -178,7 +178,7 @@ final class ZkEnsembleTest {
     }
 
     @Test
-    void aResetLeavesNothing() throws Exception {
+    void resetRemovesSessionsAndZnodes() throws Exception {
         try (Zk ensemble = Zk.start(3, SEED);
                 StockClient client = new StockClient(ensemble.connectString())) {
             client.create("/a", CreateMode.PERSISTENT);
@@ -193,7 +193,7 @@ final class ZkEnsembleTest {
     }
 
     @Test
-    void timeEndsWhatHasOneAndLeavesWhoIsConnected() throws Exception {
+    void advanceRemovesTtlAndContainerZnodesButKeepsConnectedSessions() throws Exception {
         try (Zk ensemble = Zk.start(3, SEED);
                 StockClient client = new StockClient(ensemble.connectString())) {
             client.create("/mine", CreateMode.EPHEMERAL);
@@ -212,7 +212,7 @@ final class ZkEnsembleTest {
     }
 
     @Test
-    void timeEndsTheSessionOfAClientThatIsAway() throws Exception {
+    void advanceExpiresTheSessionOfAnUnreachableClient() throws Exception {
         try (Zk ensemble = Zk.start(1, SEED);
                 StockClient client = new StockClient(ensemble.connectString())) {
             ensemble.cut();
@@ -223,7 +223,7 @@ final class ZkEnsembleTest {
     }
 
     @Test
-    void serversElectAndServeWhileTheirClockStandsStill() throws Exception {
+    void serversElectAndServeWithAFrozenClock() throws Exception {
         try (Zk ensemble = Zk.start(3, SEED)) {
             ensemble.freeze();
             ensemble.kill(ensemble.leader());
@@ -234,7 +234,7 @@ final class ZkEnsembleTest {
     }
 
     @Test
-    void whatIsLostMayHaveHappened() throws Exception {
+    void aWriteWithALostReplyTakesEffect() throws Exception {
         try (Zk ensemble = Zk.start(1, SEED);
                 StockClient client = new StockClient(ensemble.connectString())) {
             ensemble.lose(1);
@@ -266,7 +266,7 @@ final class ZkEnsembleTest {
     }
 
     @Test
-    void saysWhatIsWrongWithACall() {
+    void invalidCallsAreExplained() {
         try (Zk ensemble = Zk.start(3, SEED)) {
             assertThatThrownBy(() -> ensemble.kill(4)).hasMessage("there is no server 4; expected 1 to 3");
             assertThatThrownBy(() -> ensemble.expire(5)).hasMessage("there is no session 0x5");

@@ -13,35 +13,35 @@ import org.junit.jupiter.api.RepeatedTest;
 /// Uses the annotation on a class and on one of its methods.
 @ZkTest
 final class ZkExtensionTest {
-    private static @Nullable Zk former;
+    private static @Nullable Zk previous;
 
-    private @Nullable Zk own;
+    private @Nullable Zk current;
 
     @BeforeEach
-    void takeIt(Zk zk) {
-        own = zk;
+    void saveEnsemble(Zk zk) {
+        current = zk;
     }
 
     @AfterEach
-    void itStillRuns(Zk zk) {
-        assertThat(zk).isSameAs(own);
+    void ensembleIsStillRunning(Zk zk) {
+        assertThat(zk).isSameAs(current);
         assertThat(zk.leader()).isPositive();
-        former = zk;
+        previous = zk;
     }
 
     @AfterAll
-    static void itIsClosedAfterTheTest() {
-        assertThatThrownBy(Objects.requireNonNull(former)::leader).hasMessage("the ensemble is closed");
+    static void ensembleIsClosedAfterTheTest() {
+        assertThatThrownBy(Objects.requireNonNull(previous)::leader).hasMessage("the ensemble is closed");
     }
 
     @RepeatedTest(2)
     void eachTestHasAnEnsembleOfItsOwn(Zk zk) {
-        assertThat(zk).isSameAs(own).isNotSameAs(former);
+        assertThat(zk).isSameAs(current).isNotSameAs(previous);
         assertThat(zk.connectString()).doesNotContain(",");
     }
 
     @ZkTest(servers = 3)
-    void aMethodKnowsBetterThanItsClass(Zk zk) {
+    void aMethodAnnotationOverridesTheClassAnnotation(Zk zk) {
         assertThat(zk.connectString().split(",")).hasSize(3);
     }
 }

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.Stage;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,13 +28,13 @@ final class AddressesTest {
     private static final String USUAL = "127.0.0.1";
 
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
     @Test
-    void serversAndClientsMeetAtAddressesOfVersionSix() throws Exception {
-        Ensemble ensemble = stage.ensemble(List.of(QUORATE, APACHE, QUORATE), Map.of("clientPortAddress", "::"));
+    void serversAndClientsUseIpv6() throws Exception {
+        Ensemble ensemble = testbed.ensemble(List.of(QUORATE, APACHE, QUORATE), Map.of("clientPortAddress", "::"));
         for (Member member : ensemble.members()) {
-            place(member, ports -> "[::1]:" + ports);
+            setAddresses(member, ports -> "[::1]:" + ports);
         }
         ensemble.start();
         write(ensemble, "[::1]", "/six");
@@ -49,11 +49,11 @@ final class AddressesTest {
     /// The peers know two addresses of each server, but it listens only on the second.
     @Test
     void oneOfSeveralAddressesIsEnough() throws Exception {
-        Ensemble ensemble = stage.ensemble(List.of(QUORATE, APACHE, QUORATE), Map.of("multiAddress.enabled", "true"));
+        Ensemble ensemble = testbed.ensemble(List.of(QUORATE, APACHE, QUORATE), Map.of("multiAddress.enabled", "true"));
         for (Member member : ensemble.members()) {
             // ZooKeeper does not read this key from its file.
             member.setProperty("zookeeper.multiAddress.enabled", "true");
-            place(member, ports -> "127.0.0.1:" + ports + "|127.0.0.2:" + ports);
+            setAddresses(member, ports -> "127.0.0.1:" + ports + "|127.0.0.2:" + ports);
             String own = "server." + member.id() + "=127.0.0.1:[0-9:]*[|]";
             String text = Files.readString(member.config());
             String _ = Files.writeString(member.config(), text.replaceFirst(own, "server." + member.id() + "="))
@@ -72,8 +72,8 @@ final class AddressesTest {
 
     /// The JDK reads its hosts file again whenever a cached name has expired.
     @Test
-    void namesAreKnownLaterAndLeadElsewhere() throws Exception {
-        Ensemble ensemble = stage.ensemble(QUORATE);
+    void hostNamesMayResolveLateAndChange() throws Exception {
+        Ensemble ensemble = testbed.ensemble(QUORATE);
         for (Member member : ensemble.members()) {
             String text = Files.readString(member.config());
             for (Member named : ensemble.members()) {
@@ -81,7 +81,7 @@ final class AddressesTest {
             }
             String _ = Files.writeString(member.config(), text).toString();
         }
-        Path names = stage.directory().resolve("hosts");
+        Path names = testbed.directory().resolve("hosts");
         name(names, Map.of("h2", USUAL, "h3", USUAL));
         start(ensemble.member(2), names);
         start(ensemble.member(3), names);
@@ -91,7 +91,7 @@ final class AddressesTest {
         start(ensemble.member(1), names);
         Eventually.holds(
                 "server 1 misses its name",
-                () -> ensemble.member(1).said().stream().anyMatch(line -> line.contains("the name is not known")));
+                () -> ensemble.member(1).logLines().stream().anyMatch(line -> line.contains("the name is not known")));
         name(names, Map.of("h1", USUAL, "h2", USUAL, "h3", USUAL));
         ensemble.awaitServing();
 
@@ -111,7 +111,7 @@ final class AddressesTest {
     // ----
 
     /// @param addresses made from `quorum port:election port`
-    private static void place(Member reader, UnaryOperator<String> addresses) throws IOException {
+    private static void setAddresses(Member reader, UnaryOperator<String> addresses) throws IOException {
         List<String> lines = new ArrayList<>();
         for (String line : Files.readAllLines(reader.config())) {
             int at = line.indexOf("=" + USUAL + ":");
@@ -128,7 +128,7 @@ final class AddressesTest {
         Path _ = Files.writeString(
                 written,
                 places.entrySet().stream()
-                        .map(place -> place.getValue() + " " + place.getKey() + "\n")
+                        .map(setAddresses -> setAddresses.getValue() + " " + setAddresses.getKey() + "\n")
                         .collect(Collectors.joining("", USUAL + " localhost\n", "")));
         Path _ = Files.move(written, file, java.nio.file.StandardCopyOption.REPLACE_EXISTING);
     }

@@ -12,7 +12,7 @@ public final class Agreement {
     private Agreement() {}
 
     /// Compares the trees that the running servers show to a client. There must be no concurrent writes.
-    public static TreeImage amongRunning(Ensemble ensemble) throws Exception {
+    public static TreeImage assertSameTrees(Ensemble ensemble) throws Exception {
         List<Member> members = ensemble.running();
         TreeImage first = TreeImage.through(members.getFirst());
         for (Member member : members) {
@@ -25,11 +25,11 @@ public final class Agreement {
 
     /// Loads each server's files with ZooKeeper's classes and compares the result with `image`. The servers must be
     /// stopped.
-    public static void ofFiles(Ensemble ensemble, TreeImage image) throws Exception {
-        ofFiles(ensemble.members(), image);
+    public static void assertFilesMatch(Ensemble ensemble, TreeImage image) throws Exception {
+        assertFilesMatch(ensemble.members(), image);
     }
 
-    public static void ofFiles(List<Member> members, TreeImage image) throws Exception {
+    public static void assertFilesMatch(List<Member> members, TreeImage image) throws Exception {
         for (Member member : members) {
             assertThat(ApacheReader.zxidsInLogs(member))
                     .as("txns in the logs of %s", member)

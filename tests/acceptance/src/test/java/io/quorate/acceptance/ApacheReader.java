@@ -45,7 +45,7 @@ public final class ApacheReader {
     public static Restored restore(Member member) throws Exception {
         File directory = member.dataDirectory().toFile();
         var tree = new DataTree();
-        if (exact(member)) {
+        if (consistent(member)) {
             tree.addDigestWatcher(zxid -> {
                 throw new AssertionError(
                         "the digest does not agree at 0x" + Long.toHexString(zxid) + " in " + directory);
@@ -92,8 +92,8 @@ public final class ApacheReader {
 
     /// Whether the server's snapshots are consistent. ZooKeeper's are fuzzy, so their digest may belong to another
     /// zxid than the one stored with it.
-    private static boolean exact(Member member) {
-        return member.flavor() == Flavor.QUORATE && !member.hasChangedHands();
+    private static boolean consistent(Member member) {
+        return member.flavor() == Flavor.QUORATE && !member.hasChangedFlavor();
     }
 
     private static boolean follows(long zxid, long before) {
@@ -106,10 +106,10 @@ public final class ApacheReader {
         int whole = 0;
         for (Map.Entry<Long, Path> snapshot : snapshots(member).entrySet()) {
             if (SnapStream.isValidSnapshot(snapshot.getValue().toFile())) {
-                readSnapshot(snapshot.getValue(), snapshot.getKey(), exact(member));
+                readSnapshot(snapshot.getValue(), snapshot.getKey(), consistent(member));
                 whole++;
             } else {
-                assertThat(exact(member)).as("%s is not whole", snapshot).isFalse();
+                assertThat(consistent(member)).as("%s is not whole", snapshot).isFalse();
             }
         }
         return whole;
@@ -125,8 +125,8 @@ public final class ApacheReader {
         }
     }
 
-    /// @param exact false for a fuzzy snapshot
-    private static void readSnapshot(Path snapshot, long zxid, boolean exact) throws Exception {
+    /// @param consistent false for a fuzzy snapshot
+    private static void readSnapshot(Path snapshot, long zxid, boolean consistent) throws Exception {
         var tree = new DataTree();
         try (CheckedInputStream in = SnapStream.getInputStream(snapshot.toFile())) {
             var archive = BinaryInputArchive.getArchive(in);
@@ -136,7 +136,7 @@ public final class ApacheReader {
                 SnapStream.checkSealIntegrity(in, archive);
             }
             DataTree.ZxidDigest digest = tree.getDigestFromLoadedSnapshot();
-            if (exact && digest != null) {
+            if (consistent && digest != null) {
                 assertThat(digest.getZxid())
                         .as("zxid of the digest in %s", snapshot)
                         .isEqualTo(zxid);

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.Stage;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Mode;
 import java.io.File;
@@ -46,11 +46,11 @@ final class AuthTest {
             .toString();
 
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
     private Member alone(Map<String, String> settings) {
         Ensemble ensemble =
-                stage.ensemble(List.of(Flavor.underTest()), settings).start();
+                testbed.ensemble(List.of(Flavor.underTest()), settings).start();
         return ensemble.member(1);
     }
 
@@ -66,7 +66,7 @@ final class AuthTest {
     }
 
     @Test
-    void whoMustProveSomethingAndHasNotIsTurnedAway() throws Exception {
+    void unauthenticatedClientsAreRejectedIfAuthIsEnforced() throws Exception {
         Member server = alone(Map.of("enforce.auth.enabled", "true", "enforce.auth.schemes", "digest"));
         try (StockClient stranger = StockClient.connect(server)) {
             assertFails(Code.SESSIONCLOSEDREQUIRESASLAUTH, () -> stranger.zk().exists("/", false));
@@ -140,7 +140,7 @@ final class AuthTest {
     }
 
     @Test
-    void whoWantsAnotherEnsembleGoesOnLooking() throws Exception {
+    void aClientOfAnotherEnsembleTriesTheNextServer() throws Exception {
         Member blue = alone(Map.of("authProvider.1", ENSEMBLE_PROVIDER, "ensembleAuthName", "blue,azure"));
         Member red = alone(Map.of("authProvider.1", ENSEMBLE_PROVIDER, "ensembleAuthName", "red"));
         try (StockClient client = StockClient.connect(blue)) {
@@ -166,8 +166,8 @@ final class AuthTest {
     }
 
     @Test
-    void aServerThatDoesNotLeadSparesTheLeaderWhatIsHopeless() throws Exception {
-        Ensemble ensemble = stage.ensemble(
+    void followersCheckAclsEagerly() throws Exception {
+        Ensemble ensemble = testbed.ensemble(
                         Collections.nCopies(3, Flavor.underTest()), Map.of("enableEagerACLCheck", "true"))
                 .start();
         try (StockClient owner = StockClient.connect(ensemble.leader());
@@ -206,7 +206,8 @@ final class AuthTest {
     }
 
     private Member configured(Map<String, String> settings) {
-        return stage.ensemble(List.of(Flavor.QUORATE), new HashMap<>(settings)).member(1);
+        return testbed.ensemble(List.of(Flavor.QUORATE), new HashMap<>(settings))
+                .member(1);
     }
 
     /// With and without ZooKeeper's jar, which may be left on the class path after a migration.
@@ -220,11 +221,11 @@ final class AuthTest {
                 .toString();
         writeProviderForApache("com.example.Provider");
         for (String classPath :
-                List.of(stage.directory().toString(), stage.directory() + File.pathSeparator + apacheJar)) {
+                List.of(testbed.directory().toString(), testbed.directory() + File.pathSeparator + apacheJar)) {
             Member server = configured(Map.of("authProvider.1", "com.example.Provider"));
             server.startWith("CLASSPATH", classPath);
             assertThat(server.awaitServing()).isEqualTo(Mode.STANDALONE);
-            assertThat(String.join("\n", server.said()))
+            assertThat(String.join("\n", server.logLines()))
                     .contains("implements Apache ZooKeeper's AuthenticationProvider")
                     .contains("io.quorate.auth.Scheme");
             server.stop();
@@ -249,7 +250,7 @@ final class AuthTest {
                                                         ConstantDescs.INIT_NAME,
                                                         ConstantDescs.MTD_void)
                                                 .return_()));
-        Path file = stage.directory().resolve(name.replace('.', '/') + ".class");
+        Path file = testbed.directory().resolve(name.replace('.', '/') + ".class");
         Files.createDirectories(file.getParent());
         Files.write(file, bytes);
     }

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Flavor;
-import io.quorate.acceptance.harness.Stage;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Command;
 import io.quorate.harness.Ports;
 import java.io.IOException;
@@ -30,7 +30,7 @@ final class BackupManualTest {
     private static final String EXAMPLE_ZXID = "0x10000002a";
 
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
     private final List<Integer> clientPorts =
             Stream.generate(Ports::reserve).limit(IDS.size()).toList();
@@ -38,7 +38,7 @@ final class BackupManualTest {
     private String zxid = EXAMPLE_ZXID;
 
     private Path home(int id) {
-        return stage.directory().resolve("server-" + id);
+        return testbed.directory().resolve("server-" + id);
     }
 
     private void install() throws IOException {
@@ -46,7 +46,7 @@ final class BackupManualTest {
                 .map(id -> "server.%d=127.0.0.1:%d:%d\n".formatted(id, Ports.reserve(), Ports.reserve()))
                 .collect(Collectors.joining());
         for (int id : IDS) {
-            Files.move(Archive.unpackInto(stage.directory().resolve("unpacked")), home(id));
+            Files.move(Archive.unpackInto(testbed.directory().resolve("unpacked")), home(id));
             Archive.shareClassCaches(home(id));
             Path data = Files.createDirectory(home(id).resolve("data"));
             Files.writeString(data.resolve("myid"), id + "\n");
@@ -70,10 +70,11 @@ final class BackupManualTest {
     }
 
     private Command command(int id, String line) {
-        String here = line.replace("/backups/ours", stage.directory() + "/backup")
+        String here = line.replace("/backups/ours", testbed.directory() + "/backup")
                 .replace("/var/lib/zookeeper", home(id) + "/data")
                 .replace(EXAMPLE_ZXID, zxid);
-        return Flavor.marked(Command.of("bash", "-o", "pipefail", "-c", here)).in(home(id));
+        return Flavor.withTestJvmFlags(Command.of("bash", "-o", "pipefail", "-c", here))
+                .in(home(id));
     }
 
     /// Runs the commands of one section, on all servers if the text says so.

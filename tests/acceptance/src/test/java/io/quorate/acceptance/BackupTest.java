@@ -8,8 +8,8 @@ import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.Stage;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Command;
 import io.quorate.harness.Command.Outcome;
 import java.nio.file.Path;
@@ -29,19 +29,19 @@ final class BackupTest {
     private static final Map<String, String> SETTINGS = Map.of("snapCount", "500");
 
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
     private Outcome quorate(Object... arguments) {
-        return Archive.script("quorate", arguments).in(stage.directory()).run();
+        return Archive.script("quorate", arguments).in(testbed.directory()).run();
     }
 
     private Path archive() {
-        return stage.directory().resolve("backup");
+        return testbed.directory().resolve("backup");
     }
 
     /// Starts new servers on the output of `quorate restore`.
     private Ensemble restored(int servers, Flavor flavor, String moment) throws Exception {
-        Ensemble ensemble = stage.ensemble(Collections.nCopies(servers, flavor), SETTINGS);
+        Ensemble ensemble = testbed.ensemble(Collections.nCopies(servers, flavor), SETTINGS);
         var arguments = new ArrayList<Object>(List.of("restore", archive(), "--at", moment));
         for (Member member : ensemble.members()) {
             arguments.addAll(List.of("--to", member.dataDirectory()));
@@ -57,7 +57,7 @@ final class BackupTest {
     void anEnsembleComesBackAsItWasAtAnyMoment(Flavor leader) throws Exception {
         Flavor other = leader == APACHE ? QUORATE : APACHE;
         Ensemble ensemble =
-                stage.ensemble(List.of(other, other, leader), SETTINGS).startLedBy(3);
+                testbed.ensemble(List.of(other, other, leader), SETTINGS).startLedBy(3);
         Object[] backup = {"backup", archive(), "--config", ensemble.member(1).config()};
         TreeImage early;
         String moment;
@@ -87,16 +87,16 @@ final class BackupTest {
     @Test
     void aSnapshotOfAnEnsembleGoesToStandardOutput() throws Exception {
         Ensemble ensemble =
-                stage.ensemble(Collections.nCopies(3, QUORATE), SETTINGS).start();
+                testbed.ensemble(Collections.nCopies(3, QUORATE), SETTINGS).start();
         try (StockClient client = StockClient.connect(ensemble)) {
             Flood.create(client.zk(), "/flood", 100);
         }
-        Path snapshot = stage.directory().resolve("snapshot.1");
+        Path snapshot = testbed.directory().resolve("snapshot.1");
         String command = Archive.unpackedOnce().resolve("bin/quorate").toString();
         String backup = "'%s' backup - --config '%s' > '%s'"
                 .formatted(command, ensemble.member(1).config(), snapshot);
-        String _ = Flavor.marked(Command.of(List.of("bash", "-c", backup)))
-                .in(stage.directory())
+        String _ = Flavor.withTestJvmFlags(Command.of(List.of("bash", "-c", backup)))
+                .in(testbed.directory())
                 .run()
                 .succeeded();
         assertThat(quorate("snapshot", snapshot, "--below", "/flood").succeeded())

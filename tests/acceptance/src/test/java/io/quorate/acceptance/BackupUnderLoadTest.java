@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.Stage;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Testbed;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -36,23 +36,23 @@ final class BackupUnderLoadTest {
     private static final int FITS_DEFAULT_HEAP = 100_000;
 
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
     @Test
     void tenThousandZnodes() throws Exception {
-        comesBack(10_000);
+        backUpAndRestore(10_000);
     }
 
     @Test
     @Tag("long")
     void aMillionZnodes() throws Exception {
-        comesBack(1_000_000);
+        backUpAndRestore(1_000_000);
     }
 
     private Ensemble ensemble(int znodes) {
-        Ensemble ensemble = stage.ensemble(Collections.nCopies(3, QUORATE), SETTINGS);
+        Ensemble ensemble = testbed.ensemble(Collections.nCopies(3, QUORATE), SETTINGS);
         if (znodes > FITS_DEFAULT_HEAP) {
-            ensemble.members().forEach(member -> member.give("ZK_SERVER_HEAP", HEAP_MIB));
+            ensemble.members().forEach(member -> member.setEnvironment("ZK_SERVER_HEAP", HEAP_MIB));
         }
         return ensemble;
     }
@@ -60,23 +60,23 @@ final class BackupUnderLoadTest {
     private String quorate(List<Object> arguments) {
         return Archive.script("quorate", arguments.toArray())
                 .with("ZK_SERVER_HEAP", HEAP_MIB)
-                .in(stage.directory())
+                .in(testbed.directory())
                 .run()
                 .succeeded();
     }
 
-    private void comesBack(int znodes) throws Exception {
-        Path archive = stage.directory().resolve("backup");
+    private void backUpAndRestore(int znodes) throws Exception {
+        Path archive = testbed.directory().resolve("backup");
         Ensemble ensemble = ensemble(znodes).start();
         List<Object> backup =
                 List.of("backup", archive, "--config", ensemble.member(1).config());
         long written;
         try (StockClient client = StockClient.connect(ensemble)) {
             Flood.create(client.zk(), "/flood", znodes);
-            var enough = new AtomicBoolean();
-            CompletableFuture<Long> writing = CompletableFuture.supplyAsync(() -> write(client.zk(), enough));
+            var stopped = new AtomicBoolean();
+            CompletableFuture<Long> writing = CompletableFuture.supplyAsync(() -> write(client.zk(), stopped));
             assertThat(quorate(backup)).contains("Received", "Complete up to 0x");
-            enough.set(true);
+            stopped.set(true);
             written = writing.get();
         }
         assertThat(written).as("znodes that were created meanwhile").isPositive();
@@ -94,10 +94,10 @@ final class BackupUnderLoadTest {
         }
     }
 
-    private static long write(ZooKeeper zk, AtomicBoolean enough) {
+    private static long write(ZooKeeper zk, AtomicBoolean stopped) {
         long written = 0;
         try {
-            for (; !enough.get(); written++) {
+            for (; !stopped.get(); written++) {
                 String _ = zk.create("/meanwhile-" + written, new byte[10], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             }
             return written;
@@ -112,12 +112,12 @@ final class BackupUnderLoadTest {
     /// ... zxid (8), version (4), digest (8), seal (13), last zxid (8), seal (13)
     /// ```
     private long digest(Member member) throws IOException {
-        member.awaitPages();
+        member.awaitAdminServer();
         URLConnection snapshot = URI.create("http://127.0.0.1:" + member.adminPort() + "/commands/snapshot")
                 .toURL()
                 .openConnection();
         snapshot.setRequestProperty("Authorization", "ip");
-        Path file = stage.directory().resolve("snapshot");
+        Path file = testbed.directory().resolve("snapshot");
         try (InputStream in = snapshot.getInputStream()) {
             long _ = Files.copy(in, file, StandardCopyOption.REPLACE_EXISTING);
         }

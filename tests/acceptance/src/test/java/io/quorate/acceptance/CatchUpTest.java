@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.Stage;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Mode;
 import java.nio.charset.StandardCharsets;
@@ -28,10 +28,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// A server that was down, behind or ahead ends up with the same data as its peers.
 final class CatchUpTest {
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
     private Ensemble ensemble(Map<String, String> settings) {
-        return stage.ensemble(Collections.nCopies(3, Flavor.underTest()), settings)
+        return testbed.ensemble(Collections.nCopies(3, Flavor.underTest()), settings)
                 .start();
     }
 
@@ -50,32 +50,32 @@ final class CatchUpTest {
             Flood.create(client.zk(), "/ten", 10);
             away.start();
             ensemble.awaitServing();
-            TreeImage _ = Agreement.amongRunning(ensemble);
+            TreeImage _ = Agreement.assertSameTrees(ensemble);
 
             away.kill();
             Flood.create(client.zk(), "/thousand", 1_000);
             away.start();
             ensemble.awaitServing();
-            TreeImage _ = Agreement.amongRunning(ensemble);
+            TreeImage _ = Agreement.assertSameTrees(ensemble);
 
             away.stop();
-            Stage.remove(away.versionTwo());
+            Testbed.remove(away.versionTwo());
             away.start();
             ensemble.awaitServing();
         }
-        TreeImage image = Agreement.amongRunning(ensemble);
+        TreeImage image = Agreement.assertSameTrees(ensemble);
         assertThat(image.znodes()).hasSize(1 + 100 + 10 + 1_000);
         ensemble.stop();
-        Agreement.ofFiles(ensemble, image);
+        Agreement.assertFilesMatch(ensemble, image);
     }
 
     /// After their restart, the peers no longer have the missed txns in memory. A few large znodes make a snapshot
     /// expensive.
     @ParameterizedTest
     @EnumSource(names = {"QUORATE", "APACHE"})
-    void whatNobodyRemembersComesFromTheLogFilesAndNotWithTheWholeState(Flavor learner) throws Exception {
+    void txnsNoLongerInMemoryComeFromTheLogAndNotAsASnapshot(Flavor learner) throws Exception {
         List<Flavor> flavors = List.of(Flavor.QUORATE, Flavor.QUORATE, learner);
-        Ensemble ensemble = stage.ensemble(flavors, Map.of("snapCount", "200", "commitLogCount", "500"))
+        Ensemble ensemble = testbed.ensemble(flavors, Map.of("snapCount", "200", "commitLogCount", "500"))
                 .startLedBy(2);
         Member away = ensemble.member(3);
         List<Member> others = List.of(ensemble.member(1), ensemble.member(2));
@@ -93,15 +93,15 @@ final class CatchUpTest {
         ensemble.awaitServing();
         away.start();
         ensemble.awaitServing();
-        TreeImage image = Agreement.amongRunning(ensemble);
+        TreeImage image = Agreement.assertSameTrees(ensemble);
         assertThat(image.znodes()).containsKeys("/missed/999-");
-        List<String> ways = ensemble.leader().said().stream()
+        List<String> ways = ensemble.leader().logLines().stream()
                 .filter(line -> line.contains("Server 3 is synchronized"))
                 .toList();
         assertThat(ways).noneMatch(line -> line.contains("(snap"));
         assertThat(ways.getLast()).contains("diff of the txns after", "in the log files");
         ensemble.stop();
-        Agreement.ofFiles(ensemble, image);
+        Agreement.assertFilesMatch(ensemble, image);
     }
 
     @Test
@@ -116,15 +116,15 @@ final class CatchUpTest {
             away.start();
             ensemble.awaitServing();
         }
-        TreeImage image = Agreement.amongRunning(ensemble);
+        TreeImage image = Agreement.assertSameTrees(ensemble);
         assertThat(image.znodes()).hasSize(1 + 1_000 + 100_000);
         ensemble.stop();
-        Agreement.ofFiles(ensemble, image);
+        Agreement.assertFilesMatch(ensemble, image);
     }
 
     @Test
-    void whatWasNeverCommittedIsCutOff() throws Exception {
-        Ensemble ensemble = stage.ensemble(Flavor.underTest()).asProcesses().start();
+    void anUncommittedTxnIsTruncated() throws Exception {
+        Ensemble ensemble = testbed.ensemble(Flavor.underTest()).asProcesses().start();
         Member old = ensemble.leader();
         List<Member> others = ensemble.followers();
         try (StockClient client = StockClient.connect(old)) {
@@ -152,10 +152,10 @@ final class CatchUpTest {
         }
         old.start();
         ensemble.awaitServing();
-        TreeImage image = Agreement.amongRunning(ensemble);
+        TreeImage image = Agreement.assertSameTrees(ensemble);
         assertThat(image.znodes()).containsKeys("/committed", "/instead").doesNotContainKey("/ghost");
         ensemble.stop();
-        Agreement.ofFiles(ensemble, image);
+        Agreement.assertFilesMatch(ensemble, image);
     }
 
     private static boolean logContains(Member member, String text) throws Exception {
@@ -172,7 +172,7 @@ final class CatchUpTest {
 
     @Test
     void aFrozenLeaderIsReplacedAndComesBackAsAFollower() throws Exception {
-        Ensemble ensemble = stage.ensemble(Collections.nCopies(3, Flavor.underTest()), Map.of("syncLimit", "6"));
+        Ensemble ensemble = testbed.ensemble(Collections.nCopies(3, Flavor.underTest()), Map.of("syncLimit", "6"));
         Member old = ensemble.member(3).asProcess();
         ensemble.startLedBy(3);
         List<Member> others = ensemble.followers();
@@ -193,7 +193,7 @@ final class CatchUpTest {
             Eventually.holds("the old leader follows", () -> old.mode().equals(java.util.Optional.of(Mode.FOLLOWER)));
             assertThat(next.mode()).contains(Mode.LEADER);
         }
-        assertThat(Agreement.amongRunning(ensemble).znodes())
+        assertThat(Agreement.assertSameTrees(ensemble).znodes())
                 .hasEntrySatisfying("/before", znode -> assertThat(znode.data()).isEqualTo("after"));
     }
 }

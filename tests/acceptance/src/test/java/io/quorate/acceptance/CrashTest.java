@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.Stage;
+import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import java.util.Collections;
 import java.util.Map;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /// write.
 final class CrashTest {
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
     private enum Victim {
         LEADER,
@@ -38,27 +38,27 @@ final class CrashTest {
 
     private void storm(int rounds) throws Exception {
         // A small snapCount, so that the crashes also meet snapshots and log rolls.
-        Ensemble ensemble = stage.ensemble(
+        Ensemble ensemble = testbed.ensemble(
                         Collections.nCopies(3, Flavor.underTest()), Map.of("snapCount", "300", "preAllocSize", "64"))
                 .asProcesses()
                 .start();
-        var workload = stage.closing(new Workload(ensemble, 3, Workload.RESTLESS));
+        var workload = testbed.closing(new Workload(ensemble, 3, Workload.UNTHROTTLED));
         workload.awaitProgress();
         for (int round = 0; round < rounds; round++) {
             kill(ensemble, Victim.values()[round % Victim.values().length], workload);
             workload.awaitProgress();
         }
         workload.pause();
-        workload.verify(Agreement.amongRunning(ensemble));
+        workload.verify(Agreement.assertSameTrees(ensemble));
         workload.endSessions();
         Eventually.passes("ephemerals go with their sessions, everywhere", () -> {
             for (Member member : ensemble.members()) {
                 assertThat(Workload.ephemerals(TreeImage.through(member))).isEmpty();
             }
         });
-        TreeImage image = Agreement.amongRunning(ensemble);
+        TreeImage image = Agreement.assertSameTrees(ensemble);
         ensemble.stop();
-        Agreement.ofFiles(ensemble, image);
+        Agreement.assertFilesMatch(ensemble, image);
     }
 
     private static void kill(Ensemble ensemble, Victim victim, Workload workload) {

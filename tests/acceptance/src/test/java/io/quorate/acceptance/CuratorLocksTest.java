@@ -42,7 +42,7 @@ final class CuratorLocksTest {
     }
 
     @AfterEach
-    void hangUp() {
+    void closeClients() {
         participants.close();
     }
 
@@ -77,7 +77,7 @@ final class CuratorLocksTest {
     void aSemaphoreHandsOutItsLeasesAndNoMore() throws Exception {
         var out = new AtomicInteger();
         var mostOut = new AtomicInteger();
-        Participants.together(participant -> {
+        Participants.runConcurrently(participant -> {
             var semaphore = new InterProcessSemaphoreV2(client(participant), root + "/semaphore", 2);
             for (int i = 0; i < 4; i++) {
                 Lease lease = semaphore.acquire(PATIENCE_SECONDS, TimeUnit.SECONDS);
@@ -91,7 +91,7 @@ final class CuratorLocksTest {
     }
 
     @Test
-    void aMutexThatKnowsNoOwnerIsGivenBackByAnyThread() throws Exception {
+    void aSemaphoreMutexIsReleasedByAnyThread() throws Exception {
         var mutex = new InterProcessSemaphoreMutex(client(0), root + "/semaphore-mutex");
         var other = new InterProcessSemaphoreMutex(client(1), root + "/semaphore-mutex");
         assertThat(mutex.acquire(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
@@ -102,7 +102,7 @@ final class CuratorLocksTest {
     }
 
     @Test
-    void severalLocksAreHadAllOrNone() throws Exception {
+    void aMultiLockAcquiresAllOrNone() throws Exception {
         List<String> paths = List.of(root + "/one", root + "/two");
         var both = new InterProcessMultiLock(client(0), paths);
         var second = new InterProcessMutex(client(1), paths.get(1));
@@ -117,7 +117,7 @@ final class CuratorLocksTest {
     }
 
     @Test
-    void whoHoldsALockHearsThatOthersAskForIt() throws Exception {
+    void aLockHolderIsNotifiedOfRevocation() throws Exception {
         var asked = new AtomicBoolean();
         var mutex = new InterProcessMutex(client(0), root + "/revocable");
         mutex.makeRevocable(_ -> asked.set(true));
@@ -139,7 +139,7 @@ final class CuratorLocksTest {
         var passed = new AtomicInteger();
         CuratorFramework _ = participants.synced(1);
         CuratorFramework _ = participants.synced(2);
-        Participants.together(participant -> {
+        Participants.runConcurrently(participant -> {
             if (participant == 0) {
                 assertThat(passed).hasValue(0);
                 barrier.removeBarrier();
@@ -157,7 +157,7 @@ final class CuratorLocksTest {
     void allEnterAndLeaveADoubleBarrierTogether() throws Exception {
         var arrived = new AtomicInteger();
         var leaving = new AtomicInteger();
-        Participants.together(participant -> {
+        Participants.runConcurrently(participant -> {
             var barrier = new DistributedDoubleBarrier(client(participant), root + "/double", Participants.NUMBER);
             int _ = arrived.incrementAndGet();
             assertThat(barrier.enter(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();

@@ -45,7 +45,7 @@ final class CuratorTest {
     }
 
     @AfterEach
-    void hangUp() {
+    void closeClients() {
         participants.close();
     }
 
@@ -58,7 +58,7 @@ final class CuratorTest {
         var inside = new AtomicInteger();
         var mostInside = new AtomicInteger();
         var entries = new AtomicInteger();
-        Participants.together(participant -> {
+        Participants.runConcurrently(participant -> {
             var mutex = new InterProcessMutex(client(participant), root + "/lock");
             for (int i = 0; i < 5; i++) {
                 assertThat(mutex.acquire(60, TimeUnit.SECONDS)).isTrue();
@@ -93,7 +93,7 @@ final class CuratorTest {
 
     @Test
     void atomicLongLosesNoIncrement() throws Exception {
-        Participants.together(participant -> {
+        Participants.runConcurrently(participant -> {
             var counter = new DistributedAtomicLong(
                     client(participant), root + "/counter", new ExponentialBackoffRetry(5, 20));
             for (int done = 0; done < 10; ) {

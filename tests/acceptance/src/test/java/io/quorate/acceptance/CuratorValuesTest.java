@@ -56,7 +56,7 @@ final class CuratorValuesTest {
     }
 
     @AfterEach
-    void hangUp() {
+    void closeClients() {
         participants.close();
     }
 
@@ -80,7 +80,7 @@ final class CuratorValuesTest {
     }
 
     @Test
-    void aSharedValueIsSetByWhoKnowsItsVersion() throws Exception {
+    void aSharedValueIsSetOnlyWithItsCurrentVersion() throws Exception {
         try (var one = new SharedValue(client(0), root + "/value", "a".getBytes(UTF_8));
                 var other = new SharedValue(client(1), root + "/value", "a".getBytes(UTF_8))) {
             one.start();
@@ -98,7 +98,7 @@ final class CuratorValuesTest {
     @Test
     void numbersAreHandedOutOnce() throws Exception {
         var numbers = new CopyOnWriteArrayList<Long>();
-        Participants.together(participant -> {
+        Participants.runConcurrently(participant -> {
             var counter = new CachedAtomicLong(
                     new DistributedAtomicLong(client(participant), root + "/cached", new RetryOneTime(1), byLock()), 5);
             for (int i = 0; i < 12; i++) {
@@ -213,7 +213,7 @@ final class CuratorValuesTest {
     void theSimpleQueueIsABlockingOne() throws Exception {
         var in = new SimpleDistributedQueue(client(0), root + "/simple");
         var out = new SimpleDistributedQueue(client(1), root + "/simple");
-        Participants.together(participant -> {
+        Participants.runConcurrently(participant -> {
             if (participant == 0) {
                 assertThat(in.offer("a".getBytes(UTF_8))).isTrue();
                 assertThat(in.offer("b".getBytes(UTF_8))).isTrue();

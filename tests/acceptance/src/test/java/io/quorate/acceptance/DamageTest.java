@@ -8,8 +8,8 @@ import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.RawSession;
-import io.quorate.acceptance.harness.Stage;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import io.quorate.runtime.Server;
 import io.quorate.runtime.configuration.ConfigReader;
@@ -38,24 +38,24 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Two servers keep running and taking writes. Before each test, the third gets the same old files back.
 final class DamageTest {
     @RegisterExtension
-    static final Stage stage = new Stage();
+    static final Testbed testbed = new Testbed();
 
     private static final int FLOOD = 20;
-    private static final int MOST_FLOODS = 100;
+    private static final int MAX_FLOODS = 100;
 
     private static Ensemble ensemble;
     private static Member victim;
-    private static DataFiles whole;
+    private static DataFiles intact;
     private static int written;
 
     @BeforeAll
-    static void makeFilesWorthDamaging() throws Exception {
-        ensemble = stage.ensemble(
+    static void createFiles() throws Exception {
+        ensemble = testbed.ensemble(
                         Collections.nCopies(3, Flavor.underTest()), Map.of("snapCount", "200", "preAllocSize", "64"))
                 .start();
         victim = ensemble.followers().getFirst();
         // The snapshots should contain a session, so this one must not expire.
-        RawSession session = stage.closing(new RawSession(victim, 60_000));
+        RawSession session = testbed.closing(new RawSession(victim, 60_000));
         session.createEphemeral("/ephemeral");
         var files = new DataFiles(victim.dataDirectory());
         int floods = 0;
@@ -68,27 +68,27 @@ final class DamageTest {
             try (StockClient client = StockClient.connect(victim)) {
                 do {
                     Flood.create(client.zk(), "/flood-" + floods++, FLOOD);
-                } while (floods < MOST_FLOODS && !isRich(files));
+                } while (floods < MAX_FLOODS && !hasEnoughFiles(files));
             }
             victim.stop();
-        } while (floods < MOST_FLOODS && !isRich(files));
-        whole = new DataFiles(stage.directory().resolve("whole"));
-        new DataFiles(victim.dataDirectory()).copyTo(whole.directory());
-        assertThat(isRich(whole))
+        } while (floods < MAX_FLOODS && !hasEnoughFiles(files));
+        intact = new DataFiles(testbed.directory().resolve("whole"));
+        new DataFiles(victim.dataDirectory()).copyTo(intact.directory());
+        assertThat(hasEnoughFiles(intact))
                 .as("several snapshots, several logs, txns behind the last snapshot")
                 .isTrue();
     }
 
     /// Snapshots are taken at random txn counts. A short newest log means that none is imminent.
-    private static boolean isRich(DataFiles files) {
+    private static boolean hasEnoughFiles(DataFiles files) {
         int newest = DataFiles.records(files.logs().getLast()).size();
         return files.snapshots().size() > 2 && files.logs().size() > 2 && newest >= FLOOD && newest <= 2 * FLOOD;
     }
 
     @BeforeEach
-    void theOthersHaveGoneOn() throws Exception {
+    void resetVictimAndWrite() throws Exception {
         victim.kill();
-        whole.copyTo(victim.dataDirectory());
+        intact.copyTo(victim.dataDirectory());
         try (StockClient client = StockClient.connect(ensemble.running())) {
             String _ =
                     client.zk().create("/later-" + written++, new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
@@ -98,11 +98,11 @@ final class DamageTest {
     @ParameterizedTest
     @MethodSource("io.quorate.acceptance.Damage#all")
     void noDamageIsServed(Damage damage) throws Exception {
-        Path file = damage.doTo(new DataFiles(victim.dataDirectory()));
-        switch (damage.consequence()) {
-            case REFUSES -> assertThatThrownBy(DamageTest::startHere).hasMessageContaining(file.toString());
+        Path file = damage.applyTo(new DataFiles(victim.dataDirectory()));
+        switch (damage.outcome()) {
+            case REFUSES -> assertThatThrownBy(DamageTest::startInThisJvm).hasMessageContaining(file.toString());
             case SERVES -> {
-                try (Server server = startHere()) {
+                try (Server server = startInThisJvm()) {
                     Eventually.holds(
                             "the damaged server serves", () -> server.status().serving());
                     assertThat(TreeImage.through(ensemble.leader()).differences(TreeImage.through(victim)))
@@ -112,37 +112,37 @@ final class DamageTest {
         }
     }
 
-    private static Server startHere() throws InvalidConfigException {
+    private static Server startInThisJvm() throws InvalidConfigException {
         return Server.start(ConfigReader.read(List.of(victim.config().toString()), new Properties()), code -> {
             throw new AssertionError("the server wants this process to end with exit code " + code);
         });
     }
 
     @Test
-    void aProcessThatDoesNotKnowItsNumberSaysSoAndEnds() throws Exception {
-        Path file = DataFiles.say(new DataFiles(victim.dataDirectory()).myId(), "s\n");
-        assertThat(startInVain()).contains(file.toString());
+    void anInvalidMyidIsReportedAndTheProcessExits() throws Exception {
+        Path file = DataFiles.replace(new DataFiles(victim.dataDirectory()).myId(), "s\n");
+        assertThat(startAndExpectExit()).contains(file.toString());
     }
 
     @Test
     void aServerWithNothingLeftGetsEverythingFromItsPeers() throws Exception {
         Path log = new DataFiles(victim.dataDirectory()).logs().getLast();
         Path _ = DataFiles.flip(log, DataFiles.records(log).getFirst().body());
-        assertThat(startInVain()).contains("version-2 can be moved out of " + victim.dataDirectory());
+        assertThat(startAndExpectExit()).contains("version-2 can be moved out of " + victim.dataDirectory());
         // As the error message advises.
         Files.move(victim.versionTwo(), victim.directory().resolve("version-2.damaged." + written));
         victim.start();
         ensemble.awaitServing();
-        TreeImage image = Agreement.amongRunning(ensemble);
+        TreeImage image = Agreement.assertSameTrees(ensemble);
         assertThat(image.znodes()).hasSizeGreaterThan(200);
         victim.kill();
-        Agreement.ofFiles(List.of(victim), image);
+        Agreement.assertFilesMatch(List.of(victim), image);
     }
 
     /// Flips a random bit in a random file.
     @Test
     @Tag("long")
-    void noTurnedBitIsServed() throws Exception {
+    void noFlippedBitIsServed() throws Exception {
         RandomGenerator random = RandomGeneratorFactory.of("L64X128MixRandom").create(3);
         for (int round = 0; round < 150; round++) {
             DataFiles files = new DataFiles(victim.dataDirectory());
@@ -150,25 +150,25 @@ final class DamageTest {
             Path file = all.get(random.nextInt(all.size()));
             DataFiles.flip(file, random.nextInt(DataFiles.content(file).length));
             victim.start();
-            if (victim.awaitServingOrEnd().isPresent()) {
-                TreeImage _ = Agreement.amongRunning(ensemble);
+            if (victim.awaitServingOrExit().isPresent()) {
+                TreeImage _ = Agreement.assertSameTrees(ensemble);
             } else {
                 assertThat(victim.exitCode()).as(victim.lastLines()).isEqualTo(1);
                 assertThat(victim.lastLines()).contains(victim.versionTwo().toString());
             }
-            theOthersHaveGoneOn();
+            resetVictimAndWrite();
         }
     }
 
     /// Starts a process that must refuse to start, and returns its output.
-    private static String startInVain() throws Exception {
-        int before = victim.said().size();
+    private static String startAndExpectExit() throws Exception {
+        int before = victim.logLines().size();
         victim.asProcess().start();
         victim.embed();
-        assertThat(victim.awaitServingOrEnd())
+        assertThat(victim.awaitServingOrExit())
                 .as("it serves:\n" + victim.lastLines())
                 .isEmpty();
-        List<String> said = victim.said();
+        List<String> said = victim.logLines();
         String complaint = String.join("\n", said.subList(before, said.size()));
         assertThat(victim.exitCode()).as(complaint).isIn(1, 2);
         assertThat(complaint).contains("ERROR").doesNotContain("Unexpected exception");

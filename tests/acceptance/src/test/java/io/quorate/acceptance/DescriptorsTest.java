@@ -6,8 +6,8 @@ import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.RawSession;
-import io.quorate.acceptance.harness.Stage;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.FourLetterWord;
 import java.io.IOException;
@@ -28,19 +28,19 @@ final class DescriptorsTest {
     private static final int LIMIT = 256;
 
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
     @Test
     void clientsAreRefusedBeforeTheLogHasNoFileLeft() throws Exception {
-        Ensemble ensemble = stage.ensemble(
+        Ensemble ensemble = testbed.ensemble(
                 Collections.nCopies(1, Flavor.underTest()),
                 Map.of("maxClientCnxns", "0", "snapCount", "20", "preAllocSize", "64", "4lw.commands.whitelist", "*"));
         Member server = ensemble.member(1);
-        Path limits = Files.writeString(stage.directory().resolve("limits"), "ulimit -n " + LIMIT + "\n");
+        Path limits = Files.writeString(testbed.directory().resolve("limits"), "ulimit -n " + LIMIT + "\n");
         // Bash runs this file before the start script.
         server.startWith("BASH_ENV", limits.toString());
         ensemble.awaitServing();
-        var client = stage.closing(StockClient.connect(server));
+        var client = testbed.closing(StockClient.connect(server));
         client.awaitConnected();
 
         List<RawSession> crowd = connectUntilRefused(server);
@@ -66,7 +66,7 @@ final class DescriptorsTest {
         var crowd = new ArrayList<RawSession>();
         try {
             while (crowd.size() < LIMIT) {
-                crowd.add(stage.closing(new RawSession(server, StockClient.SESSION_TIMEOUT_MILLIS)));
+                crowd.add(testbed.closing(new RawSession(server, StockClient.SESSION_TIMEOUT_MILLIS)));
             }
         } catch (IOException _) {
             // This one was refused.

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.Stage;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Testbed;
 import io.quorate.acceptance.harness.Volume;
 import io.quorate.harness.Eventually;
 import java.nio.file.Files;
@@ -25,32 +25,32 @@ final class DiskTest {
     private static final int VOLUME_KIB = 64 * 1024;
 
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
     @Test
     void serversWhoseDisksAreFullEndAndComeBackWithEverything() throws Exception {
-        Ensemble ensemble = stage.ensemble(
+        Ensemble ensemble = testbed.ensemble(
                 Collections.nCopies(3, Flavor.underTest()),
                 Map.of("initLimit", "12", "syncLimit", "8", "snapCount", "5000", "preAllocSize", "64"));
         var volumes = new ArrayList<Volume>();
         for (Member member : ensemble.members()) {
             Volume volume = volumeOf(member.asProcess());
-            member.keepDataIn(volume.root().resolve("data"), volume.root().resolve("data"));
+            member.setDirectories(volume.root().resolve("data"), volume.root().resolve("data"));
             volumes.add(volume);
         }
         ensemble.start();
-        var workload = stage.closing(new Workload(ensemble, 2));
+        var workload = testbed.closing(new Workload(ensemble, 2));
         workload.awaitProgress();
 
         Member follower = ensemble.followers().getFirst();
         fillUntilItEnds(volumes, follower);
         // While the disk is full, a restart fails with the same error.
-        int before = follower.said().size();
+        int before = follower.logLines().size();
         follower.start();
-        if (follower.awaitServingOrEnd().isPresent()) {
-            int _ = follower.awaitEnd();
+        if (follower.awaitServingOrExit().isPresent()) {
+            int _ = follower.awaitExit();
         }
-        assertComplains(follower, before);
+        assertReportsFullDisk(follower, before);
         workload.awaitProgress();
         makeRoom(volumes, ensemble, workload);
 
@@ -62,18 +62,18 @@ final class DiskTest {
         makeRoom(volumes, ensemble, workload);
 
         workload.pause();
-        TreeImage image = Agreement.amongRunning(ensemble);
+        TreeImage image = Agreement.assertSameTrees(ensemble);
         workload.verify(image);
         workload.endSessions();
-        TreeImage last = Agreement.amongRunning(ensemble);
+        TreeImage last = Agreement.assertSameTrees(ensemble);
         ensemble.stop();
-        Agreement.ofFiles(ensemble, last);
+        Agreement.assertFilesMatch(ensemble, last);
     }
 
     /// The txn log has free space; snapshots and epoch files have none.
     @Test
-    void aPromiseThatCannotBeWrittenEndsTheServerAndASnapshotDoesNot() throws Exception {
-        Ensemble ensemble = stage.ensemble(
+    void aFailedEpochWriteIsFatalAndAFailedSnapshotIsNot() throws Exception {
+        Ensemble ensemble = testbed.ensemble(
                 Collections.nCopies(3, Flavor.underTest()),
                 Map.of(
                         "initLimit",
@@ -86,9 +86,9 @@ final class DiskTest {
                         "64",
                         "admin.enableServer",
                         "true"));
-        Member poor = ensemble.member(1).asProcess();
-        Volume volume = volumeOf(poor);
-        poor.keepDataIn(volume.root().resolve("data"), poor.directory().resolve("log"));
+        Member victim = ensemble.member(1).asProcess();
+        Volume volume = volumeOf(victim);
+        victim.setDirectories(volume.root().resolve("data"), victim.directory().resolve("log"));
         ensemble.start();
         // Server 1 has the lowest id, so it does not lead.
         List<Member> others = List.of(ensemble.member(2), ensemble.member(3));
@@ -98,40 +98,40 @@ final class DiskTest {
             Flood.create(client.zk(), "/b", 400);
             Eventually.passes(
                     "it reports the snapshot",
-                    () -> assertThat(poor.page("/health"))
+                    () -> assertThat(victim.page("/health"))
                             .contains("impaired", "cannot write the snapshot", "No space left on device"));
             volume.makeRoom();
             Eventually.passes("a later snapshot succeeds", () -> {
                 for (int i = 0; i < 50; i++) {
                     client.zk().setData("/a", new byte[0], -1);
                 }
-                assertThat(poor.page("/health")).doesNotContain("cannot write the snapshot");
+                assertThat(victim.page("/health")).doesNotContain("cannot write the snapshot");
             });
 
             volume.fill();
             ensemble.leader().kill();
-            assertThat(poor.awaitEnd()).as(poor.lastLines()).isEqualTo(3);
-            assertThat(poor.lastLines()).contains("cannot write the epoch", "No space left on device");
+            assertThat(victim.awaitExit()).as(victim.lastLines()).isEqualTo(3);
+            assertThat(victim.lastLines()).contains("cannot write the epoch", "No space left on device");
             volume.makeRoom();
             ensemble.start();
             // The client's server may have been killed, so the write must be safe to retry.
             Eventually.passes("the client can write", () -> client.zk().setData("/a", new byte[] {1}, -1));
-            assertThat(Agreement.amongRunning(ensemble).znodes()).hasSize(1 + 50 + 400);
+            assertThat(Agreement.assertSameTrees(ensemble).znodes()).hasSize(1 + 50 + 400);
         }
     }
 
     /// Uses a file size limit, which needs no permission to mount.
     @Test
     void aFileThatMayNotGrowEndsTheServerToo() throws Exception {
-        Ensemble ensemble = stage.ensemble(Collections.nCopies(1, Flavor.underTest()), Map.of("preAllocSize", "16"));
+        Ensemble ensemble = testbed.ensemble(Collections.nCopies(1, Flavor.underTest()), Map.of("preAllocSize", "16"));
         Member alone = ensemble.member(1);
         alone.start();
         ensemble.awaitServing();
-        var workload = stage.closing(new Workload(ensemble, 1));
+        var workload = testbed.closing(new Workload(ensemble, 1));
         workload.awaitProgress();
         alone.stop();
-        alone.startWithFilesOfAtMost(64);
-        assertThat(alone.awaitEnd()).as(alone.lastLines()).isEqualTo(1);
+        alone.startWithFileSizeLimit(64);
+        assertThat(alone.awaitExit()).as(alone.lastLines()).isEqualTo(1);
         assertThat(alone.lastLines()).contains("cannot write to the log file", "File too large");
         alone.start();
         ensemble.awaitServing();
@@ -143,21 +143,21 @@ final class DiskTest {
     private Volume volumeOf(Member member) throws Exception {
         Volume volume = Volume.mount(Files.createDirectories(member.directory().resolve("volume")), VOLUME_KIB);
         assumeTrue(volume != null, "nobody may mount a file system here");
-        return stage.closing(volume);
+        return testbed.closing(volume);
     }
 
     private static void fillUntilItEnds(List<Volume> volumes, Member member) throws Exception {
-        int before = member.said().size();
+        int before = member.logLines().size();
         volumes.get(member.id() - 1).fill();
-        int _ = member.awaitEnd();
-        assertComplains(member, before);
+        int _ = member.awaitExit();
+        assertReportsFullDisk(member, before);
     }
 
     /// The last server has no quorum and so no writes. It may or may not be about to exit, so the test stops it.
     private static void fillUntilNobodyServes(List<Volume> volumes, Ensemble ensemble) throws Exception {
         var before = new ArrayList<Integer>();
         for (Member member : ensemble.members()) {
-            before.add(member.said().size());
+            before.add(member.logLines().size());
         }
         volumes.forEach(Volume::fill);
         Eventually.holds("two have ended", () -> ensemble.running().size() <= 1);
@@ -165,13 +165,13 @@ final class DiskTest {
         last.forEach(Member::stop);
         for (Member member : ensemble.members()) {
             if (!last.contains(member)) {
-                assertComplains(member, before.get(member.id() - 1));
+                assertReportsFullDisk(member, before.get(member.id() - 1));
             }
         }
     }
 
-    private static void assertComplains(Member member, int from) throws Exception {
-        List<String> said = member.said();
+    private static void assertReportsFullDisk(Member member, int from) throws Exception {
+        List<String> said = member.logLines();
         String words = String.join("\n", said.subList(from, said.size()));
         assertThat(words)
                 .contains(

@@ -8,8 +8,8 @@ import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.Stage;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Command.Outcome;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,15 +28,15 @@ final class DoctorCommandTest {
     private static final Map<String, String> SETTINGS = Map.of("snapCount", "1000", "maxClientCnxns", "60");
 
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
     private Outcome doctor(Object... arguments) {
         Object[] all = Stream.concat(Stream.of("doctor"), Stream.of(arguments)).toArray();
-        return Archive.script("quorate", all).in(stage.directory()).run();
+        return Archive.script("quorate", all).in(testbed.directory()).run();
     }
 
     private Ensemble three(Flavor flavor) {
-        return stage.ensemble(Collections.nCopies(3, flavor), SETTINGS);
+        return testbed.ensemble(Collections.nCopies(3, flavor), SETTINGS);
     }
 
     private static Ensemble filled(Ensemble ensemble) throws Exception {
@@ -78,7 +78,7 @@ final class DoctorCommandTest {
     @EnumSource(
             value = Flavor.class,
             names = {"APACHE", "QUORATE"})
-    void whatAPowerCutLeavesIsNothingWrong(Flavor flavor) throws Exception {
+    void filesAfterACrashAreHealthy(Flavor flavor) throws Exception {
         Ensemble ensemble = filled(three(flavor).asProcesses());
         ensemble.killAll();
         for (Member member : ensemble.members()) {
@@ -91,7 +91,7 @@ final class DoctorCommandTest {
     @Test
     void aServerThatStopsAtATornHeaderStartsAfterTheRepair() throws Exception {
         Ensemble ensemble =
-                stage.ensemble(List.of(APACHE), SETTINGS).asProcesses().start();
+                testbed.ensemble(List.of(APACHE), SETTINGS).asProcesses().start();
         Member alone = ensemble.member(1);
         try (StockClient client = StockClient.connect(ensemble)) {
             Flood.create(client.zk(), "/flood", 20);
@@ -100,7 +100,7 @@ final class DoctorCommandTest {
         Path torn = alone.versionTwo().resolve("log.ffff");
         byte[] _ = Files.readAllBytes(Files.write(torn, new byte[] {'Z', 'K', 'L', 'G', 0, 0}));
         alone.start();
-        assertThat(alone.awaitServingOrEnd()).isEmpty();
+        assertThat(alone.awaitServingOrExit()).isEmpty();
 
         assertThat(doctor(alone.config(), "--repair", "--yes").succeeded())
                 .contains("Move " + torn + " into a directory doctor-<time> beside it.")
@@ -115,7 +115,7 @@ final class DoctorCommandTest {
 
     @Test
     void whatIsMissingAndDamagedIsNamedAndLeftAlone() throws Exception {
-        Ensemble ensemble = stage.ensemble(List.of(QUORATE), SETTINGS).start();
+        Ensemble ensemble = testbed.ensemble(List.of(QUORATE), SETTINGS).start();
         Member alone = ensemble.member(1);
         try (StockClient client = StockClient.connect(ensemble)) {
             Flood.create(client.zk(), "/flood", 20);
@@ -131,7 +131,7 @@ final class DoctorCommandTest {
     }
 
     @Test
-    void itSaysWhatItNeedsToBeTold() {
+    void invalidArgumentsAreRejected() {
         assertThat(doctor().exitCode()).isEqualTo(2);
         assertThat(doctor("nowhere.cfg").err()).isEqualTo("nowhere.cfg is not a file.\n");
         assertThat(doctor("--server", "127.0.0.1:x").exitCode()).isEqualTo(2);

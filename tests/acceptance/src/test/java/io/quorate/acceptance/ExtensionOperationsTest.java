@@ -8,10 +8,10 @@ import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.RawSession;
-import io.quorate.acceptance.harness.RawSession.Answer;
 import io.quorate.acceptance.harness.RawSession.Body;
-import io.quorate.acceptance.harness.Stage;
+import io.quorate.acceptance.harness.RawSession.Reply;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Testbed;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +50,7 @@ final class ExtensionOperationsTest {
     private static final int SESSION_MILLIS = 30_000;
 
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
     // ---- the bytes of requests
 
@@ -104,7 +104,7 @@ final class ExtensionOperationsTest {
 
     // ---- the bytes of answers
 
-    private static Answer succeeded(Answer answer) {
+    private static Reply succeeded(Reply answer) {
         assertThat(answer.error()).isEqualTo(OK);
         return answer;
     }
@@ -157,16 +157,16 @@ final class ExtensionOperationsTest {
     @Test
     void everyOperationDoesItsWorkThroughEveryServer() throws Exception {
         Ensemble ensemble =
-                stage.ensemble(List.of(QUORATE, QUORATE, QUORATE), ENABLED).start();
+                testbed.ensemble(List.of(QUORATE, QUORATE, QUORATE), ENABLED).start();
         for (Member member : ensemble.members()) {
             try (RawSession session = new RawSession(member, SESSION_MILLIS);
                     StockClient stock = StockClient.connect(member)) {
                 everyOperation(session, stock, "/of-" + member.id());
             }
         }
-        TreeImage image = Agreement.amongRunning(ensemble);
+        TreeImage image = Agreement.assertSameTrees(ensemble);
         ensemble.stop();
-        Agreement.ofFiles(ensemble, image);
+        Agreement.assertFilesMatch(ensemble, image);
     }
 
     private static void everyOperation(RawSession session, StockClient stock, String top) throws Exception {
@@ -181,10 +181,10 @@ final class ExtensionOperationsTest {
         Stat stat = stock.zk().exists(top, false);
         assertThat(stat.getNumChildren()).isEqualTo(2);
 
-        Answer ephemerals = succeeded(session.ask(FILTERED_LIST, list(top, 2)));
+        Reply ephemerals = succeeded(session.ask(FILTERED_LIST, list(top, 2)));
         assertThat(names(ephemerals.body())).containsExactly("e");
         assertThat(stat(ephemerals.body())).isEqualTo(stat);
-        Answer full = succeeded(session.ask(LIST_WITH_STATS_AND_DATA, list(top, 1, true, true)));
+        Reply full = succeeded(session.ask(LIST_WITH_STATS_AND_DATA, list(top, 1, true, true)));
         assertThat(names(full.body())).containsExactly("a");
         assertThat(stat(full.body())).isEqualTo(stat);
         assertThat(full.body().readInt("")).isEqualTo(1);
@@ -239,8 +239,8 @@ final class ExtensionOperationsTest {
     }
 
     @Test
-    void watchersHearOfEachZnodeThatGoes() throws Exception {
-        Ensemble ensemble = stage.ensemble(List.of(QUORATE), ENABLED).start();
+    void watchersAreNotifiedOfEachRemovedZnode() throws Exception {
+        Ensemble ensemble = testbed.ensemble(List.of(QUORATE), ENABLED).start();
         try (RawSession session = new RawSession(ensemble.member(1), SESSION_MILLIS);
                 StockClient stock = StockClient.connect(ensemble)) {
             for (String path : List.of("/t", "/t/a", "/t/b")) {
@@ -258,27 +258,27 @@ final class ExtensionOperationsTest {
     // ---- beside servers of Apache
 
     private Ensemble start(List<Flavor> flavors) {
-        return stage.ensemble(flavors, ENABLED).startLedBy(3);
+        return testbed.ensemble(flavors, ENABLED).startLedBy(3);
     }
 
     @Test
-    void followersOfApacheApplyWhatALeaderOfOursMakesOfThem() throws Exception {
+    void zooKeeperFollowersApplyTheResultingTxns() throws Exception {
         Ensemble ensemble = start(List.of(APACHE, QUORATE, QUORATE));
         RandomGenerator random = new SplittableRandom(17);
         for (int id = 2; id <= 3; id++) {
             try (RawSession session = new RawSession(ensemble.member(id), SESSION_MILLIS)) {
                 for (int i = 0; i < 150; i++) {
                     Part part = any(random);
-                    Answer answer = random.nextInt(3) == 0
+                    Reply answer = random.nextInt(3) == 0
                             ? session.ask(MULTI, multi(part, any(random), any(random)))
                             : session.ask(part.type, part.body);
                     assertThat(answer.error()).isNotEqualTo(Code.UNIMPLEMENTED.intValue());
                 }
             }
         }
-        TreeImage image = Agreement.amongRunning(ensemble);
+        TreeImage image = Agreement.assertSameTrees(ensemble);
         ensemble.stop();
-        Agreement.ofFiles(ensemble, image);
+        Agreement.assertFilesMatch(ensemble, image);
     }
 
     private static Part any(RandomGenerator random) {
@@ -312,7 +312,7 @@ final class ExtensionOperationsTest {
                             .error())
                     .isEqualTo(Code.MARSHALLINGERROR.intValue());
             assertThat(session.ask(TRY_REMOVE, pathAnd("/p/e", -1)).error()).isEqualTo(Code.UNIMPLEMENTED.intValue());
-            assertThat(session.isOver()).isTrue();
+            assertThat(session.isClosed()).isTrue();
             assertThat(stock.zk().exists("/p/e", false)).isNotNull();
         }
     }

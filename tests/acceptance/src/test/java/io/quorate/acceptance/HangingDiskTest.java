@@ -6,8 +6,8 @@ import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.HangingDisk;
 import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.Stage;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -30,7 +30,7 @@ final class HangingDiskTest {
     private static final Map<String, String> SETTINGS = Map.of("syncLimit", "8", "admin.enableServer", "true");
 
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
     @Test
     void aLeaderWhoseDiskHangsIsReplacedAndItsClientsSeeTheNewValue() throws Exception {
@@ -45,14 +45,14 @@ final class HangingDiskTest {
     }
 
     private void replaceLeader(int largeWrites) throws Exception {
-        Ensemble ensemble = stage.ensemble(Collections.nCopies(3, Flavor.underTest()), SETTINGS);
+        Ensemble ensemble = testbed.ensemble(Collections.nCopies(3, Flavor.underTest()), SETTINGS);
         Member leader = ensemble.member(3);
-        leader.keepDataIn(leader.dataDirectory(), leader.directory().resolve("txns"));
-        HangingDisk disk = stage.closing(new HangingDisk(leader));
+        leader.setDirectories(leader.dataDirectory(), leader.directory().resolve("txns"));
+        HangingDisk disk = testbed.closing(new HangingDisk(leader));
         ensemble.startLedBy(3);
-        StockClient writer = stage.closing(StockClient.connect(List.of(ensemble.member(1), ensemble.member(2))));
+        StockClient writer = testbed.closing(StockClient.connect(List.of(ensemble.member(1), ensemble.member(2))));
         writer.zk().create("/large", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-        StockClient reader = stage.closing(StockClient.connect(leader));
+        StockClient reader = testbed.closing(StockClient.connect(leader));
         reader.zk().create("/value", new byte[] {1}, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         reader.zk().getData("/value", true, null);
 
@@ -80,13 +80,13 @@ final class HangingDiskTest {
     @Test
     @Tag("long")
     void aLeaderWhoseDiskIsSlowSlowsWritesDownAndGoesOnLeading() throws Exception {
-        Ensemble ensemble = stage.ensemble(Collections.nCopies(3, Flavor.underTest()), SETTINGS);
+        Ensemble ensemble = testbed.ensemble(Collections.nCopies(3, Flavor.underTest()), SETTINGS);
         Member leader = ensemble.member(3);
-        HangingDisk disk = stage.closing(new HangingDisk(leader));
+        HangingDisk disk = testbed.closing(new HangingDisk(leader));
         ensemble.startLedBy(3);
-        StockClient writer = stage.closing(StockClient.connect(ensemble.member(1)));
+        StockClient writer = testbed.closing(StockClient.connect(ensemble.member(1)));
         writer.zk().create("/large", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-        StockClient reader = stage.closing(StockClient.connect(leader));
+        StockClient reader = testbed.closing(StockClient.connect(leader));
 
         disk.slowDown();
         for (int i = 0; i < 150; i++) {
@@ -102,12 +102,12 @@ final class HangingDiskTest {
     @Test
     void aFollowerAndAnObserverWhoseDisksHangStopServing() throws Exception {
         Ensemble ensemble =
-                stage.ensemble(new Ensemble.Plan(Collections.nCopies(4, Flavor.underTest()), 4, Set.of(4)), SETTINGS);
+                testbed.ensemble(new Ensemble.Plan(Collections.nCopies(4, Flavor.underTest()), 4, Set.of(4)), SETTINGS);
         List<Member> learners = List.of(ensemble.member(2), ensemble.member(4));
         List<HangingDisk> disks =
-                learners.stream().map(HangingDisk::new).map(stage::closing).toList();
+                learners.stream().map(HangingDisk::new).map(testbed::closing).toList();
         ensemble.startLedBy(3);
-        StockClient writer = stage.closing(StockClient.connect(ensemble.member(1)));
+        StockClient writer = testbed.closing(StockClient.connect(ensemble.member(1)));
 
         for (HangingDisk disk : disks) {
             disk.hang();
@@ -129,11 +129,11 @@ final class HangingDiskTest {
     /// With a single client and a fast disk, the flush hangs on the event loop itself.
     @Test
     void aStandaloneServerReportsThatItsDiskHangs() throws Exception {
-        Ensemble ensemble = stage.ensemble(List.of(Flavor.underTest()), SETTINGS);
+        Ensemble ensemble = testbed.ensemble(List.of(Flavor.underTest()), SETTINGS);
         Member server = ensemble.member(1);
-        HangingDisk disk = stage.closing(new HangingDisk(server));
+        HangingDisk disk = testbed.closing(new HangingDisk(server));
         ensemble.start();
-        StockClient client = stage.closing(StockClient.connect(server));
+        StockClient client = testbed.closing(StockClient.connect(server));
         client.zk().create("/value", new byte[] {1}, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         for (int i = 0; i < 20; i++) {
             client.zk().setData("/value", new byte[] {1}, -1);
@@ -151,7 +151,7 @@ final class HangingDiskTest {
     }
 
     private static void awaitReport(Member server) throws Exception {
-        server.awaitPages();
+        server.awaitAdminServer();
         Eventually.holds("it is not ready", () -> get(server, "/ready").statusCode() == 503);
         Eventually.passes("it names the disk", () -> {
             HttpResponse<String> health = get(server, "/health");

@@ -7,8 +7,8 @@ import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.RawSession;
 import io.quorate.acceptance.harness.SharedEnsemble;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.harness.Cable;
 import io.quorate.harness.Eventually;
+import io.quorate.harness.TcpProxy;
 import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
@@ -41,7 +41,7 @@ final class JavaClientSessionsTest {
     }
 
     @AfterEach
-    void hangUp() {
+    void closeClient() {
         observer.close();
     }
 
@@ -123,16 +123,16 @@ final class JavaClientSessionsTest {
     @Test
     void aSilentSessionExpiresNotBeforeItsTimeoutAndTakesItsEphemeralsAlong() throws Exception {
         String path = root + "/e";
-        long lastHeardOf;
+        long lastPingNanos;
         try (var silent = new RawSession(ensemble.member(3), SHORT_MILLIS)) {
             assertThat(silent.timeoutMillis()).isEqualTo(SHORT_MILLIS);
             silent.createEphemeral(path);
-            lastHeardOf = System.nanoTime();
+            lastPingNanos = System.nanoTime();
             silent.ping();
             awaitSeen(path);
             awaitGone(path);
         }
-        long livedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lastHeardOf);
+        long livedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lastPingNanos);
         assertThat(livedMillis).isGreaterThanOrEqualTo(SHORT_MILLIS);
     }
 
@@ -159,14 +159,14 @@ final class JavaClientSessionsTest {
 
     @Test
     void aBrokenConnectionIsReplacedByOneToAnotherServer() throws Exception {
-        try (Cable first = Cable.to(ensemble.member(1).clientPort());
-                Cable second = Cable.to(ensemble.member(2).clientPort())) {
-            second.pull();
+        try (TcpProxy first = TcpProxy.to(ensemble.member(1).clientPort());
+                TcpProxy second = TcpProxy.to(ensemble.member(2).clientPort())) {
+            second.disconnect();
             String both = first.address() + "," + second.address();
             try (StockClient client = StockClient.connect(both, 20_000)) {
                 long id = client.zk().getSessionId();
                 String path = createEphemeral(client.zk(), "e");
-                first.pull();
+                first.disconnect();
                 second.heal();
                 Eventually.holds("disconnected", () -> client.events().states().contains(KeeperState.Disconnected));
                 client.awaitConnected();
@@ -177,13 +177,13 @@ final class JavaClientSessionsTest {
     }
 
     @Test
-    void whoComesBackAfterTheTimeoutHearsThatTheSessionHasExpired() throws Exception {
-        try (Cable cable = Cable.to(ensemble.member(2).clientPort())) {
-            try (StockClient client = StockClient.connect(cable.address(), SHORT_MILLIS)) {
+    void aClientThatReconnectsTooLateFindsItsSessionExpired() throws Exception {
+        try (TcpProxy proxy = TcpProxy.to(ensemble.member(2).clientPort())) {
+            try (StockClient client = StockClient.connect(proxy.address(), SHORT_MILLIS)) {
                 String path = createEphemeral(client.zk(), "e");
-                cable.pull();
+                proxy.disconnect();
                 awaitGone(path);
-                cable.heal();
+                proxy.heal();
                 Eventually.holds("told", () -> client.events().states().contains(KeeperState.Expired));
             }
         }

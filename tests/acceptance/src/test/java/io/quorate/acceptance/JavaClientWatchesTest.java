@@ -7,8 +7,8 @@ import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.SharedEnsemble;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.StockClient.Events;
-import io.quorate.harness.Cable;
 import io.quorate.harness.Eventually;
+import io.quorate.harness.TcpProxy;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.zookeeper.AddWatchMode;
@@ -47,7 +47,7 @@ final class JavaClientWatchesTest {
     }
 
     @AfterEach
-    void hangUp() {
+    void closeClients() {
         actor.close();
         watching.close();
     }
@@ -224,9 +224,9 @@ final class JavaClientWatchesTest {
         create("/data");
         create("/children");
         create("/quiet");
-        try (Cable first = Cable.to(ensemble.member(1).clientPort());
-                Cable second = Cable.to(ensemble.member(3).clientPort())) {
-            second.pull();
+        try (TcpProxy first = TcpProxy.to(ensemble.member(1).clientPort());
+                TcpProxy second = TcpProxy.to(ensemble.member(3).clientPort())) {
+            second.disconnect();
             try (StockClient client = StockClient.connect(first.address() + "," + second.address(), 30_000)) {
                 var data = new Events();
                 var exists = new Events();
@@ -240,7 +240,7 @@ final class JavaClientWatchesTest {
                 client.zk().getData(root + "/quiet", quiet, null);
                 client.zk().addWatch(root + "/quiet", persistent, AddWatchMode.PERSISTENT);
                 client.zk().addWatch(root + "/children", recursive, AddWatchMode.PERSISTENT_RECURSIVE);
-                first.pull();
+                first.disconnect();
                 Eventually.holds("cut off", () -> client.events().states().contains(KeeperState.Disconnected));
                 set("/data");
                 create("/exists");

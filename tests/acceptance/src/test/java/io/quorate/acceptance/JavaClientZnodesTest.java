@@ -49,7 +49,7 @@ final class JavaClientZnodesTest {
     }
 
     @AfterEach
-    void hangUp() {
+    void closeClients() {
         writer.close();
         reader.close();
     }
@@ -85,7 +85,7 @@ final class JavaClientZnodesTest {
     }
 
     @Test
-    void createAnswersTheStatToThoseWhoAsk() throws Exception {
+    void create2ReturnsTheStat() throws Exception {
         var stat = new Stat();
         String path = zk.create(root + "/s-", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL, stat);
         assertThat(path).isEqualTo(root + "/s-0000000000");
@@ -205,7 +205,7 @@ final class JavaClientZnodesTest {
     }
 
     @Test
-    void digestAclsOpenForThoseWhoProveWhoTheyAre() throws Exception {
+    void digestAclsAdmitAuthenticatedClients() throws Exception {
         zk.addAuthInfo("digest", "lena:secret".getBytes(UTF_8));
         zk.create(root + "/mine", "x".getBytes(UTF_8), Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
         assertFails(Code.NOAUTH, () -> other().getData(root + "/mine", false, null));

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.Stage;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Testbed;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// One znode is overwritten with large values many times: the tree is small, but the recent txns are large.
 final class LargeValuesTest {
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
     @Test
     void aServerStartsAgainAfterMoreLargeWritesThanItsHeapHolds() throws Exception {
@@ -37,8 +37,8 @@ final class LargeValuesTest {
     }
 
     private void writeAndRestart(int servers, String heapMib, int writes, int bytes) throws Exception {
-        Ensemble ensemble = stage.ensemble(Collections.nCopies(servers, Flavor.underTest()), Map.of());
-        ensemble.members().forEach(member -> member.give("ZK_SERVER_HEAP", heapMib));
+        Ensemble ensemble = testbed.ensemble(Collections.nCopies(servers, Flavor.underTest()), Map.of());
+        ensemble.members().forEach(member -> member.setEnvironment("ZK_SERVER_HEAP", heapMib));
         ensemble.start();
         try (StockClient client = StockClient.connect(ensemble)) {
             client.zk().create("/large", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);

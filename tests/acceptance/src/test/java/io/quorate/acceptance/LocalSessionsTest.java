@@ -9,8 +9,8 @@ import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.RawSession;
-import io.quorate.acceptance.harness.Stage;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ final class LocalSessionsTest {
             Map.of("localSessionsEnabled", "true", "localSessionsUpgradingEnabled", "true");
 
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
     private static String create(ZooKeeper zk, String path, CreateMode mode) throws Exception {
         return zk.create(path, new byte[0], Ids.OPEN_ACL_UNSAFE, mode);
@@ -54,12 +54,12 @@ final class LocalSessionsTest {
     }
 
     private Ensemble ours(Map<String, String> settings) {
-        return stage.ensemble(Collections.nCopies(3, Flavor.underTest()), settings)
+        return testbed.ensemble(Collections.nCopies(3, Flavor.underTest()), settings)
                 .start();
     }
 
     private Ensemble mixed(List<Flavor> flavors, int leader, Map<String, String> settings) {
-        return stage.ensemble(flavors, settings).startLedBy(leader);
+        return testbed.ensemble(flavors, settings).startLedBy(leader);
     }
 
     @Test
@@ -96,7 +96,7 @@ final class LocalSessionsTest {
     }
 
     @Test
-    void aSessionIsUpgradedByItsFirstEphemeralWhereverThatIs() throws Exception {
+    void theFirstEphemeralUpgradesASessionOnAnyServer() throws Exception {
         Ensemble ensemble = ours(UPGRADABLE);
         upgrades(ensemble);
         Member follower = ensemble.followers().getFirst();
@@ -150,7 +150,7 @@ final class LocalSessionsTest {
     }
 
     @Test
-    void aSilentSessionIsEndedByItsServerWhateverThatIs() throws Exception {
+    void anIdleLocalSessionExpiresOnAnyServer() throws Exception {
         Ensemble ensemble = ours(LOCAL);
         for (Member member : ensemble.members()) {
             try (RawSession silent = new RawSession(member, SHORT_MILLIS);

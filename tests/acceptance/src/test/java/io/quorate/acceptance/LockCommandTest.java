@@ -54,7 +54,7 @@ final class LockCommandTest {
                             "-c",
                             "touch running; until [ -e end ]; do sleep 0.1; done; exit 3")
                     .in(directory)
-                    .startInto(directory.resolve("log"));
+                    .startWithLog(directory.resolve("log"));
             Eventually.holds(
                     "the command waits for the lock",
                     () -> Files.readString(directory.resolve("log")).contains("has " + path + "; waiting."));

@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.Stage;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -28,27 +28,27 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /// A parent with more children than fit in one reply: ZooKeeper's unmodified client lists them page by page.
 final class ManyChildrenTest {
     private static final int MANY = 200_000;
-    private static final int TOGETHER = 1_000;
+    private static final int BATCH = 1_000;
     private static final String PARTS = "/zookeeper_children";
 
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
     private static void create(ZooKeeper zk, int count) throws Exception {
         String _ = zk.create("/app", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         String _ = zk.create("/app/members", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-        for (int from = 0; from < count; from += TOGETHER) {
+        for (int from = 0; from < count; from += BATCH) {
             List<Op> creations = new ArrayList<>();
-            for (int i = from; i < from + TOGETHER; i++) {
+            for (int i = from; i < from + BATCH; i++) {
                 creations.add(Op.create(
                         "/app/members/m-%07d".formatted(i), null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT));
             }
-            assertThat(zk.multi(creations)).hasSize(TOGETHER);
+            assertThat(zk.multi(creations)).hasSize(BATCH);
         }
     }
 
     /// Each page starts after the last name of the previous page. An empty page is the end.
-    private static List<String> inParts(ZooKeeper zk, String parent) throws Exception {
+    private static List<String> listInPages(ZooKeeper zk, String parent) throws Exception {
         List<String> all = new ArrayList<>();
         List<String> part = zk.getChildren(parent + PARTS, false);
         while (!part.isEmpty()) {
@@ -60,7 +60,7 @@ final class ManyChildrenTest {
 
     @Test
     void aStockClientListsMoreThanItCouldReadAtOnce() throws Exception {
-        Ensemble ensemble = stage.ensemble(List.of(QUORATE), Map.of()).start();
+        Ensemble ensemble = testbed.ensemble(List.of(QUORATE), Map.of()).start();
         Member server = ensemble.member(1);
         try (StockClient client = StockClient.connect(server)) {
             create(client.zk(), MANY);
@@ -77,12 +77,13 @@ final class ManyChildrenTest {
         }
         try (StockClient client = StockClient.connect(server.address() + "/app", 20_000)) {
             ZooKeeper chrooted = client.zk();
-            List<String> all = inParts(chrooted, "/members");
+            List<String> all = listInPages(chrooted, "/members");
             assertThat(all).hasSize(MANY).isSorted().doesNotHaveDuplicates();
             Stat stat = new Stat();
             List<String> _ = chrooted.getChildren("/members" + PARTS, false, stat);
             assertThat(stat).isEqualTo(chrooted.exists("/members", false));
-            assertThatThrownBy(() -> inParts(chrooted, "/missing")).isInstanceOf(KeeperException.NoNodeException.class);
+            assertThatThrownBy(() -> listInPages(chrooted, "/missing"))
+                    .isInstanceOf(KeeperException.NoNodeException.class);
         }
         String listed = Archive.script("zkCli.sh", "-server", server.address(), "ls", "/app/members")
                 .run()
@@ -92,16 +93,16 @@ final class ManyChildrenTest {
 
     /// ZooKeeper replies NONODE for such a path, so a client learns from its first request that there is no paging.
     @Test
-    void besideServersOfApacheThoseOfOursListInPartsOnTheirOwn() throws Exception {
+    void inAMixedEnsembleOnlyQuorateListsInPages() throws Exception {
         Ensemble ensemble =
-                stage.ensemble(List.of(QUORATE, APACHE, APACHE), Map.of()).start();
+                testbed.ensemble(List.of(QUORATE, APACHE, APACHE), Map.of()).start();
         try (StockClient ours = StockClient.connect(ensemble.member(1));
                 StockClient theirs = StockClient.connect(ensemble.member(2))) {
-            create(theirs.zk(), 2 * TOGETHER);
+            create(theirs.zk(), 2 * BATCH);
             ours.zk().sync("/", (_, _, _) -> {}, null);
             Set<String> all = new HashSet<>(theirs.zk().getChildren("/app/members", false));
-            assertThat(inParts(ours.zk(), "/app/members")).hasSameElementsAs(all);
-            assertThatThrownBy(() -> inParts(theirs.zk(), "/app/members"))
+            assertThat(listInPages(ours.zk(), "/app/members")).hasSameElementsAs(all);
+            assertThatThrownBy(() -> listInPages(theirs.zk(), "/app/members"))
                     .isInstanceOf(KeeperException.NoNodeException.class);
         }
     }

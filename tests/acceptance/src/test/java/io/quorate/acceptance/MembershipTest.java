@@ -9,8 +9,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.Stage;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Mode;
 import java.time.Duration;
@@ -35,7 +35,7 @@ final class MembershipTest {
             Map.of("reconfigEnabled", "true", "standaloneEnabled", "false", "skipACL", "yes");
 
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
     @Test
     void growsFromOneToFiveAndShrinksToThree() throws Exception {
@@ -43,7 +43,7 @@ final class MembershipTest {
     }
 
     @Test
-    void doesSoWithApachesServersBetween() throws Exception {
+    void aMixedEnsembleGrowsAndShrinks() throws Exception {
         growAndShrink(List.of(QUORATE, APACHE, QUORATE, APACHE, QUORATE));
     }
 
@@ -53,10 +53,10 @@ final class MembershipTest {
     }
 
     private void growAndShrink(List<Flavor> flavors) throws Exception {
-        Ensemble ensemble = stage.ensemble(new Ensemble.Plan(flavors, 1, Set.of()), RECONFIGURABLE);
+        Ensemble ensemble = testbed.ensemble(new Ensemble.Plan(flavors, 1, Set.of()), RECONFIGURABLE);
         ensemble.member(1).start();
         ensemble.awaitServing();
-        try (Workload workload = new Workload(ensemble, 2, new Workload.Habits(60_000, Duration.ofMillis(15)))) {
+        try (Workload workload = new Workload(ensemble, 2, new Workload.Pace(60_000, Duration.ofMillis(15)))) {
             for (int id = 2; id <= 5; id++) {
                 Member joiner = ensemble.member(id);
                 joiner.start();
@@ -65,7 +65,7 @@ final class MembershipTest {
                 workload.awaitProgress();
             }
             write(ensemble.member(5), "/joined");
-            everybodyHas(ensemble, "/joined");
+            awaitOnAllServers(ensemble, "/joined");
             // Removes server 1, which has been the leader so far.
             reconfigure(ensemble.member(3), null, "1,2");
             Eventually.holds(
@@ -78,20 +78,20 @@ final class MembershipTest {
             ensemble.awaitServing();
             workload.awaitProgress();
             workload.pause();
-            TreeImage image = Agreement.amongRunning(ensemble);
+            TreeImage image = Agreement.assertSameTrees(ensemble);
             workload.verify(image);
             assertThat(image.znodes()).containsKey("/joined");
         }
         if (!flavors.contains(APACHE)) {
-            comesBackFromItsFiles(ensemble, false);
+            restartFromFiles(ensemble, false);
         }
-        comesBackFromItsFiles(ensemble, true);
+        restartFromFiles(ensemble, true);
     }
 
     /// Restarts each server from the configuration files that it wrote.
     ///
     /// @param swapped whether each server restarts as the other flavor
-    private static void comesBackFromItsFiles(Ensemble ensemble, boolean swapped) throws Exception {
+    private static void restartFromFiles(Ensemble ensemble, boolean swapped) throws Exception {
         ensemble.stop();
         for (int id = 3; id <= 5; id++) {
             Member member = ensemble.member(id);
@@ -103,7 +103,7 @@ final class MembershipTest {
                     .contains("server.3=", "server.4=", "server.5=")
                     .doesNotContain("server.1=", "server.2=");
         }
-        everybodyHas(ensemble, "/joined");
+        awaitOnAllServers(ensemble, "/joined");
     }
 
     @Test
@@ -122,7 +122,7 @@ final class MembershipTest {
     }
 
     private void promoteAndDemote(List<Flavor> flavors) throws Exception {
-        Ensemble ensemble = stage.ensemble(new Ensemble.Plan(flavors, 3, Set.of(4)), RECONFIGURABLE);
+        Ensemble ensemble = testbed.ensemble(new Ensemble.Plan(flavors, 3, Set.of(4)), RECONFIGURABLE);
         IntStream.rangeClosed(1, 3).forEach(id -> ensemble.member(id).start());
         ensemble.awaitServing();
         Member fourth = ensemble.member(4);
@@ -131,7 +131,7 @@ final class MembershipTest {
         reconfigure(ensemble.member(1), fourth.specification("observer"), null);
         awaitMode(fourth, Mode.OBSERVER);
         Eventually.passes("a write at the observer", () -> write(fourth, "/at-an-observer"));
-        everybodyHas(ensemble, "/at-an-observer");
+        awaitOnAllServers(ensemble, "/at-an-observer");
         reconfigure(ensemble.member(2), fourth.specification("participant"), null);
         awaitMode(fourth, Mode.FOLLOWER);
         ensemble.member(1).stop();
@@ -140,7 +140,7 @@ final class MembershipTest {
         ensemble.awaitServing();
         reconfigure(ensemble.member(1), fourth.specification("observer"), null);
         awaitMode(fourth, Mode.OBSERVER);
-        everybodyHas(ensemble, "/with-three-of-four");
+        awaitOnAllServers(ensemble, "/with-three-of-four");
     }
 
     @Test
@@ -148,14 +148,14 @@ final class MembershipTest {
         for (List<Flavor> flavors : List.of(
                 List.of(QUORATE, QUORATE, QUORATE, APACHE, QUORATE),
                 List.of(APACHE, APACHE, QUORATE, QUORATE, APACHE))) {
-            try (Ensemble ensemble = stage.ensemble(new Ensemble.Plan(flavors, 5, Set.of(4, 5)), Map.of())) {
+            try (Ensemble ensemble = testbed.ensemble(new Ensemble.Plan(flavors, 5, Set.of(4, 5)), Map.of())) {
                 ensemble.start();
                 awaitMode(ensemble.member(4), Mode.OBSERVER);
                 awaitMode(ensemble.member(5), Mode.OBSERVER);
                 for (Member member : ensemble.members()) {
                     write(member, "/at-" + member.id());
                 }
-                everybodyHas(ensemble, "/at-5");
+                awaitOnAllServers(ensemble, "/at-5");
                 ensemble.member(1).stop();
                 ensemble.member(2).stop();
                 Eventually.holds(
@@ -164,7 +164,7 @@ final class MembershipTest {
                                 .allMatch(member -> member.mode().isEmpty()));
                 ensemble.member(2).start();
                 ensemble.awaitServing();
-                everybodyHas(ensemble, "/at-5");
+                awaitOnAllServers(ensemble, "/at-5");
             }
         }
     }
@@ -172,7 +172,7 @@ final class MembershipTest {
     @Test
     void groupsAndWeightsDecideInMixedEnsembles() throws Exception {
         Map<String, String> settings = Map.of("group.1", "1:2:3", "group.2", "4", "weight.4", "0");
-        Ensemble ensemble = stage.ensemble(List.of(QUORATE, APACHE, QUORATE, APACHE), settings);
+        Ensemble ensemble = testbed.ensemble(List.of(QUORATE, APACHE, QUORATE, APACHE), settings);
         ensemble.start();
         assertThat(ensemble.leader().id()).as("server 4 has no weight").isLessThan(4);
         write(ensemble.member(4), "/a");
@@ -188,7 +188,7 @@ final class MembershipTest {
     void refusesWhatApacheRefuses() throws Exception {
         for (Flavor flavor : List.of(APACHE, QUORATE)) {
             try (Ensemble ensemble =
-                    stage.ensemble(new Ensemble.Plan(Collections.nCopies(5, flavor), 3, Set.of()), RECONFIGURABLE)) {
+                    testbed.ensemble(new Ensemble.Plan(Collections.nCopies(5, flavor), 3, Set.of()), RECONFIGURABLE)) {
                 IntStream.rangeClosed(1, 3).forEach(id -> ensemble.member(id).start());
                 ensemble.awaitServing();
                 Member four = ensemble.member(4);
@@ -277,7 +277,7 @@ final class MembershipTest {
         }
     }
 
-    private static void everybodyHas(Ensemble ensemble, String path) {
+    private static void awaitOnAllServers(Ensemble ensemble, String path) {
         for (Member member : ensemble.running()) {
             Eventually.passes(member + " has " + path, () -> {
                 try (StockClient client = StockClient.connect(member.address(), 30_000)) {

@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.Stage;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Ports;
 import java.io.IOException;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /// Observers that connect to followers (observer masters), with Quorate and ZooKeeper in either role.
 final class ObserverMastersTest {
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
     @Test
     void oursFollowFollowersOfOurs() throws Exception {
@@ -50,7 +50,7 @@ final class ObserverMastersTest {
         List<Flavor> flavors = IntStream.rangeClosed(1, 5)
                 .mapToObj(id -> id <= 3 ? voters : observers)
                 .toList();
-        Ensemble ensemble = stage.ensemble(
+        Ensemble ensemble = testbed.ensemble(
                 new Ensemble.Plan(flavors, 5, Set.of(4, 5)),
                 Map.of(
                         "observerMasterPort", Integer.toString(Ports.reserve(List.of(0))),
@@ -81,7 +81,7 @@ final class ObserverMastersTest {
             ensemble.awaitServing();
         }
         leave(ensemble.member(5), observer);
-        TreeImage image = Agreement.amongRunning(ensemble);
+        TreeImage image = Agreement.assertSameTrees(ensemble);
         assertThat(image.znodes()).containsKeys("/first", "/second").doesNotContainKey("/alive");
     }
 

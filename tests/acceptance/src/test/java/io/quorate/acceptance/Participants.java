@@ -43,18 +43,18 @@ final class Participants implements AutoCloseable {
     }
 
     /// The work of one participant.
-    interface Part {
-        void play(int participant) throws Exception;
+    interface Task {
+        void run(int participant) throws Exception;
     }
 
     /// Runs all participants concurrently and waits for them.
-    static void together(Part part) throws Exception {
+    static void runConcurrently(Task part) throws Exception {
         try (var threads = Executors.newFixedThreadPool(NUMBER)) {
             var parts = new ArrayList<Future<?>>();
             for (int i = 0; i < NUMBER; i++) {
                 int participant = i;
                 parts.add(threads.submit(() -> {
-                    part.play(participant);
+                    part.run(participant);
                     return null;
                 }));
             }

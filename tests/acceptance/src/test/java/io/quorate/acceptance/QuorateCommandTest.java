@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Programs;
-import io.quorate.acceptance.harness.Stage;
+import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Command;
 import io.quorate.harness.Command.Outcome;
 import io.quorate.harness.Eventually;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /// The `quorate` command without a terminal, as a service or another program runs it.
 final class QuorateCommandTest {
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
     private static Command quorate(String... arguments) {
         return Archive.script("quorate", (Object[]) arguments);
@@ -49,18 +49,18 @@ final class QuorateCommandTest {
         var all = Stream.concat(
                         Stream.of("up", "--data", data(), "--port", Integer.toString(port)), Stream.of(arguments))
                 .toArray(String[]::new);
-        return quorate(all).in(stage.directory()).startInto(log());
+        return quorate(all).in(testbed.directory()).startWithLog(log());
     }
 
     private String data() {
-        return stage.directory().resolve("data of up").toString();
+        return testbed.directory().resolve("data of up").toString();
     }
 
     private Path log() {
-        return stage.directory().resolve("up.log");
+        return testbed.directory().resolve("up.log");
     }
 
-    private void awaitSaid(String sentence) {
+    private void awaitOutput(String sentence) {
         Eventually.holds("up says: " + sentence, () -> Files.readString(log()).contains(sentence));
     }
 
@@ -78,22 +78,22 @@ final class QuorateCommandTest {
         int port = freePorts(3);
         String servers = connectString(port, 3);
         Process up = up(port, "--servers", "3");
-        awaitSaid("Clients are served.");
+        awaitOutput("Clients are served.");
         Eventually.passes("status shows one leader and two followers", () -> {
             String table = quorate("status", "--server", servers)
-                    .in(stage.directory())
+                    .in(testbed.directory())
                     .run()
                     .succeeded();
             assertThat(table.split("LEADING", -1)).hasSize(2);
             assertThat(table.split("FOLLOWING", -1)).hasSize(3);
         });
         assertThat(quorate("top", "--server", servers, "-n", "2", "-d", "1")
-                        .in(stage.directory())
+                        .in(testbed.directory())
                         .run()
                         .succeeded()
                         .split("requests/s", -1))
                 .hasSize(3);
-        Outcome second = quorate("up", "--data", data()).in(stage.directory()).run();
+        Outcome second = quorate("up", "--data", data()).in(testbed.directory()).run();
         assertThat(second.exitCode()).isEqualTo(1);
         assertThat(second.err()).contains("is already up");
         assertThat(Files.readString(log())).contains("Console: http://127.0.0.1:" + (port + 5900) + "/console/\n");
@@ -101,14 +101,14 @@ final class QuorateCommandTest {
         String _ = shell(servers, "create", "/kept", "over-a-restart").succeeded();
         stop(up);
         assertThat(quorate("status", "--server", servers)
-                        .in(stage.directory())
+                        .in(testbed.directory())
                         .run()
                         .exitCode())
                 .isEqualTo(1);
 
         Files.delete(log());
         Process again = up(port);
-        awaitSaid("Clients are served.");
+        awaitOutput("Clients are served.");
         assertThat(shell(servers, "get", "/kept").succeeded()).contains("over-a-restart");
         stop(again);
     }
@@ -119,26 +119,26 @@ final class QuorateCommandTest {
                 .toAbsolutePath()
                 .normalize();
         Command python = Programs.inPython(examples.resolve("lock.py").toString(), servers);
-        Command java = Flavor.marked(Command.of(
+        Command java = Flavor.withTestJvmFlags(Command.of(
                 Path.of(System.getProperty("java.home"), "bin/java").toString(),
                 "-cp",
                 System.getProperty("java.class.path"),
                 examples.resolve("Lock.java").toString(),
                 servers));
         for (Command example : List.of(python, java)) {
-            assertThat(example.typing("").in(stage.directory()).run().succeeded())
+            assertThat(example.withInput("").in(testbed.directory()).run().succeeded())
                     .contains("I have the lock.");
         }
     }
 
     /// With `AOTMode=on`, the JVM exits if it cannot use the cache.
     @Test
-    void serversUseWhatTheJvmHasLearnedInTheRehearsal() throws Exception {
+    void serversUseTheAotCache() throws Exception {
         Process server = quorate("server", Integer.toString(freePorts(1)), data())
                 .with("SERVER_JVMFLAGS", "-XX:AOTMode=on")
-                .onJavaOfTests()
-                .startInto(log());
-        awaitSaid("Started in ");
+                .onTestJdk()
+                .startWithLog(log());
+        awaitOutput("Started in ");
         server.destroy();
         assertThat(server.waitFor(30, TimeUnit.SECONDS)).isTrue();
     }
@@ -146,7 +146,7 @@ final class QuorateCommandTest {
     private Outcome shell(String servers, String... words) {
         var all = Stream.concat(Stream.of("shell", "--server", servers), Stream.of(words))
                 .toArray(String[]::new);
-        return quorate(all).in(stage.directory()).run();
+        return quorate(all).in(testbed.directory()).run();
     }
 
     @Test
@@ -154,7 +154,7 @@ final class QuorateCommandTest {
         int port = freePorts(3);
         try (var taken = new ServerSocket(port + 1_702, 1, InetAddress.getLoopbackAddress())) {
             Outcome up = quorate("up", "--data", data(), "--port", Integer.toString(port))
-                    .in(stage.directory())
+                    .in(testbed.directory())
                     .run();
             assertThat(up.exitCode()).isEqualTo(1);
             assertThat(up.err()).startsWith("Port " + taken.getLocalPort() + " is in use on 127.0.0.1");
@@ -165,12 +165,12 @@ final class QuorateCommandTest {
     @Test
     void upOneByOneExplainsTheElectionAmongFive() throws Exception {
         Process up = up(freePorts(5), "--servers", "5", "--one-by-one");
-        awaitSaid("Server 1 votes for itself and nobody answers.");
-        awaitSaid("Servers 1 and 2 have exchanged votes.");
-        awaitSaid("server 3 is LEADING, the others are FOLLOWING, and clients are served.");
-        awaitSaid(
+        awaitOutput("Server 1 votes for itself and nobody answers.");
+        awaitOutput("Servers 1 and 2 have exchanged votes.");
+        awaitOutput("server 3 is LEADING, the others are FOLLOWING, and clients are served.");
+        awaitOutput(
                 "Server 4 has a larger id than server 3, but a majority has already chosen: it hears who leads, and follows.");
-        awaitSaid("Server 5 has a larger id than server 3");
+        awaitOutput("Server 5 has a larger id than server 3");
         stop(up);
     }
 }

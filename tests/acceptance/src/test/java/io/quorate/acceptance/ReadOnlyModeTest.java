@@ -7,8 +7,8 @@ import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.Stage;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import java.util.Collections;
 import java.util.HashMap;
@@ -30,7 +30,7 @@ final class ReadOnlyModeTest {
     private static final int TIMEOUT_MILLIS = 20_000;
 
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
     private static Map<String, String> settings(boolean localSessions) {
         return Map.of(
@@ -58,11 +58,11 @@ final class ReadOnlyModeTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void whoeverIsContentToReadIsServedUntilThereIsALeaderAgain(boolean localSessions) throws Exception {
-        Ensemble ensemble = stage.ensemble(Collections.nCopies(3, Flavor.QUORATE), settings(localSessions))
+    void readOnlyClientsAreServedWithoutALeader(boolean localSessions) throws Exception {
+        Ensemble ensemble = testbed.ensemble(Collections.nCopies(3, Flavor.QUORATE), settings(localSessions))
                 .start();
         Member left = ensemble.member(1);
-        try (StockClient writer = StockClient.contentToRead(left.address(), TIMEOUT_MILLIS)) {
+        try (StockClient writer = StockClient.readOnlyAllowed(left.address(), TIMEOUT_MILLIS)) {
             awaitState(writer, States.CONNECTED);
             create(writer.zk(), "/kept", CreateMode.PERSISTENT);
             create(writer.zk(), "/mine", CreateMode.EPHEMERAL);
@@ -71,12 +71,12 @@ final class ReadOnlyModeTest {
             awaitReadOnly(left);
             assertThat(left.ask("srvr"))
                     .contains("READ-ONLY mode; serving only read-only clients\n", "Mode: read-only\n");
-            try (StockClient reader = StockClient.contentToRead(left.address(), TIMEOUT_MILLIS);
-                    StockClient demanding = StockClient.demanding(left.address(), TIMEOUT_MILLIS)) {
+            try (StockClient reader = StockClient.readOnlyAllowed(left.address(), TIMEOUT_MILLIS);
+                    StockClient demanding = StockClient.readWrite(left.address(), TIMEOUT_MILLIS)) {
                 awaitState(reader, States.CONNECTEDREADONLY);
                 readsAndNothingElse(reader.zk());
                 String _ = Archive.script("zkCli.sh", "-server", left.address(), "-r", "get", "/kept")
-                        .in(stage.directory())
+                        .in(testbed.directory())
                         .run()
                         .succeeded();
                 assertThat(demanding.zk().getState()).isEqualTo(States.CONNECTING);
@@ -112,20 +112,20 @@ final class ReadOnlyModeTest {
     void aReaderMovesToAServerThatHasALeaderAsSoonAsItFindsOne() throws Exception {
         var quick = new HashMap<>(settings(true));
         quick.put("tickTime", "200");
-        Ensemble ensemble = stage.cabled(3, quick).start();
+        Ensemble ensemble = testbed.proxiedEnsemble(3, quick).start();
         Member lonely = ensemble.followers().getFirst();
         List<Member> others =
                 ensemble.members().stream().filter(member -> member != lonely).toList();
-        ensemble.cables().split(List.of(lonely), others);
+        ensemble.proxies().partition(List.of(lonely), others);
         awaitReadOnly(lonely);
-        try (StockClient reader = StockClient.contentToRead(lonely.address(), TIMEOUT_MILLIS)) {
+        try (StockClient reader = StockClient.readOnlyAllowed(lonely.address(), TIMEOUT_MILLIS)) {
             awaitState(reader, States.CONNECTEDREADONLY);
             reader.zk().updateServerList(ensemble.connectString());
             awaitState(reader, States.CONNECTED);
             create(reader.zk(), "/there", CreateMode.PERSISTENT);
             assertThat(lonely.ask("isro")).isEqualTo("ro");
         }
-        ensemble.cables().heal();
+        ensemble.proxies().heal();
         Eventually.holds("it is back among the others", () -> lonely.ask("isro").equals("rw"));
     }
 }

@@ -8,7 +8,7 @@ public final class Stalls {
     private long longestNanos;
 
     /// Records a successful operation.
-    public synchronized void worked() {
+    public synchronized void recordProgress() {
         long now = System.nanoTime();
         longestNanos = Math.max(longestNanos, now - lastNanos);
         lastNanos = now;

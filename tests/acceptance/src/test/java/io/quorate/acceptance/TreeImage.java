@@ -47,12 +47,12 @@ public record TreeImage(SortedMap<String, Znode> znodes) {
         var znodes = new TreeMap<String, Znode>();
         List<String> level = List.of("/");
         while (!level.isEmpty()) {
-            var asked = new ArrayList<Asked>();
+            var pending = new ArrayList<PendingReads>();
             for (String path : level) {
-                asked.add(Asked.of(zk, path));
+                pending.add(PendingReads.of(zk, path));
             }
             var below = new ArrayList<String>();
-            for (Asked one : asked) {
+            for (PendingReads one : pending) {
                 znodes.put(one.path, await(one.znode));
                 for (String name : await(one.children)) {
                     String child = one.path.equals("/") ? "/" + name : one.path + "/" + name;
@@ -67,17 +67,17 @@ public record TreeImage(SortedMap<String, Znode> znodes) {
     }
 
     /// The requests in flight for one znode. Synchronous reads would take a round trip each.
-    private record Asked(String path, CompletableFuture<Znode> znode, CompletableFuture<List<String>> children) {
-        static Asked of(ZooKeeper zk, String path) {
-            var asked = new Asked(path, new CompletableFuture<>(), new CompletableFuture<>());
+    private record PendingReads(String path, CompletableFuture<Znode> znode, CompletableFuture<List<String>> children) {
+        static PendingReads of(ZooKeeper zk, String path) {
+            var pending = new PendingReads(path, new CompletableFuture<>(), new CompletableFuture<>());
             zk.getData(
                     path,
                     false,
                     (rc, _, _, data, stat) ->
-                            complete(asked.znode, rc, path, stat == null ? null : Znode.of(data, stat)),
+                            complete(pending.znode, rc, path, stat == null ? null : Znode.of(data, stat)),
                     null);
-            zk.getChildren(path, false, (rc, _, _, names) -> complete(asked.children, rc, path, names), null);
-            return asked;
+            zk.getChildren(path, false, (rc, _, _, names) -> complete(pending.children, rc, path, names), null);
+            return pending;
         }
     }
 

@@ -7,7 +7,7 @@ import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.Stage;
+import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Command;
 import io.quorate.harness.Command.Outcome;
 import io.quorate.harness.Eventually;
@@ -33,29 +33,29 @@ final class TutorialTest {
     private static final int AS_SHIPPED = 3;
 
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
     private final List<Integer> clientPorts =
             IntStream.range(0, 3).mapToObj(_ -> Ports.reserve(List.of(0))).toList();
 
     private Path home(int id) {
-        return stage.directory().resolve("zookeeper cluster/zookeeper-" + id);
+        return testbed.directory().resolve("zookeeper cluster/zookeeper-" + id);
     }
 
     /// Steps 1 to 5, in a directory with a blank in its name: unpack, make `data`, rename the sample,
     /// copy three times, edit, write `myid`.
     private void setUp() throws IOException {
-        Path unpacked = Archive.unpackInto(stage.directory());
+        Path unpacked = Archive.unpackInto(testbed.directory());
         Files.createDirectory(unpacked.resolve("data"));
         Files.move(unpacked.resolve("conf/zoo_sample.cfg"), unpacked.resolve("conf/zoo.cfg"));
-        Files.createDirectory(stage.directory().resolve("zookeeper cluster"));
+        Files.createDirectory(testbed.directory().resolve("zookeeper cluster"));
         String servers = IntStream.rangeClosed(1, 3)
                 .mapToObj(id -> "server." + id + "=127.0.0.1:" + Ports.reserve(List.of(0)) + ":"
                         + Ports.reserve(List.of(0)) + "\n")
                 .reduce("", String::concat);
         for (int id = 1; id <= 3; id++) {
             String _ = Command.of("cp", "-Rp", unpacked.toString(), home(id).toString())
-                    .in(stage.directory())
+                    .in(testbed.directory())
                     .run()
                     .succeeded();
             if (id != AS_SHIPPED) {
@@ -75,7 +75,7 @@ final class TutorialTest {
     private Command script(int id, String name, String... arguments) {
         var words =
                 Stream.concat(Stream.of("bin/" + name), Stream.of(arguments)).toList();
-        return Flavor.marked(Command.of(words)).in(home(id));
+        return Flavor.withTestJvmFlags(Command.of(words)).in(home(id));
     }
 
     private Outcome zkServer(int id, String verb) {
@@ -166,7 +166,7 @@ final class TutorialTest {
 
     private void watchesAreShown() {
         String said = script(1, "zkCli.sh", "-server", "127.0.0.1:" + clientPorts.get(2))
-                .typing(
+                .withInput(
                         "create /watched one",
                         "get -w /watched",
                         "set /watched two",
@@ -224,7 +224,7 @@ final class TutorialTest {
     }
 
     @Test
-    void aServerThatIsToldWhoItIsWritesItDownOnceAndLeavesTheDirectoryOfAnotherOneAlone() throws Exception {
+    void zooMyIdWritesMyidOnceAndNeverOverwritesIt() throws Exception {
         setUp();
         Path myid = home(1).resolve("data/myid");
         Files.delete(myid);
@@ -246,8 +246,8 @@ final class TutorialTest {
 
     @Test
     void ofFiveServersStartedInOrderTheThirdLeads() throws Exception {
-        Ensemble ensemble =
-                stage.ensemble(Collections.nCopies(5, Flavor.QUORATE), Map.of()).asProcesses();
+        Ensemble ensemble = testbed.ensemble(Collections.nCopies(5, Flavor.QUORATE), Map.of())
+                .asProcesses();
         start(ensemble, 1);
         start(ensemble, 2);
         Eventually.stays(
@@ -284,7 +284,7 @@ final class TutorialTest {
 
     private Outcome status(Member member) {
         return Archive.script("zkServer.sh", "status", member.config())
-                .in(stage.directory())
+                .in(testbed.directory())
                 .run();
     }
 }

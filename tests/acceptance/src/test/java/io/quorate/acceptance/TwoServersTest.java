@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.Stage;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Mode;
 import java.io.IOException;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /// Two servers, and an oracle file that tells each whether it may continue alone.
 final class TwoServersTest {
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
     @Test
     void oneGoesOnIfItMay() throws Exception {
@@ -39,14 +39,14 @@ final class TwoServersTest {
     }
 
     private void goOnAlone(List<Flavor> flavors) throws Exception {
-        Ensemble ensemble = stage.ensemble(flavors, Map.of("syncLimit", "6"));
+        Ensemble ensemble = testbed.ensemble(flavors, Map.of("syncLimit", "6"));
         for (Member member : ensemble.members()) {
-            say(member, "0");
+            setOracle(member, "0");
             member.configure("oraclePath=" + oracle(member));
         }
         Member first = ensemble.member(1);
         Member second = ensemble.member(2);
-        say(second, "1");
+        setOracle(second, "1");
         ensemble.start();
         write(second, "/both");
 
@@ -57,10 +57,10 @@ final class TwoServersTest {
         assertThat(ensemble.leader()).as("who comes back follows").isEqualTo(second);
         assertThat(first.ask("srvr")).contains("Mode: follower");
 
-        say(second, "0");
+        setOracle(second, "0");
         first.kill();
         Eventually.holds("it may not go on", () -> second.mode().isEmpty());
-        say(second, "1");
+        setOracle(second, "1");
         Eventually.holds("now it may", () -> second.mode().equals(Optional.of(Mode.LEADER)));
         write(second, "/alone-again");
         first.start();
@@ -71,7 +71,7 @@ final class TwoServersTest {
         return member.directory().resolve("oracle");
     }
 
-    private static void say(Member to, String word) throws IOException {
+    private static void setOracle(Member to, String word) throws IOException {
         Path written = Files.writeString(to.directory().resolve("oracle.new"), word);
         Path _ = Files.move(written, oracle(to), StandardCopyOption.REPLACE_EXISTING);
     }

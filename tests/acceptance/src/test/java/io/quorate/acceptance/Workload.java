@@ -33,10 +33,10 @@ public final class Workload implements AutoCloseable {
     private static final int SESSION_MILLIS = 60_000;
 
     /// Pauses between writes, which leaves CPU time for servers that start and elect.
-    private static final Habits STEADY = new Habits(SESSION_MILLIS, Duration.ofMillis(2));
+    private static final Pace STEADY = new Pace(SESSION_MILLIS, Duration.ofMillis(2));
 
     /// Always has a write in flight, so that a kill interrupts one.
-    static final Habits RESTLESS = new Habits(SESSION_MILLIS, Duration.ZERO);
+    static final Pace UNTHROTTLED = new Pace(SESSION_MILLIS, Duration.ZERO);
 
     /// The number of successful operations per client that counts as progress.
     private static final int PROGRESS = 20;
@@ -48,25 +48,25 @@ public final class Workload implements AutoCloseable {
     }
 
     /// @param pause between one write and the next
-    public record Habits(int sessionMillis, Duration pause) {}
+    public record Pace(int sessionMillis, Duration pause) {}
 
-    public Workload(Ensemble ensemble, int count, Habits habits) throws Exception {
-        this(ensemble, ensemble.members(), count, habits);
+    public Workload(Ensemble ensemble, int count, Pace pace) throws Exception {
+        this(ensemble, ensemble.members(), count, pace);
     }
 
     /// @param servers the members that the clients connect to
-    public Workload(Ensemble ensemble, List<Member> servers, int count, Habits habits) throws Exception {
-        this(ensemble.connectString(), Ensemble.connectString(servers), count, habits);
+    public Workload(Ensemble ensemble, List<Member> servers, int count, Pace pace) throws Exception {
+        this(ensemble.connectString(), Ensemble.connectString(servers), count, pace);
     }
 
     /// @param anywhere the addresses at which the ensemble is reachable now
     /// @param connectString the addresses for the writers, which may include future addresses of servers
-    public Workload(String anywhere, String connectString, int count, Habits habits) throws Exception {
+    public Workload(String anywhere, String connectString, int count, Pace pace) throws Exception {
         try (StockClient client = StockClient.connect(anywhere, StockClient.SESSION_TIMEOUT_MILLIS)) {
             String _ = client.zk().create(ROOT, new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         }
         writers = IntStream.range(0, count)
-                .mapToObj(number -> new Writer(connectString, ROOT + "/writer-" + number, habits))
+                .mapToObj(number -> new Writer(connectString, ROOT + "/writer-" + number, pace))
                 .toList();
         writers.forEach(writer -> writer.thread.start());
     }
@@ -76,24 +76,24 @@ public final class Workload implements AutoCloseable {
         for (Writer writer : writers) {
             int goal = writer.acknowledged.get() + PROGRESS;
             Eventually.holds(
-                    "progress of " + writer.path, () -> writer.acknowledged.get() >= goal || writer.surprise != null);
-            writer.failIfSurprised();
+                    "progress of " + writer.path, () -> writer.acknowledged.get() >= goal || writer.failure != null);
+            writer.throwIfFailed();
         }
     }
 
     /// Stops the writes and keeps the sessions.
     public void pause() throws InterruptedException {
         for (Writer writer : writers) {
-            writer.enough = true;
+            writer.stopped = true;
         }
         for (Writer writer : writers) {
             writer.thread.join();
-            writer.failIfSurprised();
+            writer.throwIfFailed();
         }
     }
 
-    public void failIfSurprised() {
-        writers.forEach(Writer::failIfSurprised);
+    public void throwIfFailed() {
+        writers.forEach(Writer::throwIfFailed);
     }
 
     /// Asserts that the tree has every acknowledged write, and nothing that no client wrote. Call {@link #pause}
@@ -120,7 +120,7 @@ public final class Workload implements AutoCloseable {
 
     @Override
     public void close() {
-        writers.forEach(writer -> writer.enough = true);
+        writers.forEach(writer -> writer.stopped = true);
         endSessions();
     }
 
@@ -136,13 +136,13 @@ public final class Workload implements AutoCloseable {
     /// applied.
     private static final class Writer {
         private final String path;
-        private final Habits habits;
+        private final Pace pace;
         private final StockClient client;
         private final Thread thread;
         private final AtomicInteger acknowledged = new AtomicInteger();
         private final Stalls stalls = new Stalls();
-        private volatile boolean enough;
-        private volatile @Nullable Throwable surprise;
+        private volatile boolean stopped;
+        private volatile @Nullable Throwable failure;
 
         /// Names of sequential znodes, with the number that was written into each.
         private final SortedMap<String, Integer> created = new TreeMap<>();
@@ -154,10 +154,10 @@ public final class Workload implements AutoCloseable {
         private int ephemeral = -1;
         private long lastZxid;
 
-        Writer(String connectString, String path, Habits habits) {
+        Writer(String connectString, String path, Pace pace) {
             this.path = path;
-            this.habits = habits;
-            client = StockClient.connect(connectString, habits.sessionMillis);
+            this.pace = pace;
+            client = StockClient.connect(connectString, pace.sessionMillis);
             thread = Thread.ofPlatform().name(path).unstarted(this::run);
         }
 
@@ -167,32 +167,32 @@ public final class Workload implements AutoCloseable {
 
         private void run() {
             try {
-                until(() -> create(path, CreateMode.PERSISTENT));
-                until(() -> create(path + "/counter", CreateMode.PERSISTENT));
-                for (int number = 0; !enough; number++) {
+                retry(() -> create(path, CreateMode.PERSISTENT));
+                retry(() -> create(path + "/counter", CreateMode.PERSISTENT));
+                for (int number = 0; !stopped; number++) {
                     switch (number % 4) {
                         case 0 -> replaceEphemeral(number);
                         case 1 -> count();
                         default -> createSequential(number);
                     }
                     int _ = acknowledged.incrementAndGet();
-                    stalls.worked();
-                    LockSupport.parkNanos(habits.pause.toNanos());
+                    stalls.recordProgress();
+                    LockSupport.parkNanos(pace.pause.toNanos());
                 }
             } catch (Throwable e) {
-                surprise = e;
+                failure = e;
             }
         }
 
-        private void failIfSurprised() {
-            Throwable unexpected = surprise;
+        private void throwIfFailed() {
+            Throwable unexpected = failure;
             if (unexpected != null) {
                 throw new AssertionError(path + " failed", unexpected);
             }
         }
 
         /// Retries an idempotent write after each connection loss.
-        private void until(Write write) throws Exception {
+        private void retry(Write write) throws Exception {
             while (true) {
                 try {
                     write.run();
@@ -241,7 +241,7 @@ public final class Workload implements AutoCloseable {
 
         private void count() throws Exception {
             byte[] next = Integer.toString(version + 1).getBytes(UTF_8);
-            until(() -> {
+            retry(() -> {
                 try {
                     Stat _ = zk().setData(path + "/counter", next, version);
                 } catch (KeeperException.BadVersionException e) {
@@ -250,17 +250,17 @@ public final class Workload implements AutoCloseable {
                 }
             });
             version++;
-            until(() -> assertThat(zk().exists(path + "/counter", false).getVersion())
+            retry(() -> assertThat(zk().exists(path + "/counter", false).getVersion())
                     .as("own write, read again")
                     .isEqualTo(version));
         }
 
         private void replaceEphemeral(int number) throws Exception {
-            until(() -> create(path + "/ephemeral-" + number, CreateMode.EPHEMERAL));
+            retry(() -> create(path + "/ephemeral-" + number, CreateMode.EPHEMERAL));
             int previous = ephemeral;
             ephemeral = number;
             if (previous >= 0) {
-                until(() -> {
+                retry(() -> {
                     try {
                         zk().delete(path + "/ephemeral-" + previous, -1);
                     } catch (KeeperException.NoNodeException e) {

@@ -1,9 +1,9 @@
 package io.quorate.benchmark;
 
-import io.quorate.benchmark.ensemble.Candidate;
-import io.quorate.benchmark.ensemble.Children;
 import io.quorate.benchmark.ensemble.Installation;
-import io.quorate.benchmark.workload.Site;
+import io.quorate.benchmark.ensemble.ServerProcesses;
+import io.quorate.benchmark.ensemble.ServerUnderTest;
+import io.quorate.benchmark.workload.Deployment;
 import io.quorate.benchmark.workload.Workload;
 import io.quorate.benchmark.workload.Workloads;
 import java.io.IOException;
@@ -39,7 +39,7 @@ import picocli.CommandLine.Option;
             "  ./quorate bench --against ../other-checkout --only get-50x20,set-50x20"
         })
 public final class BenchmarkMain implements Callable<Integer> {
-    private static final int LEAST_PORTS = 100;
+    private static final int MIN_PORTS = 100;
 
     @Option(
             names = "--only",
@@ -147,21 +147,21 @@ public final class BenchmarkMain implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (costs) {
-            variants.addAll(Variants.OF_OPERATION);
-            only = only.isEmpty() ? Variants.WORK : only;
+            variants.addAll(Variants.OPERATIONAL_FEATURES);
+            only = only.isEmpty() ? Variants.AFFECTED_WORKLOADS : only;
         }
         try {
             List<Workload> workloads = workloads();
             if (list) {
-                workloads.forEach(workload -> System.out.printf("%-28s %s%n", workload.name(), workload.about()));
+                workloads.forEach(workload -> System.out.printf("%-28s %s%n", workload.name(), workload.description()));
                 return CommandLine.ExitCode.OK;
             }
             RunResult other = earlier == null ? null : read("--earlier", earlier);
             if (!from.isEmpty()) {
-                return writeAgain(other);
+                return writePagesFromFiles(other);
             }
             checkPorts();
-            return run(workloads, pace(), other) ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
+            return run(workloads, timing(), other) ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
         } catch (InvalidOption e) {
             System.err.println(e.getMessage());
             return CommandLine.ExitCode.USAGE;
@@ -178,24 +178,24 @@ public final class BenchmarkMain implements Callable<Integer> {
             List<Workload> named = all.stream()
                     .filter(workload -> workload.name().equals(name))
                     .toList();
-            List<Workload> begun = all.stream()
+            List<Workload> prefixed = all.stream()
                     .filter(workload -> workload.name().startsWith(name))
                     .toList();
-            if (named.isEmpty() && begun.isEmpty()) {
+            if (named.isEmpty() && prefixed.isEmpty()) {
                 throw new InvalidOption("No workload is called '" + name + "'; see --list.");
             }
-            chosen.addAll(named.isEmpty() ? begun : named);
+            chosen.addAll(named.isEmpty() ? prefixed : named);
         }
         // Keeps the order of the full list, in which workloads that share servers are adjacent.
         return all.stream().filter(chosen::contains).toList();
     }
 
-    private Run.Pace pace() throws InvalidOption {
+    private Run.Timing timing() throws InvalidOption {
         checkRange("--seconds", seconds, 1, 60);
         checkRange("--rounds", rounds, 1, 50);
         checkRange("--warmup", warmUpSeconds, 1, 60);
         checkRange("--threads", threads, 1, 64);
-        return new Run.Pace(rounds, Duration.ofSeconds(seconds), Duration.ofSeconds(warmUpSeconds));
+        return new Run.Timing(rounds, Duration.ofSeconds(seconds), Duration.ofSeconds(warmUpSeconds));
     }
 
     private static final class InvalidOption extends Exception {
@@ -206,21 +206,21 @@ public final class BenchmarkMain implements Callable<Integer> {
         }
     }
 
-    private static void checkRange(String option, int value, int least, int most) throws InvalidOption {
-        if (value < least || value > most) {
-            throw new InvalidOption(option + " is " + value + "; expected " + least + " to " + most + ".");
+    private static void checkRange(String option, int value, int min, int max) throws InvalidOption {
+        if (value < min || value > max) {
+            throw new InvalidOption(option + " is " + value + "; expected " + min + " to " + max + ".");
         }
     }
 
     private void checkPorts() throws InvalidOption {
-        boolean right = ports.size() == 2
+        boolean ok = ports.size() == 2
                 && ports.getFirst() > 0
                 && ports.getLast() < 1 << 16
-                && ports.getLast() - ports.getFirst() + 1 >= LEAST_PORTS;
-        if (!right) {
+                && ports.getLast() - ports.getFirst() + 1 >= MIN_PORTS;
+        if (!ok) {
             throw new InvalidOption("--ports is "
                     + ports.stream().map(String::valueOf).collect(Collectors.joining("-"))
-                    + "; expected a range of at least " + LEAST_PORTS + " ports, such as 20000-29999.");
+                    + "; expected a range of at least " + MIN_PORTS + " ports, such as 20000-29999.");
         }
     }
 
@@ -235,7 +235,7 @@ public final class BenchmarkMain implements Callable<Integer> {
         }
     }
 
-    private int writeAgain(@Nullable RunResult other) throws InvalidOption, IOException {
+    private int writePagesFromFiles(@Nullable RunResult other) throws InvalidOption, IOException {
         var runs = new ArrayList<RunResult>();
         for (Path file : from) {
             runs.add(read("--from", file));
@@ -248,72 +248,73 @@ public final class BenchmarkMain implements Callable<Integer> {
         return page == null ? results.resolve("page") : page;
     }
 
-    private boolean run(List<Workload> workloads, Run.Pace pace, @Nullable RunResult other) throws IOException {
+    private boolean run(List<Workload> workloads, Run.Timing timing, @Nullable RunResult other) throws IOException {
         Path directory = data.toAbsolutePath()
                 .resolve("benchmark-" + ProcessHandle.current().pid());
-        try (var children = new Children(directory, ports.getFirst(), ports.getLast())) {
+        try (var processes = new ServerProcesses(directory, ports.getFirst(), ports.getLast())) {
             // Ctrl-C exits without closing the resources of this block.
-            Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(children::close));
-            Circumstances circumstances = Circumstances.now(directory, Candidate.userOptions(), pace.options());
+            Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(processes::close));
+            RunConditions conditions = RunConditions.now(directory, ServerUnderTest.userOptions(), timing.options());
             Instant started = Instant.now();
-            List<Site> sites = plain(children).stream()
+            List<Deployment> deployments = plain(processes).stream()
                     .flatMap(candidate -> Stream.concat(
                             Stream.of(candidate),
                             variants.stream().flatMap(variant -> Variants.of(candidate, variant).stream())))
-                    .map(candidate -> new Site(candidate, children, threads))
+                    .map(candidate -> new Deployment(candidate, processes, threads))
                     .toList();
-            var run = new Run(sites, pace, System.err);
+            var run = new Run(deployments, timing, System.err);
             List<Sample> samples = run.compare(workloads);
             // Removes the servers' data first: it may have filled the disk that the results go to.
-            sites.forEach(Site::end);
-            boolean right =
-                    !samples.isEmpty() && report(started, circumstances.withVersions(versions(sites)), samples, other);
+            deployments.forEach(Deployment::discard);
+            boolean ok = !samples.isEmpty()
+                    && report(started, conditions.withVersions(versions(deployments)), samples, other);
             if (!run.failed().isEmpty()) {
                 System.out.println("FAILED and omitted from the results: " + String.join(", ", run.failed()));
             }
-            return right && run.failed().isEmpty();
+            return ok && run.failed().isEmpty();
         }
     }
 
-    private static Map<String, String> versions(List<Site> sites) {
+    private static Map<String, String> versions(List<Deployment> deployments) {
         var versions = new LinkedHashMap<String, String>();
         // A variant has the same version as its server with default settings.
-        sites.forEach(site -> versions.put(
-                site.candidate().name(), site.candidate().settings().isEmpty() ? site.version() : ""));
+        deployments.forEach(deployment -> versions.put(
+                deployment.candidate().name(),
+                deployment.candidate().settings().isEmpty() ? deployment.version() : ""));
         return versions;
     }
 
     /// The servers with default settings.
-    private List<Candidate> plain(Children children) throws IOException {
-        var plain = new ArrayList<Candidate>();
+    private List<ServerUnderTest> plain(ServerProcesses processes) throws IOException {
+        var plain = new ArrayList<ServerUnderTest>();
         for (int i = 0; i < builds.size(); i += 3) {
             String name = builds.get(i);
             Path home = Installation.of(
-                    Path.of(builds.get(i + 1)), Path.of(builds.get(i + 2)), children.newDirectory("installed-" + name));
-            plain.add(new Candidate.Quorate(name, home, List.of()));
+                    Path.of(builds.get(i + 1)), Path.of(builds.get(i + 2)), processes.newPath("installed-" + name));
+            plain.add(new ServerUnderTest.Quorate(name, home, List.of()));
         }
         if (against.contains("apache")) {
-            plain.add(new Candidate.Apache(Candidate.Apache.NAME, apacheLibraries.toAbsolutePath(), List.of()));
+            plain.add(new ServerUnderTest.Apache(
+                    ServerUnderTest.Apache.NAME, apacheLibraries.toAbsolutePath(), List.of()));
         }
         // The floor has no settings to compare.
-        if (against.contains(Candidate.Floor.NAME) && variants.isEmpty()) {
-            plain.add(new Candidate.Floor(System.getProperty("java.class.path")));
+        if (against.contains(ServerUnderTest.Floor.NAME) && variants.isEmpty()) {
+            plain.add(new ServerUnderTest.Floor(System.getProperty("java.class.path")));
         }
         return plain;
     }
 
-    private boolean report(
-            Instant started, Circumstances circumstances, List<Sample> samples, @Nullable RunResult other)
+    private boolean report(Instant started, RunConditions conditions, List<Sample> samples, @Nullable RunResult other)
             throws IOException {
-        Summary summary = Summary.of(List.copyOf(circumstances.versions().keySet()), samples);
-        Path file = ResultFile.write(results, started, circumstances, samples, summary);
+        Summary summary = Summary.of(List.copyOf(conditions.versions().keySet()), samples);
+        Path file = ResultFile.write(results, started, conditions, samples, summary);
         String tables =
                 variants.isEmpty() ? summary.text() : new CostPage(samples, summary.candidates(), variants).tables();
         Path written = variants.isEmpty()
-                ? Page.write(pages(), List.of(new RunResult(started.toString(), circumstances, summary)), other)
-                : CostPage.write(pages(), circumstances, tables);
+                ? Page.write(pages(), List.of(new RunResult(started.toString(), conditions, summary)), other)
+                : CostPage.write(pages(), conditions, tables);
         System.out.println();
-        System.out.print(circumstances.text());
+        System.out.print(conditions.text());
         System.out.println();
         System.out.print(tables);
         System.out.println();

@@ -33,7 +33,7 @@ final class CostPage {
     }
 
     /// @return the page that was written
-    static Path write(Path directory, Circumstances circumstances, String tables) throws IOException {
+    static Path write(Path directory, RunConditions conditions, String tables) throws IOException {
         String text = """
                 # What settings cost
 
@@ -45,7 +45,7 @@ final class CostPage {
 
                 ```
                 %s```
-                %s""".formatted(circumstances.text(), tables);
+                %s""".formatted(conditions.text(), tables);
         return Files.writeString(Files.createDirectories(directory).resolve("costs.md"), text);
     }
 
@@ -53,7 +53,7 @@ final class CostPage {
         var text = new StringBuilder();
         for (Workload workload :
                 samples.stream().map(Sample::workload).distinct().toList()) {
-            text.append("\n## ").append(workload.about()).append("\n\n").append(table(workload));
+            text.append("\n## ").append(workload.description()).append("\n\n").append(table(workload));
         }
         return text.toString();
     }
@@ -70,7 +70,8 @@ final class CostPage {
                 .flatMap(server -> quantities.stream().map(quantity -> new Column(server, quantity)))
                 .toList();
         var table = new StringBuilder();
-        table.append(row("settings", columns, column -> Summary.shown(column.server()) + ", " + column.quantity()));
+        table.append(
+                row("settings", columns, column -> Summary.displayName(column.server()) + ", " + column.quantity()));
         table.append(row("---", columns, _ -> "---"));
         table.append(row(
                 "default",
@@ -80,7 +81,7 @@ final class CostPage {
                         .orElse("")));
         for (String variant : variants) {
             table.append(row(
-                    Variants.shown(variant),
+                    Variants.displayName(variant),
                     columns,
                     column -> cell(
                                     own,

@@ -1,6 +1,6 @@
 package io.quorate.benchmark;
 
-import io.quorate.benchmark.ensemble.Candidate;
+import io.quorate.benchmark.ensemble.ServerUnderTest;
 import io.quorate.benchmark.workload.Quantity;
 import java.util.List;
 import java.util.Optional;
@@ -51,7 +51,7 @@ final class Overview {
             new Line("three servers: write 10 KB", "ensemble-set-10k-30x20", BUSY),
             new Line("three servers: write 100 KB", "ensemble-set-100k-10x20", BUSY));
 
-    private static final List<Line> WAITING = List.of(
+    private static final List<Line> LATENCY_LINES = List.of(
             new Line("one client reads", "get-1", LATENCY),
             new Line("one client writes", "set-1", LATENCY),
             new Line("three servers: one client writes", "ensemble-set-1", LATENCY),
@@ -79,7 +79,7 @@ final class Overview {
             new Line("write all of ten million", "set-50x20-of-10000000", BUSY));
 
     private static final List<Line> SNAPSHOTS = List.of(
-            new Line("a million znodes, 20,000 writes/s", "snapshots", List.of(Quantity.P999, Quantity.P999_TIMES)));
+            new Line("a million znodes, 20,000 writes/s", "snapshots", List.of(Quantity.P999, Quantity.P999_RATIO)));
 
     private static final List<Line> FAR_APART = Stream.of(1, 20, 80)
             .flatMap(millis -> Stream.of(
@@ -94,7 +94,7 @@ final class Overview {
                             "100mbit-set-10k-30x20",
                             Quantity.OPERATIONS),
                     far(millis, "failover of five voters, ms", "failover", Quantity.TIME),
-                    far(millis, "longest write while a follower restarts, ms", "rejoin", Quantity.LONGEST)))
+                    far(millis, "longest write while a follower restarts, ms", "rejoin", Quantity.MAX)))
             .toList();
 
     private static Line far(int millis, String text, String workload, Quantity quantity) {
@@ -110,7 +110,7 @@ final class Overview {
         this.summary = summary;
         this.origin = origin;
         candidates = summary.candidates().stream()
-                .filter(candidate -> !candidate.equals(Candidate.Floor.NAME))
+                .filter(candidate -> !candidate.equals(ServerUnderTest.Floor.NAME))
                 .toList();
     }
 
@@ -120,7 +120,7 @@ final class Overview {
     }
 
     /// A one-sentence summary. Empty unless exactly two servers were measured for both reads and writes.
-    String answer() {
+    String headline() {
         if (candidates.size() != 2) {
             return "";
         }
@@ -138,9 +138,9 @@ final class Overview {
                 ? ""
                 : String.format(
                         "%s answers %s times as many reads per second as %s, and %s times as many writes.%n%n",
-                        Summary.shown(candidates.getFirst()),
+                        Summary.displayName(candidates.getFirst()),
                         ratios.getFirst(),
-                        Summary.shown(other),
+                        Summary.displayName(other),
                         ratios.getLast());
     }
 
@@ -163,7 +163,7 @@ final class Overview {
                 + table("Latency", """
                         One request at a time; in the last row, 30 clients write at half of the slower server's throughput.
 
-                        """, List.of(", median ms", ", p99.9 ms"), WAITING)
+                        """, List.of(", median ms", ", p99.9 ms"), LATENCY_LINES)
                 + table("Failover, restart and memory", "", List.of(""), OPERATION)
                 + table(
                         "Rolling restart",
@@ -201,10 +201,10 @@ final class Overview {
         var rule = new StringBuilder("| --- |");
         for (int i = 0; i < units.size(); i++) {
             String unit = units.get(i);
-            candidates.forEach(candidate -> cell(table, Summary.shown(candidate) + unit));
+            candidates.forEach(candidate -> cell(table, Summary.displayName(candidate) + unit));
             rule.append(" ---: |".repeat(candidates.size()));
             for (String other : compared(quantities.get(i))) {
-                cell(table, "ratio to " + Summary.shown(other));
+                cell(table, "ratio to " + Summary.displayName(other));
                 rule.append(" --- |");
             }
         }

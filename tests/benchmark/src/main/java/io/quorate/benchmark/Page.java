@@ -1,6 +1,6 @@
 package io.quorate.benchmark;
 
-import io.quorate.benchmark.ensemble.Candidate;
+import io.quorate.benchmark.ensemble.ServerUnderTest;
 import io.quorate.benchmark.workload.Quantity;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,15 +33,15 @@ final class Page {
         var page = new Page(runs, earlier);
         Path pictures = Files.createDirectories(directory.resolve("pictures"));
         var overview = new Overview(page.summary, page::origin);
-        String picture = Picture.svg(overview);
+        String picture = BarChart.svg(overview);
         if (!picture.isEmpty()) {
             Files.writeString(pictures.resolve(PICTURE), picture);
         }
         Files.writeString(directory.resolve(ALL), page.all());
-        return Files.writeString(directory.resolve("performance.md"), page.first(overview, !picture.isEmpty()));
+        return Files.writeString(directory.resolve("performance.md"), page.mainPage(overview, !picture.isEmpty()));
     }
 
-    private String first(Overview overview, boolean pictured) {
+    private String mainPage(Overview overview, boolean pictured) {
         return """
                 # Performance
 
@@ -54,7 +54,7 @@ final class Page {
                 In a checkout, `./quorate bench` measures everything in several hours, and writes this page and `performance-all.md`;
                 `./quorate bench --only get,set` takes minutes. [What is measured, and how](benchmark.md).
                 """.formatted(
-                        overview.answer(),
+                        overview.headline(),
                         names(),
                         pictured ? "\n![Operations per second](pictures/" + PICTURE + ")\n" : "",
                         overview.tables(),
@@ -62,9 +62,7 @@ final class Page {
     }
 
     private String conditions() {
-        return runs.size() == 1
-                ? "```\n" + runs.getFirst().circumstances().text() + "```\n"
-                : """
+        return runs.size() == 1 ? "```\n" + runs.getFirst().conditions().text() + "```\n" : """
                 The page joins %d runs, each with its conditions in that file. Compare figures only within a run:
                 runs may be from [different machines](benchmark.md#limits).
                 """.formatted(runs.size());
@@ -91,14 +89,14 @@ final class Page {
     }
 
     private static String apacheOf(RunResult run) {
-        String version = run.circumstances().versions().getOrDefault(Candidate.Apache.NAME, "");
+        String version = run.conditions().versions().getOrDefault(ServerUnderTest.Apache.NAME, "");
         return version.isEmpty() ? "" : " (ZooKeeper " + version.split("-", 2)[0] + ")";
     }
 
     private String names() {
         return summary.candidates().stream()
-                .filter(candidate -> !candidate.equals(Candidate.Floor.NAME))
-                .map(Summary::shown)
+                .filter(candidate -> !candidate.equals(ServerUnderTest.Floor.NAME))
+                .map(Summary::displayName)
                 .collect(Collectors.joining(" and "));
     }
 
@@ -118,11 +116,11 @@ final class Page {
             text.append("\n```\nrun ").append(i + 1).append(" of ").append(run.started());
             // Later runs add or replace workloads, so only they list theirs.
             text.append(i == 0 ? "" : ": " + String.join(", ", workloads(run))).append('\n');
-            text.append(run.circumstances().text()).append("```\n");
+            text.append(run.conditions().text()).append("```\n");
         }
         for (Quantity quantity : Quantity.values()) {
             List<Summary.Row> rows = summary.rows().stream()
-                    .filter(row -> row.quantity() == quantity && isAnything(row))
+                    .filter(row -> row.quantity() == quantity && hasNonZeroValue(row))
                     .toList();
             if (!rows.isEmpty()) {
                 text.append("\n## ").append(quantity.heading()).append("\n\n").append(table(rows));
@@ -139,7 +137,7 @@ final class Page {
     }
 
     /// Rows of zeros, such as the flushes of reads, are omitted.
-    private static boolean isAnything(Summary.Row row) {
+    private static boolean hasNonZeroValue(Summary.Row row) {
         return row.cells().values().stream()
                 .anyMatch(cell -> !Summary.number(cell.value().median()).equals(Summary.number(0)));
     }
@@ -147,21 +145,24 @@ final class Page {
     private String table(List<Summary.Row> rows) {
         List<String> compared = summary.candidates().stream()
                 .skip(1)
-                .filter(candidate -> !candidate.equals(Candidate.Floor.NAME))
+                .filter(candidate -> !candidate.equals(ServerUnderTest.Floor.NAME))
                 .toList();
         var table = new StringBuilder("| work |");
         summary.candidates()
                 .forEach(candidate ->
-                        table.append(' ').append(Summary.shown(candidate)).append(" |"));
+                        table.append(' ').append(Summary.displayName(candidate)).append(" |"));
         for (String other : compared) {
-            table.append(" to ").append(Summary.shown(other)).append(" |").append(earlier == null ? "" : " earlier |");
+            table.append(" to ")
+                    .append(Summary.displayName(other))
+                    .append(" |")
+                    .append(earlier == null ? "" : " earlier |");
         }
         table.append(" goal |\n| --- |")
                 .append(" ---: |".repeat(summary.candidates().size()));
         table.append(" --- |".repeat(compared.size() * (earlier == null ? 1 : 2) + 1))
                 .append('\n');
         for (Summary.Row row : rows) {
-            table.append("| ").append(row.workload().about()).append(" |");
+            table.append("| ").append(row.workload().description()).append(" |");
             for (String candidate : summary.candidates()) {
                 cell(
                         table,

@@ -35,12 +35,11 @@ final class ResultFile {
     private ResultFile() {}
 
     /// @return the file that was written
-    static Path write(
-            Path directory, Instant started, Circumstances circumstances, List<Sample> samples, Summary summary)
+    static Path write(Path directory, Instant started, RunConditions conditions, List<Sample> samples, Summary summary)
             throws IOException {
         var json = new LinkedHashMap<String, Object>();
         json.put("started", started.truncatedTo(ChronoUnit.SECONDS).toString());
-        json.put("circumstances", circumstances.json());
+        json.put("circumstances", conditions.json());
         json.put("samples", samples.stream().map(ResultFile::sample).toList());
         json.put("summary", summary.rows().stream().map(ResultFile::row).toList());
         Path file = Files.createDirectories(directory).resolve(NAME.format(started) + ".json");
@@ -77,7 +76,7 @@ final class ResultFile {
             throw new IOException(file + " is not a result file of the benchmark");
         }
         var summary = new Summary(List.copyOf(candidates), rows);
-        return new RunResult(json.path("started").asText(), Circumstances.of(json.path("circumstances")), summary);
+        return new RunResult(json.path("started").asText(), RunConditions.of(json.path("circumstances")), summary);
     }
 
     private static Map<String, Summary.Cell> cells(JsonNode row) {

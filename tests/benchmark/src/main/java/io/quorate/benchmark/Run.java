@@ -2,8 +2,8 @@ package io.quorate.benchmark;
 
 import io.quorate.benchmark.ensemble.EnsembleFailure;
 import io.quorate.benchmark.load.LoadFailure;
+import io.quorate.benchmark.workload.Deployment;
 import io.quorate.benchmark.workload.Outcome;
-import io.quorate.benchmark.workload.Site;
 import io.quorate.benchmark.workload.Workload;
 import io.quorate.benchmark.workload.WorkloadFailure;
 import java.io.IOException;
@@ -16,8 +16,8 @@ import java.util.List;
 /// Measures the servers in turns, while the others are idle. The order rotates each round, so that no server always
 /// finds the disk and the CPU as the same predecessor left them.
 final class Run {
-    private final List<Site> sites;
-    private final Pace pace;
+    private final List<Deployment> deployments;
+    private final Timing timing;
     private final PrintStream progress;
     private final List<Sample> samples = new ArrayList<>();
     private final List<String> failed = new ArrayList<>();
@@ -25,30 +25,30 @@ final class Run {
     /// @param rounds how often each server runs each workload
     /// @param measured how long one measurement sends requests
     /// @param warmUp how long requests are sent before the first round, without being measured
-    record Pace(int rounds, Duration measured, Duration warmUp) {
+    record Timing(int rounds, Duration measured, Duration warmUp) {
         /// As command-line options.
         String options() {
             return "--rounds " + rounds + " --seconds " + measured.toSeconds() + " --warmup " + warmUp.toSeconds();
         }
     }
 
-    Run(List<Site> sites, Pace pace, PrintStream progress) {
-        this.sites = List.copyOf(sites);
-        this.pace = pace;
+    Run(List<Deployment> deployments, Timing timing, PrintStream progress) {
+        this.deployments = List.copyOf(deployments);
+        this.timing = timing;
         this.progress = progress;
     }
 
     /// A failed workload is omitted and the run continues, because a full run takes hours.
     List<Sample> compare(List<Workload> workloads) {
         for (Workload workload : workloads) {
-            progress.println(workload.name() + ": " + workload.about());
+            progress.println(workload.name() + ": " + workload.description());
             try {
                 takeTurns(workload);
             } catch (LoadFailure | IOException | EnsembleFailure | WorkloadFailure e) {
                 progress.println("  failed: " + e.getMessage());
                 failed.add(workload.name());
                 samples.removeIf(sample -> sample.workload().equals(workload));
-                sites.forEach(Site::end);
+                deployments.forEach(Deployment::discard);
             }
         }
         return samples;
@@ -60,36 +60,38 @@ final class Run {
     }
 
     private void takeTurns(Workload workload) throws IOException, LoadFailure, EnsembleFailure, WorkloadFailure {
-        var turns = new ArrayList<>(
-                sites.stream().filter(site -> workload.suits(site.candidate())).toList());
-        for (int round = 0; round <= Math.min(pace.rounds(), workload.mostRounds()); round++) {
-            for (Site site : turns) {
-                take(site, workload, round);
+        var turns = new ArrayList<>(deployments.stream()
+                .filter(deployment -> workload.supports(deployment.candidate()))
+                .toList());
+        for (int round = 0; round <= Math.min(timing.rounds(), workload.maxRounds()); round++) {
+            for (Deployment deployment : turns) {
+                runRound(deployment, workload, round);
             }
             Collections.rotate(turns, 1);
         }
     }
 
-    private void take(Site site, Workload workload, int round)
+    private void runRound(Deployment deployment, Workload workload, int round)
             throws IOException, LoadFailure, EnsembleFailure, WorkloadFailure {
         try {
             if (round == 0) {
-                workload.warmUp(site, pace.warmUp());
+                workload.warmUp(deployment, timing.warmUp());
             } else {
-                Outcome outcome = workload.measure(site, pace.measured());
-                samples.add(new Sample(site.candidate().name(), workload, round, outcome));
-                tell(site, round, outcome);
+                Outcome outcome = workload.measure(deployment, timing.measured());
+                samples.add(new Sample(deployment.candidate().name(), workload, round, outcome));
+                printProgress(deployment, round, outcome);
             }
-            site.awaitRest();
+            deployment.awaitIdle();
         } catch (LoadFailure | IOException | WorkloadFailure e) {
-            progress.println(site.logs());
+            progress.println(deployment.logs());
             throw e;
         }
     }
 
-    private void tell(Site site, int round, Outcome outcome) {
+    private void printProgress(Deployment deployment, int round, Outcome outcome) {
         var line = new StringBuilder(String.format(
-                "  round %-2d %-10s", round, Summary.shown(site.candidate().name())));
+                "  round %-2d %-10s",
+                round, Summary.displayName(deployment.candidate().name())));
         outcome.figures().entrySet().stream()
                 .limit(2)
                 .forEach(figure ->

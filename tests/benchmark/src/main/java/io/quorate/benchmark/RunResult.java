@@ -10,7 +10,7 @@ import java.util.Optional;
 /// The results of a run and its conditions.
 ///
 /// @param started the start time in ISO 8601
-record RunResult(String started, Circumstances circumstances, Summary summary) {
+record RunResult(String started, RunConditions conditions, Summary summary) {
     /// Merges several runs. If a workload occurs in more than one, the last run wins.
     static Summary merged(List<RunResult> runs) {
         var rows = new ArrayList<Summary.Row>();

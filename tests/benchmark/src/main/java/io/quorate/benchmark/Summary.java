@@ -1,6 +1,6 @@
 package io.quorate.benchmark;
 
-import io.quorate.benchmark.ensemble.Candidate;
+import io.quorate.benchmark.ensemble.ServerUnderTest;
 import io.quorate.benchmark.workload.Goal;
 import io.quorate.benchmark.workload.Quantity;
 import io.quorate.benchmark.workload.Workload;
@@ -42,17 +42,19 @@ record Summary(List<String> candidates, List<Row> rows) {
             if (goal == null) {
                 return "";
             }
-            Cell cell = switch (goal.of()) {
-                case APACHE -> cells.get(Candidate.Apache.NAME);
-                case FLOOR -> cells.get(Candidate.Floor.NAME);
-                case NOBODY -> cells.values().iterator().next();
+            Cell cell = switch (goal.baseline()) {
+                case APACHE -> cells.get(ServerUnderTest.Apache.NAME);
+                case FLOOR -> cells.get(ServerUnderTest.Floor.NAME);
+                case ABSOLUTE -> cells.values().iterator().next();
             };
             if (cell == null) {
                 return "";
             }
-            double reached = (goal.of() == Goal.Of.NOBODY ? cell.value() : cell.ratio()).median();
+            double reached = (goal.baseline() == Goal.Baseline.ABSOLUTE ? cell.value() : cell.ratio()).median();
             boolean met = quantity.moreIsBetter() ? reached >= goal.value() : reached <= goal.value();
-            return number(goal.value()) + (goal.of() == Goal.Of.FLOOR ? " to floor" : "") + (met ? " met" : " missed");
+            return number(goal.value())
+                    + (goal.baseline() == Goal.Baseline.FLOOR ? " to floor" : "")
+                    + (met ? " met" : " missed");
         }
     }
 
@@ -113,10 +115,10 @@ record Summary(List<String> candidates, List<Row> rows) {
     String text() {
         var text = new StringBuilder(String.format("%-18s", ""));
         for (String candidate : candidates) {
-            text.append(String.format("%11s", shortened(shown(candidate), 10)));
+            text.append(String.format("%11s", shortened(displayName(candidate), 10)));
         }
         for (String candidate : candidates.subList(1, candidates.size())) {
-            text.append(String.format("%26s", shortened(candidates.getFirst() + "/" + shown(candidate), 25)));
+            text.append(String.format("%26s", shortened(candidates.getFirst() + "/" + displayName(candidate), 25)));
         }
         text.append("   goal\n");
         Workload last = null;
@@ -143,12 +145,12 @@ record Summary(List<String> candidates, List<Row> rows) {
     }
 
     /// The display name. Options and result files call ZooKeeper `Apache`.
-    static String shown(String candidate) {
-        return candidate.equals(Candidate.Apache.NAME) ? "ZooKeeper" : candidate;
+    static String displayName(String candidate) {
+        return candidate.equals(ServerUnderTest.Apache.NAME) ? "ZooKeeper" : candidate;
     }
 
-    private static String shortened(String text, int most) {
-        return text.length() <= most ? text : text.substring(0, most);
+    private static String shortened(String text, int maxLength) {
+        return text.length() <= maxLength ? text : text.substring(0, maxLength);
     }
 
     static String spread(Spread spread) {

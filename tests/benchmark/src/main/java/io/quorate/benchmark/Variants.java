@@ -1,6 +1,6 @@
 package io.quorate.benchmark;
 
-import io.quorate.benchmark.ensemble.Candidate;
+import io.quorate.benchmark.ensemble.ServerUnderTest;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -12,14 +12,14 @@ final class Variants {
                     + "metricsProvider.httpPort";
 
     /// The features that operators usually enable.
-    static final List<String> OF_OPERATION =
+    static final List<String> OPERATIONAL_FEATURES =
             List.of(PROMETHEUS, "audit.enable=true", "audit.enable=true,audit.reads=true", "secureClientPort");
 
     /// The names of the workloads that these features affect.
-    static final List<String> WORK = List.of("get-50x20", "get-1", "set-50x20", "sessions-20");
+    static final List<String> AFFECTED_WORKLOADS = List.of("get-50x20", "get-1", "set-50x20", "sessions-20");
 
     /// ZooKeeper would silently ignore these keys. Its Prometheus provider is in a separate jar.
-    private static final Set<String> ONLY_OURS = Set.of(
+    private static final Set<String> QUORATE_ONLY = Set.of(
             "metricsProvider.className",
             "audit.reads",
             "console.changes",
@@ -32,7 +32,7 @@ final class Variants {
     private Variants() {}
 
     /// The label in tables: a short name, or else the settings themselves.
-    static String shown(String variant) {
+    static String displayName(String variant) {
         return switch (variant) {
             case PROMETHEUS -> "port for Prometheus";
             case "audit.enable=true" -> "audit log";
@@ -48,16 +48,16 @@ final class Variants {
     }
 
     /// Empty if the server does not support the settings.
-    static Optional<Candidate> of(Candidate plain, String variant) {
+    static Optional<ServerUnderTest> of(ServerUnderTest plain, String variant) {
         List<String> settings = List.of(variant.split(",", -1));
         String name = name(plain.name(), variant);
         return switch (plain) {
-            case Candidate.Quorate ours -> Optional.of(new Candidate.Quorate(name, ours.home(), settings));
-            case Candidate.Apache apache ->
-                settings.stream().anyMatch(setting -> ONLY_OURS.contains(setting.split("=", 2)[0]))
+            case ServerUnderTest.Quorate ours -> Optional.of(new ServerUnderTest.Quorate(name, ours.home(), settings));
+            case ServerUnderTest.Apache apache ->
+                settings.stream().anyMatch(setting -> QUORATE_ONLY.contains(setting.split("=", 2)[0]))
                         ? Optional.empty()
-                        : Optional.of(new Candidate.Apache(name, apache.libraries(), settings));
-            case Candidate.Floor _ -> Optional.empty();
+                        : Optional.of(new ServerUnderTest.Apache(name, apache.libraries(), settings));
+            case ServerUnderTest.Floor _ -> Optional.empty();
         };
     }
 }

@@ -2,7 +2,7 @@ package io.quorate.benchmark;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.benchmark.ensemble.Candidate;
+import io.quorate.benchmark.ensemble.ServerUnderTest;
 import io.quorate.benchmark.workload.Outcome;
 import io.quorate.benchmark.workload.Quantity;
 import io.quorate.benchmark.workload.Workload;
@@ -29,7 +29,7 @@ final class CostPageTest {
         List<String> candidates =
                 samples.stream().map(Sample::candidate).distinct().toList();
         assertThat(new CostPage(samples, candidates, List.of("a=1", "b=1")).tables())
-                .contains(WORK.about(), """
+                .contains(WORK.description(), """
                         | settings | Quorate, ops/s | ZooKeeper, ops/s |
                         | --- | --- | --- |
                         | default | 150 | 10.0 |
@@ -43,8 +43,8 @@ final class CostPageTest {
     }
 
     @Test
-    void apacheDoesNotTakePartWithWhatItDoesNotKnow() {
-        var apache = new Candidate.Apache("Apache", Path.of(""), List.of());
+    void zooKeeperSkipsSettingsThatItDoesNotSupport() {
+        var apache = new ServerUnderTest.Apache("Apache", Path.of(""), List.of());
         assertThat(Variants.of(apache, "audit.enable=true,audit.reads=true")).isEmpty();
         assertThat(Variants.of(apache, "audit.enable=true").orElseThrow().settings())
                 .containsExactly("audit.enable=true");

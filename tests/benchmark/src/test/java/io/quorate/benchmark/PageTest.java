@@ -28,7 +28,7 @@ final class PageTest {
     }
 
     private static RunResult run(Summary summary) {
-        return new RunResult("today", new Circumstances("any", 2, 0, "any", "ext4", List.of(), "", Map.of()), summary);
+        return new RunResult("today", new RunConditions("any", 2, 0, "any", "ext4", List.of(), "", Map.of()), summary);
     }
 
     private static Workload workload(String name) {
@@ -39,7 +39,7 @@ final class PageTest {
     }
 
     @Test
-    void theFirstPageHasTheFiguresThatDecideAndTheOtherHasAll(@TempDir Path directory) throws Exception {
+    void theMainPageHasTheMainFiguresAndTheOtherHasAll(@TempDir Path directory) throws Exception {
         var samples = new ArrayList<Sample>();
         for (String name : List.of("get-50x20", "set-50x20", "get-10")) {
             samples.add(sample("Quorate", workload(name), 300));
@@ -59,7 +59,7 @@ final class PageTest {
                 .doesNotContain("floor", "Latency");
         assertThat(directory.resolve("performance-all.md"))
                 .content()
-                .contains(workload("get-10").about() + " | 300 | 100 | 900 | 3.00 (3.00 to 3.00) |")
+                .contains(workload("get-10").description() + " | 300 | 100 | 900 | 3.00 (3.00 to 3.00) |")
                 // All flush counts are zero.
                 .doesNotContain(Quantity.FLUSHES.heading());
         var svg = DocumentBuilderFactory.newInstance()
@@ -96,7 +96,7 @@ final class PageTest {
     }
 
     @Test
-    void showsHowItWasInAnEarlierRun(@TempDir Path directory) throws Exception {
+    void showsTheRatiosOfAnEarlierRun(@TempDir Path directory) throws Exception {
         Workload workload = workload("get-10");
         List<String> both = List.of("Quorate", "Apache");
         var before = List.of(sample("Quorate", workload, 200), sample("Apache", workload, 100));
@@ -113,14 +113,13 @@ final class PageTest {
     }
 
     private static Path store(Path directory, List<String> candidates, List<Sample> samples) throws IOException {
-        var circumstances =
-                new Circumstances("a machine", 2, 0, "any", "ext4", List.of("-Xint"), "--rounds 3", Map.of());
-        return ResultFile.write(directory, Instant.EPOCH, circumstances, samples, Summary.of(candidates, samples));
+        var conditions = new RunConditions("a machine", 2, 0, "any", "ext4", List.of("-Xint"), "--rounds 3", Map.of());
+        return ResultFile.write(directory, Instant.EPOCH, conditions, samples, Summary.of(candidates, samples));
     }
 
     /// Only the floor runs the `disk` workload, so its ratio to Quorate is NaN.
     @Test
-    void whatWasStoredGivesTheSamePageAgain(@TempDir Path directory) throws Exception {
+    void aResultFileReproducesItsPage(@TempDir Path directory) throws Exception {
         var samples = List.of(
                 sample("Quorate", workload("get-50x20"), 200),
                 sample("floor", workload("get-50x20"), 100),
@@ -135,12 +134,12 @@ final class PageTest {
                 .doesNotContain("From run", "joins");
         assertThat(directory.resolve("performance-all.md"))
                 .content()
-                .contains("run 1 of 1970-01-01T00:00:00Z", workload("disk").about() + " | | 100 |")
+                .contains("run 1 of 1970-01-01T00:00:00Z", workload("disk").description() + " | | 100 |")
                 .doesNotContain("NaN", "Infinity");
     }
 
     @Test
-    void ofTwoRunsTheLastCountsForAWorkload(@TempDir Path directory) throws Exception {
+    void theLastRunOfAWorkloadWins(@TempDir Path directory) throws Exception {
         List<String> candidates = List.of("Quorate");
         var first =
                 List.of(sample("Quorate", workload("get-50x20"), 200), sample("Quorate", workload("set-50x20"), 300));

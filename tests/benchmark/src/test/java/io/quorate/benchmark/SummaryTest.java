@@ -48,7 +48,7 @@ final class SummaryTest {
     }
 
     @Test
-    void thereIsNoRatioToNothing() {
+    void thereIsNoRatioToZero() {
         var samples = new ArrayList<Sample>();
         for (int round = 1; round <= 2; round++) {
             samples.add(new Sample("Quorate", GETS, round, new Outcome(Map.of(Quantity.FLUSHES, 1.0), Map.of())));
@@ -61,7 +61,7 @@ final class SummaryTest {
     }
 
     @Test
-    void whatACandidateDidNotDoIsLeftEmpty() {
+    void aSkippedWorkloadLeavesAnEmptyCell() {
         Workload other = Workloads.all().getLast();
         var samples = new ArrayList<>(samples());
         samples.add(new Sample("Quorate", other, 1, new Outcome(Map.of(Quantity.OPERATIONS, 5.0), Map.of())));

@@ -16,21 +16,21 @@ import java.util.concurrent.TimeUnit;
 public final class Command {
     /// Only catches hangs. A migration or a tour of the console has dozens of steps, each with its own timeout, and
     /// can take over two minutes on a busy machine.
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
-    private final List<String> words;
+    private final List<String> arguments;
     private final Map<String, String> environment = new HashMap<>();
     private Path directory = Path.of(".");
     private String input = "";
 
-    private Command(List<String> words) {
-        this.words = words;
+    private Command(List<String> arguments) {
+        this.arguments = arguments;
     }
 
     /// A copy that runs after a shell command such as `ulimit -f 100`.
-    public Command within(String limits) {
+    public Command withLimits(String limits) {
         var all = new ArrayList<>(List.of("bash", "-c", limits + " && exec \"$@\"", "bash"));
-        all.addAll(words);
+        all.addAll(arguments);
         var limited = new Command(List.copyOf(all));
         limited.environment.putAll(environment);
         limited.directory = directory;
@@ -50,12 +50,12 @@ public final class Command {
         }
     }
 
-    public static Command of(String... words) {
-        return new Command(List.of(words));
+    public static Command of(String... arguments) {
+        return new Command(List.of(arguments));
     }
 
-    public static Command of(List<String> words) {
-        return new Command(List.copyOf(words));
+    public static Command of(List<String> arguments) {
+        return new Command(List.copyOf(arguments));
     }
 
     public Command in(Path directory) {
@@ -69,12 +69,12 @@ public final class Command {
     }
 
     /// Ignores `-Dacceptance.java`, for commands that need the AOT cache of Java 25.
-    public Command onJavaOfTests() {
+    public Command onTestJdk() {
         return with("JAVA_HOME", System.getProperty("java.home"));
     }
 
     /// Sets the lines of standard input.
-    public Command typing(String... lines) {
+    public Command withInput(String... lines) {
         input = String.join("\n", lines) + "\n";
         return this;
     }
@@ -91,10 +91,10 @@ public final class Command {
                     .redirectOutput(out.toFile())
                     .redirectError(err.toFile())
                     .start();
-            if (!process.waitFor(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!process.waitFor(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                 process.descendants().forEach(ProcessHandle::destroyForcibly);
                 process.destroyForcibly();
-                throw new AssertionError(words + " timed out after " + PATIENCE.toSeconds() + " s; output so far: "
+                throw new AssertionError(arguments + " timed out after " + TIMEOUT.toSeconds() + " s; output so far: "
                         + Files.readString(out) + Files.readString(err));
             }
             var outcome = new Outcome(process.exitValue(), Files.readString(out), Files.readString(err));
@@ -103,15 +103,15 @@ public final class Command {
             Files.delete(err);
             return outcome;
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot run " + words, e);
+            throw new UncheckedIOException("cannot run " + arguments, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new AssertionError("interrupted while running " + words, e);
+            throw new AssertionError("interrupted while running " + arguments, e);
         }
     }
 
     /// Starts the command in the background and appends its output to `log`.
-    public Process startInto(Path log) throws IOException {
+    public Process startWithLog(Path log) throws IOException {
         return builder()
                 .redirectInput(new File("/dev/null"))
                 .redirectErrorStream(true)
@@ -120,13 +120,13 @@ public final class Command {
     }
 
     /// Starts the command with pipes for standard input and output. Standard error goes to `errorLog`.
-    public Process startTalking(Path errorLog) throws IOException {
+    public Process startWithPipes(Path errorLog) throws IOException {
         return builder().redirectError(errorLog.toFile()).start();
     }
 
     private ProcessBuilder builder() {
-        Leash.hold();
-        var builder = new ProcessBuilder(words).directory(directory.toFile());
+        ProcessReaper.ensureStarted();
+        var builder = new ProcessBuilder(arguments).directory(directory.toFile());
         Map<String, String> actual = builder.environment();
         // Do not inherit the variables that the developer has set for other servers.
         actual.keySet()
@@ -143,6 +143,6 @@ public final class Command {
 
     @Override
     public String toString() {
-        return String.join(" ", words);
+        return String.join(" ", arguments);
     }
 }

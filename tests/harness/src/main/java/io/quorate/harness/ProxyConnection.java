@@ -1,6 +1,6 @@
 package io.quorate.harness;
 
-import io.quorate.harness.Cable.Direction;
+import io.quorate.harness.TcpProxy.Direction;
 import java.io.IOException;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
@@ -37,16 +37,16 @@ final class ProxyConnection {
         }
     }
 
-    private final Cable proxy;
+    private final TcpProxy proxy;
     private final Selector selector;
-    private final Cable.Interceptor interceptor;
+    private final TcpProxy.Interceptor interceptor;
     private final Side client;
     private final Side target;
     private int attemptsLeft;
     private long connectAtNanos;
     private boolean resetPending;
 
-    ProxyConnection(Cable proxy, SocketChannel accepted, Selector selector, long nowNanos) throws IOException {
+    ProxyConnection(TcpProxy proxy, SocketChannel accepted, Selector selector, long nowNanos) throws IOException {
         this.proxy = proxy;
         this.selector = selector;
         interceptor = proxy.interceptors.get();

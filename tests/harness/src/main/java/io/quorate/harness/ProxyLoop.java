@@ -29,7 +29,7 @@ public final class ProxyLoop implements AutoCloseable {
     private static @Nullable ProxyLoop shared;
 
     private final Selector selector = Selector.open();
-    private final List<Cable> proxies = new ArrayList<>();
+    private final List<TcpProxy> proxies = new ArrayList<>();
     private final ByteBuffer buffer = ByteBuffer.allocateDirect(64 << 10);
     private final Thread thread = Thread.ofPlatform().daemon().name("proxies").unstarted(this::run);
     private long lastChangeNanos = System.nanoTime();
@@ -52,7 +52,7 @@ public final class ProxyLoop implements AutoCloseable {
         return shared;
     }
 
-    synchronized Cable add(Cable proxy) throws IOException {
+    synchronized TcpProxy add(TcpProxy proxy) throws IOException {
         if (!proxy.mirrorsTarget) {
             listen(proxy);
         }
@@ -61,7 +61,7 @@ public final class ProxyLoop implements AutoCloseable {
         return proxy;
     }
 
-    synchronized void remove(Cable proxy) {
+    synchronized void remove(TcpProxy proxy) {
         proxy.connections.forEach(ProxyConnection::close);
         closeQuietly(proxy.listener);
         update(() -> proxies.remove(proxy));
@@ -92,7 +92,7 @@ public final class ProxyLoop implements AutoCloseable {
     /// Handles the ready sockets and delivers the bytes that are due. Returns the time until the next step.
     private synchronized long step() throws IOException {
         for (SelectionKey key : selector.selectedKeys()) {
-            if (key.isValid() && key.attachment() instanceof Cable proxy) {
+            if (key.isValid() && key.attachment() instanceof TcpProxy proxy) {
                 accept((ServerSocketChannel) key.channel(), proxy);
             } else if (key.isValid()
                     && key.isReadable()
@@ -112,7 +112,7 @@ public final class ProxyLoop implements AutoCloseable {
             nextScanNanos = now + (fast ? FAST_SCAN_NANOS : SLOW_SCAN_NANOS);
         }
         long next = nextScanNanos;
-        for (Cable proxy : proxies) {
+        for (TcpProxy proxy : proxies) {
             for (ProxyConnection connection : proxy.connections) {
                 next = Math.min(next, connection.advance(now));
             }
@@ -124,7 +124,7 @@ public final class ProxyLoop implements AutoCloseable {
     /// Opens and closes the ports of the proxies that mirror their targets.
     private void mirrorTargets() throws IOException {
         ListeningPorts listening = ListeningPorts.now();
-        for (Cable proxy : proxies) {
+        for (TcpProxy proxy : proxies) {
             if (proxy.mirrorsTarget && listening.contains(proxy.target) == (proxy.listener == null)) {
                 scanSoon();
                 if (proxy.listener == null) {
@@ -142,13 +142,13 @@ public final class ProxyLoop implements AutoCloseable {
         nextScanNanos = Math.min(nextScanNanos, lastChangeNanos + FAST_SCAN_NANOS);
     }
 
-    private void listen(Cable proxy) throws IOException {
+    private void listen(TcpProxy proxy) throws IOException {
         ServerSocketChannel channel = ServerSocketChannel.open();
         proxy.listener = channel;
         channel.bind(proxy.address).configureBlocking(false).register(selector, SelectionKey.OP_ACCEPT, proxy);
     }
 
-    private void accept(ServerSocketChannel listener, Cable proxy) {
+    private void accept(ServerSocketChannel listener, TcpProxy proxy) {
         SocketChannel client = null;
         try {
             client = listener.accept();

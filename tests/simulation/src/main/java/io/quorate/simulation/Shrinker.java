@@ -10,14 +10,14 @@ import java.util.function.Function;
 /// Shortens a failing plan by removing actions that are not needed for the same failure. Removes halves first,
 /// then smaller pieces (delta debugging, Zeller and Hildebrandt 2002).
 public final class Shrinker {
-    private final Function<Plan, Outcome> run;
-    private final String verdict;
+    private final Function<Plan, RunResult> run;
+    private final String failureKind;
     private int runsLeft;
-    private Outcome shortest;
+    private RunResult shortest;
 
-    private Shrinker(Function<Plan, Outcome> run, Outcome failed, int runs) {
+    private Shrinker(Function<Plan, RunResult> run, RunResult failed, int runs) {
         this.run = run;
-        this.verdict = failed.verdict();
+        this.failureKind = failed.failureKind();
         this.runsLeft = runs;
         this.shortest = failed;
     }
@@ -25,23 +25,23 @@ public final class Shrinker {
     /// @param failed the outcome of a failed run
     /// @param runs the maximum number of attempts
     /// @return an outcome with the same kind of failure, whose plan is at most as long
-    public static Outcome shrink(Outcome failed, int runs) {
+    public static RunResult shrink(RunResult failed, int runs) {
         return shrink(Simulation::run, failed, runs);
     }
 
-    static Outcome shrink(Function<Plan, Outcome> run, Outcome failed, int runs) {
+    static RunResult shrink(Function<Plan, RunResult> run, RunResult failed, int runs) {
         if (failed.passed()) {
             throw new IllegalArgumentException(
                     "the run of seed " + failed.plan().seed() + " has not failed");
         }
         Shrinker shrinker = new Shrinker(run, failed, runs);
-        shrinker.endWithTheFailure();
-        shrinker.leaveOut();
+        shrinker.dropActionsAfterFailure();
+        shrinker.removeActions();
         return shrinker.shortest;
     }
 
     /// Drops the actions that were scheduled after the failure.
-    private void endWithTheFailure() {
+    private void dropActionsAfterFailure() {
         long endedMillis = TimeUnit.NANOSECONDS.toMillis(shortest.simulatedNanos()) + 1;
         Plan plan = shortest.plan();
         if (endedMillis < plan.calmAtMillis()) {
@@ -52,7 +52,7 @@ public final class Shrinker {
         }
     }
 
-    private void leaveOut() {
+    private void removeActions() {
         int pieces = 2;
         while (runsLeft > 0) {
             int before = shortest.plan().actions().size();
@@ -79,8 +79,8 @@ public final class Shrinker {
         if (runsLeft-- <= 0 || candidate.equals(shortest.plan())) {
             return false;
         }
-        Outcome outcome = run.apply(candidate);
-        if (outcome.verdict().equals(verdict)) {
+        RunResult outcome = run.apply(candidate);
+        if (outcome.failureKind().equals(failureKind)) {
             shortest = outcome;
             return true;
         }

@@ -1,9 +1,9 @@
 package io.quorate.simulation;
 
-import io.quorate.simulation.plan.Climate;
 import io.quorate.simulation.plan.Plan;
 import io.quorate.simulation.plan.PlanText;
-import io.quorate.simulation.plan.Storm;
+import io.quorate.simulation.plan.StormGenerator;
+import io.quorate.simulation.plan.StormOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -99,7 +99,7 @@ public final class SimulateMain implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init")
     private CommandSpec spec;
 
-    private final Census census = new Census();
+    private final RunStatistics statistics = new RunStatistics();
 
     public static void main(String[] arguments) {
         System.exit(new CommandLine(new SimulateMain()).execute(arguments));
@@ -113,16 +113,16 @@ public final class SimulateMain implements Callable<Integer> {
         boolean many =
                 spec.commandLine().getParseResult().hasMatchedOption("--seeds") || minutes != null || txns != null;
         if (firstSeed != null && !many) {
-            return show(Simulation.run(Storm.of(firstSeed, sizes().getFirst(), climate()), trace));
+            return show(Simulation.run(StormGenerator.of(firstSeed, sizes().getFirst(), options()), trace));
         }
-        storms();
-        say(census.table());
-        say(census.line());
-        if (census.failures().isEmpty()) {
-            say("All invariants held.");
+        runStorms();
+        print(statistics.table());
+        print(statistics.summary());
+        if (statistics.failures().isEmpty()) {
+            print("All invariants held.");
             return 0;
         }
-        return show(census.failures().getFirst());
+        return show(statistics.failures().getFirst());
     }
 
     private static Plan read(Path file) throws IOException {
@@ -149,51 +149,51 @@ public final class SimulateMain implements Callable<Integer> {
                 "--servers is '" + servers + "', expected a number from 1 to 7, or a range such as 3..5");
     }
 
-    private Climate climate() {
+    private StormOptions options() {
         try {
-            return new Climate(zookeepers, faulty, operators, busy, narrow);
+            return new StormOptions(zookeepers, faulty, operators, busy, narrow);
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()));
         }
     }
 
-    private void storms() throws InterruptedException {
+    private void runStorms() throws InterruptedException {
         long first = firstSeed == null ? 1 : firstSeed;
-        Storms storms = minutes != null
-                ? Storms.during(first, (long) (minutes * NANOS_PER_MINUTE), sizes())
-                : txns != null ? Storms.until(txns, first, sizes()) : Storms.of(first, seeds, sizes());
-        storms.in(climate()).run(threads, census, () -> say(census.line()));
+        StormRunner runStorms = minutes != null
+                ? StormRunner.during(first, (long) (minutes * NANOS_PER_MINUTE), sizes())
+                : txns != null ? StormRunner.until(txns, first, sizes()) : StormRunner.of(first, seeds, sizes());
+        runStorms.with(options()).run(threads, statistics, () -> print(statistics.summary()));
     }
 
-    private int show(Outcome outcome) {
+    private int show(RunResult outcome) {
         if (outcome.passed()) {
-            census.add(outcome);
+            statistics.add(outcome);
             if (trace) {
-                say(outcome.trace());
+                print(outcome.trace());
             }
-            say(census.table());
-            say(census.line());
+            print(statistics.table());
+            print(statistics.summary());
             return 0;
         }
-        say("Seed " + outcome.plan().seed() + " with "
+        print("Seed " + outcome.plan().seed() + " with "
                 + outcome.plan().setting().servers() + " servers fails: "
                 + outcome.reason());
-        Outcome shown = outcome;
+        RunResult shown = outcome;
         if (shrink) {
-            say("Looking for a shorter plan that fails in the same way ...");
+            print("Looking for a shorter plan that fails in the same way ...");
             shown = Shrinker.shrink(outcome, SHRINKING_RUNS);
         }
-        say(shown.trace());
-        say(PlanText.write(shown.plan()));
-        say(shown.plan().actions().size() + " of " + outcome.plan().actions().size() + " actions reproduce: "
+        print(shown.trace());
+        print(PlanText.write(shown.plan()));
+        print(shown.plan().actions().size() + " of " + outcome.plan().actions().size() + " actions reproduce: "
                 + shown.reason());
-        say("To reproduce: quorate simulate --seed " + outcome.plan().seed() + " --servers "
-                + outcome.plan().setting().servers() + climate().options()
+        print("To reproduce: quorate simulate --seed " + outcome.plan().seed() + " --servers "
+                + outcome.plan().setting().servers() + options().options()
                 + ", or put the plan above into a file and use --plan.");
         return 1;
     }
 
-    private void say(String text) {
+    private void print(String text) {
         PrintWriter out = spec.commandLine().getOut();
         out.println(text);
         out.flush();

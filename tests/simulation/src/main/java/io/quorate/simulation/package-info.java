@@ -7,7 +7,7 @@
 /// they share.
 ///
 /// The same plan gives exactly the same run. Therefore all randomness must come from a named stream of
-/// {@link io.quorate.simulation.world.Chance}. Never depend on hash order, a real clock or object identity.
+/// {@link io.quorate.simulation.world.RandomStreams}. Never depend on hash order, a real clock or object identity.
 @NullMarked
 package io.quorate.simulation;
 

@@ -4,33 +4,33 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.quorate.simulation.plan.Action;
-import io.quorate.simulation.plan.Deed;
+import io.quorate.simulation.plan.ActionType;
 import io.quorate.simulation.plan.Plan;
-import io.quorate.simulation.plan.Storm;
-import io.quorate.simulation.report.Tally;
-import io.quorate.simulation.report.Violation;
+import io.quorate.simulation.plan.StormGenerator;
+import io.quorate.simulation.report.Counters;
+import io.quorate.simulation.report.InvariantViolation;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /// Uses a fake simulation that fails if the plan contains certain actions.
 class ShrinkerTest {
-    private static final Plan PLAN = Storm.of(1, 3)
+    private static final Plan PLAN = StormGenerator.of(1, 3)
             .withActions(LongStream.rangeClosed(1, 100)
-                    .mapToObj(millis -> Action.at(millis, Deed.KILL, millis % 3 + 1))
+                    .mapToObj(millis -> Action.at(millis, ActionType.KILL, millis % 3 + 1))
                     .toList());
 
     @Test
-    void whatIsNotNeededToFailIsLeftOut() {
-        Outcome shortest = Shrinker.shrink(plan -> outcome(plan, 17, 60), outcome(PLAN, 17, 60), 1000);
+    void unneededActionsAreRemoved() {
+        RunResult shortest = Shrinker.shrink(plan -> outcome(plan, 17, 60), outcome(PLAN, 17, 60), 1000);
         assertThat(times(shortest.plan())).containsExactly(17L, 60L);
-        assertThat(shortest.verdict()).isEqualTo("I-TEST");
+        assertThat(shortest.failureKind()).isEqualTo("I-TEST");
     }
 
     @Test
     void itStopsAfterSoManyRuns() {
         int[] runs = {0};
-        Outcome shorter = Shrinker.shrink(
+        RunResult shorter = Shrinker.shrink(
                 plan -> {
                     runs[0]++;
                     return outcome(plan, 17, 60);
@@ -42,8 +42,8 @@ class ShrinkerTest {
     }
 
     @Test
-    void anotherFailureIsNotTheOneThatIsLookedFor() {
-        Outcome shortest = Shrinker.shrink(
+    void aDifferentFailureIsNotAccepted() {
+        RunResult shortest = Shrinker.shrink(
                 plan -> times(plan).contains(50L) ? outcome(plan, 17, 60) : failed(plan, "I-OTHER"),
                 outcome(PLAN, 17, 60),
                 1000);
@@ -51,7 +51,7 @@ class ShrinkerTest {
     }
 
     @Test
-    void whatHasNotFailedCannotBeShortened() {
+    void aPassingRunCannotBeShrunk() {
         assertThatIllegalArgumentException().isThrownBy(() -> Shrinker.shrink(outcome(PLAN, 17, 101), 10));
     }
 
@@ -60,12 +60,13 @@ class ShrinkerTest {
     }
 
     /// Fails if there are actions at both times.
-    private static Outcome outcome(Plan plan, long one, long other) {
+    private static RunResult outcome(Plan plan, long one, long other) {
         boolean fails = times(plan).containsAll(List.of(one, other));
-        return fails ? failed(plan, "I-TEST") : new Outcome(plan, null, "", 0, Long.MAX_VALUE, 0, new Tally());
+        return fails ? failed(plan, "I-TEST") : new RunResult(plan, null, "", 0, Long.MAX_VALUE, 0, new Counters());
     }
 
-    private static Outcome failed(Plan plan, String invariant) {
-        return new Outcome(plan, new Violation(invariant, "does not hold"), "", 0, Long.MAX_VALUE, 0, new Tally());
+    private static RunResult failed(Plan plan, String invariant) {
+        return new RunResult(
+                plan, new InvariantViolation(invariant, "does not hold"), "", 0, Long.MAX_VALUE, 0, new Counters());
     }
 }

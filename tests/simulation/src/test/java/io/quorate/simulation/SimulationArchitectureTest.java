@@ -10,7 +10,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import io.quorate.simulation.ghost.Ghost;
+import io.quorate.simulation.checker.ZabChecker;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Random;
@@ -24,7 +24,7 @@ class SimulationArchitectureTest {
     private static final JavaClasses SIMULATION = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .importPackages("io.quorate.simulation");
-    private static final String CHECKERS = Ghost.class.getPackageName() + "..";
+    private static final String CHECKERS = ZabChecker.class.getPackageName() + "..";
 
     @Test
     void packagesHaveNoCycles() {
@@ -32,23 +32,23 @@ class SimulationArchitectureTest {
     }
 
     @Test
-    void theReferenceKnowsNothingOfTheProductButItsWords() {
-        room("reference", "model", "protocol");
+    void theReferenceUsesOnlyModelAndProtocol() {
+        assertImportsOnly("reference", "model", "protocol");
     }
 
     @Test
-    void historiesOfRealServersAreJudgedAlike() {
-        room("history", "model", "protocol", "auth", "simulation.reference");
+    void theHistoryCheckerDoesNotDependOnTheWorld() {
+        assertImportsOnly("history", "model", "protocol", "auth", "simulation.reference");
     }
 
     @Test
     void clientsDoNotLookIntoServers() {
         // Operators need the configuration types.
-        room("client", "model", "protocol", "zab.quorum", "simulation.world", "simulation.history");
+        assertImportsOnly("client", "model", "protocol", "zab.quorum", "simulation.world", "simulation.history");
     }
 
     @Test
-    void theWorldDoesNotKnowItsJudges() {
+    void theWorldDoesNotDependOnCheckers() {
         noClasses()
                 .that()
                 .resideInAPackage("io.quorate.simulation.world..")
@@ -63,7 +63,7 @@ class SimulationArchitectureTest {
     }
 
     @Test
-    void whatIsRandomComesFromTheSeedAndTimeFromTheTimeline() {
+    void noRealRandomnessClockOrThreadIsUsed() {
         noClasses()
                 .that()
                 .resideInAnyPackage(
@@ -78,10 +78,11 @@ class SimulationArchitectureTest {
                 .check(SIMULATION);
     }
 
-    private static void room(String name, String... mayImport) {
+    private static void assertImportsOnly(String name, String... mayImport) {
         String own = "io.quorate.simulation." + name + "..";
-        String[] allowed =
-                Stream.of(mayImport).map(room -> "io.quorate." + room + "..").toArray(String[]::new);
+        String[] allowed = Stream.of(mayImport)
+                .map(assertImportsOnly -> "io.quorate." + assertImportsOnly + "..")
+                .toArray(String[]::new);
         noClasses()
                 .that()
                 .resideInAPackage(own)

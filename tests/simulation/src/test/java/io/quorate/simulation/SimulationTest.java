@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.quorate.simulation.plan.Plan;
 import io.quorate.simulation.plan.PlanText;
-import io.quorate.simulation.plan.Storm;
+import io.quorate.simulation.plan.StormGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,8 +18,8 @@ class SimulationTest {
     @NotQuick
     void theSamePlanGivesTheSameRunToTheLastBit(int servers) {
         for (long seed = 1; seed <= SEEDS; seed++) {
-            Outcome first = Simulation.run(Storm.of(seed, servers));
-            Outcome second = Simulation.run(Storm.of(seed, servers));
+            RunResult first = Simulation.run(StormGenerator.of(seed, servers));
+            RunResult second = Simulation.run(StormGenerator.of(seed, servers));
             assertThat(second.fingerprint()).as("seed %d", seed).isEqualTo(first.fingerprint());
             assertThat(second.steps()).isEqualTo(first.steps()).isPositive();
         }
@@ -27,21 +27,21 @@ class SimulationTest {
 
     @Test
     void anotherSeedGivesAnotherRun() {
-        assertThat(Simulation.run(Storm.of(1, 3)).fingerprint())
-                .isNotEqualTo(Simulation.run(Storm.of(2, 3)).fingerprint());
+        assertThat(Simulation.run(StormGenerator.of(1, 3)).fingerprint())
+                .isNotEqualTo(Simulation.run(StormGenerator.of(2, 3)).fingerprint());
     }
 
     @Test
     void aPlanIsTheSameAfterItWasWrittenAndRead() {
         for (long seed = 1; seed <= 50; seed++) {
-            Plan plan = Storm.of(seed, 1 + (int) (seed % 7));
+            Plan plan = StormGenerator.of(seed, 1 + (int) (seed % 7));
             assertThat(PlanText.read(PlanText.write(plan))).isEqualTo(plan);
         }
     }
 
     @Test
-    void aLineThatNobodyUnderstandsIsNamed() {
-        String text = PlanText.write(Storm.of(1, 3));
+    void anInvalidLineIsQuotedInTheError() {
+        String text = PlanText.write(StormGenerator.of(1, 3));
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> PlanText.read(text + "100 kill\n"))
                 .withMessageContaining("'100 kill'")

@@ -3,8 +3,8 @@ package io.quorate.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.replica.Effect;
-import io.quorate.simulation.plan.Climate;
 import io.quorate.simulation.plan.PlanText;
+import io.quorate.simulation.plan.StormOptions;
 import io.quorate.simulation.world.CrashPoint;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -78,96 +78,96 @@ class StormsTest {
     @Test
     @EnabledIfSystemProperty(named = "tests.quick", matches = "true")
     void aFewStormsPass() throws InterruptedException {
-        live(1, 6, List.of(3, 4, 5));
-        live(Climate.inCompany(2, false), 1);
+        run(1, 6, List.of(3, 4, 5));
+        run(StormOptions.mixed(2, false), 1);
     }
 
     @Test
     @NotQuick
-    void hundredsOfStormsBreakNothing() throws InterruptedException {
-        Census census = live(1, 200 * TIMES, List.of(3, 4, 5));
+    void hundredsOfStormsPassAndCoverCommonSituations() throws InterruptedException {
+        RunStatistics statistics = run(1, 200 * TIMES, List.of(3, 4, 5));
         assertThat(OFTEN)
-                .allSatisfy(what -> assertThat(census.of(what)).as(what).isPositive());
+                .allSatisfy(what -> assertThat(statistics.count(what)).as(what).isPositive());
     }
 
     @Test
     @NotQuick
-    void norDoStormsOverTheSmallestAndTheLargestEnsembles() throws InterruptedException {
-        live(1, 20 * TIMES, List.of(1, 2, 7));
+    void stormsPassWithTheSmallestAndLargestEnsembles() throws InterruptedException {
+        run(1, 20 * TIMES, List.of(1, 2, 7));
     }
 
     @Test
     @NotQuick
-    void norDoThoseWhoseLargeStatesTakeLongerThanTheLimits() throws InterruptedException {
-        Census census = live(Climate.USUAL.narrowed(), 15 * TIMES);
-        assertThat(census.of("synchronization SNAP")).isPositive();
+    void stormsPassWithLowBandwidth() throws InterruptedException {
+        RunStatistics statistics = run(StormOptions.DEFAULT.withLowBandwidth(), 15 * TIMES);
+        assertThat(statistics.count("synchronization SNAP")).isPositive();
     }
 
     @Test
     @NotQuick
-    void norDoThoseInCompanyOfServersOfAnotherMake() throws InterruptedException {
-        Census census = live(Climate.inCompany(2, false), 20 * TIMES);
-        assertThat(census.of("epoch established")).isPositive();
-        assertThat(census.of("epoch established by ZooKeeper")).isPositive();
+    void stormsPassWithZooKeeperPeers() throws InterruptedException {
+        RunStatistics statistics = run(StormOptions.mixed(2, false), 20 * TIMES);
+        assertThat(statistics.count("epoch established")).isPositive();
+        assertThat(statistics.count("epoch established by ZooKeeper")).isPositive();
     }
 
     @Test
     @NotQuick
-    void norDoServersOfAnotherMakeThatDoWrong() throws InterruptedException {
-        Census census = live(Climate.inCompany(2, true), 20 * TIMES);
-        assertThat(census.of("ZooKeeper bug detected")).isPositive();
+    void stormsPassWithFaultyZooKeeperPeers() throws InterruptedException {
+        RunStatistics statistics = run(StormOptions.mixed(2, true), 20 * TIMES);
+        assertThat(statistics.count("ZooKeeper bug detected")).isPositive();
     }
 
     @Test
     @NotQuick
-    void norDoThoseInWhichSomebodyChangesTheEnsembleWhileClientsAreBusy() throws InterruptedException {
-        Census census = new Census();
-        Storms.until(7_000 * TIMES, 1, List.of(3, 4, 5))
-                .in(new Climate(0, false, true, 3, false))
-                .run(THREADS, census, () -> {});
-        assertNothingFailed(census);
-        assertThat(census.of(Simulation.COMMITTED)).isGreaterThanOrEqualTo(7_000 * TIMES);
-        assertThat(census.of("operation: reconfig ok")).isPositive();
+    void stormsPassWithReconfigurationsUnderLoad() throws InterruptedException {
+        RunStatistics statistics = new RunStatistics();
+        StormRunner.until(7_000 * TIMES, 1, List.of(3, 4, 5))
+                .with(new StormOptions(0, false, true, 3, false))
+                .run(THREADS, statistics, () -> {});
+        assertNothingFailed(statistics);
+        assertThat(statistics.count(Simulation.COMMITTED_TXNS)).isGreaterThanOrEqualTo(7_000 * TIMES);
+        assertThat(statistics.count("operation: reconfig ok")).isPositive();
     }
 
     @Test
     @Tag("long")
-    void norDoTenThousand() throws InterruptedException {
-        Census census = live(1_000, 10_000, List.of(3, 4, 5));
+    void tenThousandStormsPassAndCoverRareSituations() throws InterruptedException {
+        RunStatistics statistics = run(1_000, 10_000, List.of(3, 4, 5));
         assertThat(OFTEN)
-                .allSatisfy(what -> assertThat(census.of(what)).as(what).isPositive());
+                .allSatisfy(what -> assertThat(statistics.count(what)).as(what).isPositive());
         assertThat(SELDOM)
-                .allSatisfy(what -> assertThat(census.of(what)).as(what).isPositive());
+                .allSatisfy(what -> assertThat(statistics.count(what)).as(what).isPositive());
         assertThat(CrashPoint.values()).allSatisfy(point -> {
             for (String moment : List.of("before", "after", "on disk after")) {
                 String crash = "crash " + moment + " " + point;
-                assertThat(census.of(crash)).as(crash).isPositive();
+                assertThat(statistics.count(crash)).as(crash).isPositive();
             }
         });
     }
 
-    private static String pending(Class<? extends Effect.StorageOrder> command) {
+    private static String pending(Class<? extends Effect.StorageCommand> command) {
         return "stopped with pending " + command.getSimpleName();
     }
 
-    private static Census live(long first, long count, List<Integer> sizes) throws InterruptedException {
-        return live(Storms.of(first, count, sizes), count);
+    private static RunStatistics run(long first, long count, List<Integer> sizes) throws InterruptedException {
+        return run(StormRunner.of(first, count, sizes), count);
     }
 
-    private static Census live(Climate climate, long count) throws InterruptedException {
-        return live(Storms.of(1, count, List.of(3, 4, 5)).in(climate), count);
+    private static RunStatistics run(StormOptions options, long count) throws InterruptedException {
+        return run(StormRunner.of(1, count, List.of(3, 4, 5)).with(options), count);
     }
 
-    private static Census live(Storms storms, long count) throws InterruptedException {
-        Census census = new Census();
-        storms.run(THREADS, census, () -> {});
-        assertNothingFailed(census);
-        assertThat(census.runs()).isEqualTo(count);
-        return census;
+    private static RunStatistics run(StormRunner storms, long count) throws InterruptedException {
+        RunStatistics statistics = new RunStatistics();
+        storms.run(THREADS, statistics, () -> {});
+        assertNothingFailed(statistics);
+        assertThat(statistics.runs()).isEqualTo(count);
+        return statistics;
     }
 
-    private static void assertNothingFailed(Census census) {
-        assertThat(census.failures())
+    private static void assertNothingFailed(RunStatistics statistics) {
+        assertThat(statistics.failures())
                 .as("failures, each with its plan")
                 .extracting(outcome -> outcome.reason() + "\n" + outcome.trace() + PlanText.write(outcome.plan()))
                 .isEmpty();

@@ -22,7 +22,7 @@ public final class ClockCheck {
 
     private ClockCheck() {}
 
-    public static void examine(List<RunningServer> servers, List<ConfiguredServer> configurations, Findings findings) {
+    public static void check(List<RunningServer> servers, List<ConfiguredServer> configurations, Findings findings) {
         Map<String, Duration> ahead = new TreeMap<>();
         for (RunningServer server : servers) {
             if (server.answersAtAll()) {
@@ -31,11 +31,11 @@ public final class ClockCheck {
                         .ifPresent(there -> ahead.put(server.name(), Duration.between(Instant.now(), there)));
             }
         }
-        judge(ahead, findings);
+        evaluate(ahead, findings);
     }
 
     /// @param ahead by server name: the difference between its clock and that of this machine
-    public static void judge(Map<String, Duration> ahead, Findings findings) {
+    public static void evaluate(Map<String, Duration> ahead, Findings findings) {
         ahead.forEach((name, drift) -> {
             if (drift.abs().compareTo(MUCH) > 0) {
                 findings.warning(

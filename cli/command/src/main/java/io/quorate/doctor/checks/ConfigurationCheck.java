@@ -30,7 +30,7 @@ public final class ConfigurationCheck {
         this.findings = findings;
     }
 
-    public static void examine(ConfiguredServer configured, Findings findings) {
+    public static void check(ConfiguredServer configured, Findings findings) {
         if (configured.file() == null) {
             return;
         }
@@ -47,7 +47,7 @@ public final class ConfigurationCheck {
 
     private void asTheServerSees() {
         configured
-                .complaint()
+                .configError()
                 .ifPresent(sentence -> findings.error(
                         configured.name(),
                         "A server would not start: " + sentence + ".",

@@ -43,7 +43,7 @@ public record DataFiles(
 
     /// The newest snapshot that a start could use.
     Optional<SnapshotSummary> newestGood() {
-        return snapshots.stream().filter(SnapshotSummary::isGood).findFirst();
+        return snapshots.stream().filter(SnapshotSummary::isUsable).findFirst();
     }
 
     /// The zxid after which a start needs the log.
@@ -68,7 +68,7 @@ public record DataFiles(
     boolean isNeeded(LogSummary log) {
         int first = 0;
         for (int i = 0; i < logs.size(); i++) {
-            if (logs.get(i).named().isAtMost(base().next())) {
+            if (logs.get(i).nameZxid().isAtMost(base().next())) {
                 first = i;
             }
         }

@@ -26,7 +26,7 @@ public final class DirectoryCheck {
     }
 
     /// Returns whether there are files to check.
-    public static boolean examine(ConfiguredServer configured, boolean inUse, Findings findings) throws IOException {
+    public static boolean check(ConfiguredServer configured, boolean inUse, Findings findings) throws IOException {
         Path data = configured.data();
         Path log = configured.log();
         if (data == null || log == null) {
@@ -89,7 +89,7 @@ public final class DirectoryCheck {
             findings.warning(folder, "Everybody on this machine may change what is in it.", "chmod 750 " + folder);
         }
         List<Path> foreign = new ArrayList<>();
-        if (FileOwners.ownerIsKeptOut(folder)) {
+        if (FileOwners.ownerLacksAccess(folder)) {
             keptOut(folder);
         }
         if (!Files.isReadable(folder) || !Files.isExecutable(folder)) {
@@ -100,7 +100,7 @@ public final class DirectoryCheck {
                 if (!FileOwners.owner(file).equals(owner)) {
                     foreign.add(file);
                 }
-                if (FileOwners.ownerIsKeptOut(file)) {
+                if (FileOwners.ownerLacksAccess(file)) {
                     keptOut(file);
                 }
             }

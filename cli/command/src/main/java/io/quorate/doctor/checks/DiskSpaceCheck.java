@@ -11,18 +11,18 @@ import java.nio.file.Path;
 /// Checks that there is enough space for the next snapshot and log file.
 public final class DiskSpaceCheck {
     private static final int SNAPSHOTS_IN_RESERVE = 3;
-    private static final long USUAL_PREALLOCATION_KB = 65_536;
+    private static final long DEFAULT_PREALLOCATION_KB = 65_536;
 
     private DiskSpaceCheck() {}
 
-    public static void examine(ConfiguredServer configured, DataFiles folder, Findings findings) throws IOException {
+    public static void check(ConfiguredServer configured, DataFiles folder, Findings findings) throws IOException {
         Path snapshots = existing(folder.snapshotFolder());
         Path logs = existing(folder.logFolder());
         long snapshot = folder.snapshots().stream()
                 .mapToLong(SnapshotSummary::sizeBytes)
                 .max()
                 .orElse(0);
-        long piece = configured.number("preAllocSize", USUAL_PREALLOCATION_KB) << 10;
+        long piece = configured.number("preAllocSize", DEFAULT_PREALLOCATION_KB) << 10;
         FileStore snapshotStore = Files.getFileStore(snapshots);
         FileStore logStore = Files.getFileStore(logs);
         boolean one = snapshotStore.equals(logStore);

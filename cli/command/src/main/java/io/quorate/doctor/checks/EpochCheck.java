@@ -28,7 +28,7 @@ public final class EpochCheck {
         this.findings = findings;
     }
 
-    public static void examine(DataFiles folder, Findings findings) {
+    public static void check(DataFiles folder, Findings findings) {
         EpochCheck epochs = new EpochCheck(folder, findings);
         if (!epochs.legibility()) {
             return;
@@ -48,11 +48,11 @@ public final class EpochCheck {
 
     private boolean legibility() {
         boolean legible = true;
-        if (accepted.complaint().isPresent()) {
+        if (accepted.problem().isPresent()) {
             legible = false;
             findings.error(accepted.file(), sentence(accepted), BY_HAND);
         }
-        if (current.complaint().isPresent()) {
+        if (current.problem().isPresent()) {
             legible = false;
             // The current epoch is between that of the history and the accepted one. If these are equal, it is known.
             if (accepted.number().isPresent() && accepted.number().getAsLong() == reached && reached > 0) {
@@ -72,7 +72,7 @@ public final class EpochCheck {
     }
 
     private static String sentence(NumberSummary summary) {
-        String complaint = summary.complaint().orElse("");
+        String complaint = summary.problem().orElse("");
         String path = summary.file().toString();
         return (complaint.startsWith(path) ? "It" + complaint.substring(path.length()) : complaint) + ".";
     }

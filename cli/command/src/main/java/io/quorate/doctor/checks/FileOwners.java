@@ -36,7 +36,7 @@ final class FileOwners {
     }
 
     /// Whether the owner cannot read or write it. False on systems without permissions.
-    static boolean ownerIsKeptOut(Path path) {
+    static boolean ownerLacksAccess(Path path) {
         Set<PosixFilePermission> permissions = permissions(path);
         return !permissions.isEmpty()
                 && !(permissions.contains(PosixFilePermission.OWNER_READ)

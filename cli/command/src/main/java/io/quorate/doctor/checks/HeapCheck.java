@@ -47,12 +47,12 @@ public final class HeapCheck {
     }
 
     /// Checks a stopped server, using its data files.
-    public static void examine(ConfiguredServer configured, Contents contents, Findings findings) {
+    public static void check(ConfiguredServer configured, Contents contents, Findings findings) {
         // Without a configuration, the server's JVM options are unknown.
         if (configured.file() != null) {
             compare(
                     configured.flags().where(),
-                    configured.flags().heapBytes().orElse(ByteSize.USUAL_HEAP_BYTES),
+                    configured.flags().heapBytes().orElse(ByteSize.DEFAULT_HEAP_BYTES),
                     contents,
                     findings);
         }
@@ -60,7 +60,7 @@ public final class HeapCheck {
 
     /// Checks a running server, using its replies. Returns the size of its data if it reports one. ZooKeeper
     /// needs more heap for the same data.
-    public static Optional<Contents> examine(RunningServer server, Findings findings) {
+    public static Optional<Contents> check(RunningServer server, Findings findings) {
         OptionalDouble znodes = server.metric("znode_count");
         OptionalDouble bytes = server.metric("approximate_data_size");
         if (znodes.isEmpty()

@@ -21,7 +21,7 @@ public final class JvmOptionsCheck {
             Set.of("-XX:+UnlockExperimentalVMOptions", "-XX:+UnlockDiagnosticVMOptions");
     private static final List<String> GONE =
             List.of("-d32", "-d64", "-Xincgc", "-Djava.security.manager", "-Djava.endorsed.dirs", "-Djava.ext.dirs");
-    private static final long SERIAL_HURTS_BYTES = 512L << 20;
+    private static final long MAX_SERIAL_GC_HEAP_BYTES = 512L << 20;
     private static final long SMALL_MACHINE_BYTES = 1792L << 20;
     private static final int PERCENT_FOR_THE_HEAP = 75;
 
@@ -35,7 +35,7 @@ public final class JvmOptionsCheck {
         this.findings = findings;
     }
 
-    public static void examine(ConfiguredServer configured, Findings findings) {
+    public static void check(ConfiguredServer configured, Findings findings) {
         JvmOptionsCheck options = new JvmOptionsCheck(configured, findings);
         options.existence();
         options.collectors();
@@ -88,7 +88,7 @@ public final class JvmOptionsCheck {
                     "Leave one of them.");
         }
         long heap = heapBytes();
-        if (chosen.contains("SerialGC") && heap > SERIAL_HURTS_BYTES) {
+        if (chosen.contains("SerialGC") && heap > MAX_SERIAL_GC_HEAP_BYTES) {
             findings.warning(
                     flags.where(),
                     "SerialGC with a heap of " + ByteSize.text(heap)
@@ -108,7 +108,7 @@ public final class JvmOptionsCheck {
     }
 
     private long heapBytes() {
-        return flags.heapBytes().orElse(ByteSize.USUAL_HEAP_BYTES);
+        return flags.heapBytes().orElse(ByteSize.DEFAULT_HEAP_BYTES);
     }
 
     private void heap(long machine) {
@@ -116,7 +116,7 @@ public final class JvmOptionsCheck {
         if (said.isEmpty() && !flags.sources().isEmpty()) {
             findings.note(
                     flags.where(),
-                    "No heap size is set: the scripts use " + ByteSize.text(ByteSize.USUAL_HEAP_BYTES) + ".",
+                    "No heap size is set: the scripts use " + ByteSize.text(ByteSize.DEFAULT_HEAP_BYTES) + ".",
                     "If the data need more, set ZK_SERVER_HEAP in zookeeper-env.sh.");
         }
         if (said.isPresent() && said.getAsLong() > machine) {

@@ -25,7 +25,7 @@ public final class LogFileCheck {
         this.findings = findings;
     }
 
-    public static void examine(DataFiles folder, Findings findings) {
+    public static void check(DataFiles folder, Findings findings) {
         LogFileCheck files = new LogFileCheck(folder, findings);
         folder.logs().forEach(files::alone);
         files.chain();
@@ -39,10 +39,10 @@ public final class LogFileCheck {
             return;
         }
         Zxid first = log.first().orElse(Zxid.ZERO);
-        if (!first.equals(log.named())) {
-            tell(
+        if (!first.equals(log.nameZxid())) {
+            report(
                     log,
-                    "It begins with the txn " + first + ", and its name says " + log.named()
+                    "It begins with the txn " + first + ", and its name says " + log.nameZxid()
                             + ": servers choose the files to read by their names.",
                     "Was it renamed or copied? Its right name is log." + Long.toHexString(first.value())
                             + ", if there is no such file.");
@@ -53,18 +53,18 @@ public final class LogFileCheck {
 
     private void empty(LogSummary log) {
         boolean newest = folder.isNewest(log);
-        if (!newest && log.tail() == LogTail.CUT && log.goodUntil() > 0) {
+        if (!newest && log.tail() == LogTail.CUT && log.validBytes() > 0) {
             // Txns may be missing, and a start can only detect that while this file exists.
             tail(log);
         } else if (log.tail() == LogTail.DAMAGED || (log.tail() == LogTail.SCATTERED && !newest)) {
-            tell(
+            report(
                     log,
-                    log.goodUntil() == 0
-                            ? "It is no log: " + log.complaint() + "."
-                            : "It is damaged: " + log.complaint() + ", at byte " + log.goodUntil() + ".",
+                    log.validBytes() == 0
+                            ? "It is no log: " + log.problem() + "."
+                            : "It is damaged: " + log.problem() + ", at byte " + log.validBytes() + ".",
                     FROM_PEERS);
         } else if (!folder.inUse() || !newest) {
-            String what = log.goodUntil() == 0 && log.sizeBytes() < 16
+            String what = log.validBytes() == 0 && log.sizeBytes() < 16
                     ? "It has " + log.sizeBytes()
                             + " bytes and not even a header: a server stopped while it began it."
                             + (log.sizeBytes() > 0 ? " Apache's servers do not start with it." : "")
@@ -107,26 +107,26 @@ public final class LogFileCheck {
                 if (newest) {
                     findings.note(
                             log.file(),
-                            "It was being written when the server stopped; what follows byte " + log.goodUntil()
+                            "It was being written when the server stopped; what follows byte " + log.validBytes()
                                     + " was never acknowledged. The next start cuts it there.",
                             "");
                 } else if (log.tail() == LogTail.CUT) {
                     findings.note(
                             log.file(),
-                            "Its last record, at byte " + log.goodUntil()
+                            "Its last record, at byte " + log.validBytes()
                                     + ", was cut off. Apache's servers leave it so and go on in the next file.",
                             "");
                 } else {
-                    tell(log, "It is damaged: " + log.complaint() + ", at byte " + log.goodUntil() + ".", FROM_PEERS);
+                    report(log, "It is damaged: " + log.problem() + ", at byte " + log.validBytes() + ".", FROM_PEERS);
                 }
             }
             case DAMAGED ->
-                tell(log, "It is damaged: " + log.complaint() + ", at byte " + log.goodUntil() + ".", FROM_PEERS);
+                report(log, "It is damaged: " + log.problem() + ", at byte " + log.validBytes() + ".", FROM_PEERS);
         }
     }
 
     /// An error if a start needs the file, else a warning.
-    private void tell(LogSummary log, String what, String remedy) {
+    private void report(LogSummary log, String what, String remedy) {
         if (folder.isNeeded(log)) {
             findings.error(log.file(), what, remedy);
         } else {
@@ -206,7 +206,7 @@ public final class LogFileCheck {
                         + end + " and does not lead to the snapshot at " + folder.base()
                         + ", which came from a leader: its last txns may never have been committed. A start does not need"
                         + " it, but a server of Apache's that leads may send it to others.";
-        boolean safe = folder.newestGood().map(SnapshotSummary::isGood).orElse(false) && !folder.inUse();
+        boolean safe = folder.newestGood().map(SnapshotSummary::isUsable).orElse(false) && !folder.inUse();
         if (safe) {
             findings.repairable(Severity.WARNING, files.getLast(), what, new Repair.MoveAside(files));
         } else {

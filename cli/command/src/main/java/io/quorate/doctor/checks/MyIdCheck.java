@@ -25,14 +25,14 @@ public final class MyIdCheck {
     private MyIdCheck() {}
 
     /// @param wanted the id of this server, if the user has given one
-    public static void examine(List<ConfiguredServer> configurations, OptionalLong wanted, Findings findings) {
+    public static void check(List<ConfiguredServer> configurations, OptionalLong wanted, Findings findings) {
         Map<Long, Path> owners = new HashMap<>();
         for (ConfiguredServer configured : configurations) {
             Path data = configured.data();
             if (data == null || !Files.isDirectory(data)) {
                 continue;
             }
-            OptionalLong id = examine(configured, data, wanted, findings);
+            OptionalLong id = check(configured, data, wanted, findings);
             if (id.isPresent()) {
                 @Nullable Path other = owners.putIfAbsent(id.getAsLong(), data);
                 if (other != null && !other.equals(data)) {
@@ -46,8 +46,7 @@ public final class MyIdCheck {
         }
     }
 
-    private static OptionalLong examine(
-            ConfiguredServer configured, Path data, OptionalLong wanted, Findings findings) {
+    private static OptionalLong check(ConfiguredServer configured, Path data, OptionalLong wanted, Findings findings) {
         Path myid = data.resolve("myid");
         @Nullable ServerId read;
         try {

@@ -22,7 +22,7 @@ public final class RunningEnsembleCheck {
     private static final double SLOW_MEAN_MILLIS = 100;
     private static final double SLOW_MAX_MILLIS = 10_000;
     private static final long MANY_WAITING = 500;
-    private static final double MOST_DESCRIPTORS = 0.85;
+    private static final double MAX_DESCRIPTORS = 0.85;
 
     /// Settings that must be the same on all servers.
     private static final List<String> SHARED =
@@ -38,13 +38,13 @@ public final class RunningEnsembleCheck {
         this.findings = findings;
     }
 
-    public static void examine(List<RunningServer> servers, List<ConfiguredServer> configurations, Findings findings) {
-        examineInAChange(servers, configurations, findings);
+    public static void check(List<RunningServer> servers, List<ConfiguredServer> configurations, Findings findings) {
+        checkDuringMigration(servers, configurations, findings);
         new RunningEnsembleCheck(servers, findings).versions();
     }
 
     /// The same during a migration, when different versions are expected.
-    public static void examineInAChange(
+    public static void checkDuringMigration(
             List<RunningServer> servers, List<ConfiguredServer> configurations, Findings findings) {
         RunningEnsembleCheck ensemble = new RunningEnsembleCheck(servers, findings);
         ensemble.presence();
@@ -323,7 +323,7 @@ public final class RunningEnsembleCheck {
         if (open.isPresent()
                 && most.isPresent()
                 && most.getAsDouble() > 0
-                && (refused > 0 || open.getAsDouble() > most.getAsDouble() * MOST_DESCRIPTORS)) {
+                && (refused > 0 || open.getAsDouble() > most.getAsDouble() * MAX_DESCRIPTORS)) {
             findings.warning(
                     server.name(),
                     "It has " + (long) open.getAsDouble() + " of at most " + (long) most.getAsDouble()

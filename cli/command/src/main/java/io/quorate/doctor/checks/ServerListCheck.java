@@ -37,7 +37,7 @@ public final class ServerListCheck {
 
     private ServerListCheck() {}
 
-    public static void examine(List<ConfiguredServer> configurations, Findings findings) {
+    public static void check(List<ConfiguredServer> configurations, Findings findings) {
         Map<String, ConfiguredServer> seen = new LinkedHashMap<>();
         for (ConfiguredServer configured : configurations) {
             if (seen.putIfAbsent(list(configured), configured) == null

@@ -15,9 +15,9 @@ public final class SnapshotCheck {
 
     private SnapshotCheck() {}
 
-    public static void examine(ConfiguredServer configured, DataFiles folder, Findings findings) {
+    public static void check(ConfiguredServer configured, DataFiles folder, Findings findings) {
         for (SnapshotSummary snapshot : folder.snapshots()) {
-            if (!snapshot.isGood()) {
+            if (!snapshot.isUsable()) {
                 bad(snapshot, folder, findings);
             }
         }
@@ -25,7 +25,7 @@ public final class SnapshotCheck {
             withoutSnapshot(folder, findings);
         }
         folder.newestGood().ifPresent(newest -> logBehind(newest, folder, findings));
-        long heap = configured.flags().heapBytes().orElse(ByteSize.USUAL_HEAP_BYTES);
+        long heap = configured.flags().heapBytes().orElse(ByteSize.DEFAULT_HEAP_BYTES);
         folder.newestGood()
                 .filter(newest -> newest.sizeBytes() > heap / 4)
                 .ifPresent(newest -> findings.warning(
@@ -45,7 +45,7 @@ public final class SnapshotCheck {
         }
         String what = snapshot.sizeBytes() == 0
                 ? "It is empty."
-                : snapshot.complaint()
+                : snapshot.problem()
                         .map(complaint -> "It is damaged: " + complaint + ".")
                         .orElse("It was never finished: a server stopped while it wrote it.");
         if (onlyOnes) {
@@ -89,7 +89,7 @@ public final class SnapshotCheck {
 
     /// A snapshot that was written while the server applied txns contains the last zxid at its end.
     private static void logBehind(SnapshotSummary newest, DataFiles folder, Findings findings) {
-        Zxid reaches = newest.reaches();
+        Zxid reaches = newest.highestZxid();
         if (reaches.isAfter(newest.zxid()) && !reaches.isEpochStart() && reaches.isAfter(folder.end())) {
             findings.error(
                     newest.file(),

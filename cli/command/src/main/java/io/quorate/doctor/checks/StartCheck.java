@@ -6,11 +6,11 @@ import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.TxnDigest;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.disk.TreeRecovery;
-import io.quorate.storage.DataDirectory;
 import io.quorate.storage.RealDisk;
-import io.quorate.storage.RecoveredState;
 import io.quorate.storage.StorageFailure;
-import io.quorate.storage.StorageSettings;
+import io.quorate.storage.directory.DataDirectory;
+import io.quorate.storage.directory.RecoveredState;
+import io.quorate.storage.directory.StorageSettings;
 import io.quorate.storage.inspection.OverlayDisk;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TtlForms;
@@ -23,8 +23,7 @@ public final class StartCheck {
     /// Returns a summary of the loaded data; empty if a server would not start.
     ///
     /// @param longestRecord the size limit of a record in bytes
-    public static String examine(
-            ConfiguredServer configured, Path data, Path log, int longestRecord, Findings findings) {
+    public static String check(ConfiguredServer configured, Path data, Path log, int longestRecord, Findings findings) {
         ServerConfig config = configured.config();
         StorageSettings usual = StorageSettings.defaults();
         StorageSettings settings = new StorageSettings(
@@ -43,7 +42,7 @@ public final class StartCheck {
             Tree tree = loaded.state();
             var contents =
                     new HeapCheck.Contents(tree.znodeCount(), tree.approximateDataSize(), tree.sessionCount(), 0);
-            HeapCheck.examine(configured, contents, findings);
+            HeapCheck.check(configured, contents, findings);
             return "a start would find " + tree.znodeCount() + " znodes with " + ByteSize.text(contents.bytes())
                     + " and " + tree.sessionCount() + " sessions, up to " + loaded.lastLogged() + ", and "
                     + contents.need();

@@ -17,7 +17,7 @@ public final class FindingsReport {
     public static List<String> lines(Findings findings) {
         List<String> lines = new ArrayList<>();
         for (Severity severity : Severity.values()) {
-            for (Finding finding : together(findings.all())) {
+            for (Finding finding : merge(findings.all())) {
                 if (finding.severity() == severity) {
                     lines.addAll(
                             (pad(severity.word()) + finding.where()).lines().toList());
@@ -34,7 +34,7 @@ public final class FindingsReport {
     }
 
     /// Combines equal findings of several places.
-    private static List<Finding> together(List<Finding> findings) {
+    private static List<Finding> merge(List<Finding> findings) {
         Map<Finding, List<String>> places = new LinkedHashMap<>();
         for (Finding finding : findings) {
             Finding anywhere = new Finding(finding.severity(), "", finding.what(), finding.remedy(), finding.repair());
@@ -70,7 +70,7 @@ public final class FindingsReport {
         }
         List<String> parts = new ArrayList<>();
         for (Severity severity : Severity.values()) {
-            long count = together(findings.all()).stream()
+            long count = merge(findings.all()).stream()
                     .filter(finding -> finding.severity() == severity)
                     .count();
             if (count > 0) {

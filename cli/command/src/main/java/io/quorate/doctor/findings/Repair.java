@@ -18,7 +18,7 @@ public sealed interface Repair {
     String sentence();
 
     /// Makes the repair durable before it returns. Files are moved into a directory called `aside`.
-    void carryOut(String aside) throws IOException;
+    void apply(String aside) throws IOException;
 
     /// Moves files into a directory beside them.
     record MoveAside(List<Path> files) implements Repair {
@@ -40,7 +40,7 @@ public sealed interface Repair {
         }
 
         @Override
-        public void carryOut(String aside) throws IOException {
+        public void apply(String aside) throws IOException {
             for (Path file : files) {
                 if (!Files.exists(file)) {
                     // Another repair has moved it already.
@@ -64,9 +64,9 @@ public sealed interface Repair {
         }
 
         @Override
-        public void carryOut(String aside) throws IOException {
+        public void apply(String aside) throws IOException {
             if (Files.exists(file)) {
-                MoveAside.of(file).carryOut(aside);
+                MoveAside.of(file).apply(aside);
             }
             Path unused = Files.createDirectories(file.toAbsolutePath().getParent());
             Files.write(
@@ -87,7 +87,7 @@ public sealed interface Repair {
         }
 
         @Override
-        public void carryOut(String aside) throws IOException {
+        public void apply(String aside) throws IOException {
             if (Files.exists(file)) {
                 Path target = file.resolveSibling(aside);
                 Files.createDirectories(target);
@@ -106,7 +106,7 @@ public sealed interface Repair {
         }
 
         @Override
-        public void carryOut(String aside) throws IOException {
+        public void apply(String aside) throws IOException {
             Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(path);
             permissions.add(PosixFilePermission.OWNER_READ);
             permissions.add(PosixFilePermission.OWNER_WRITE);

@@ -17,14 +17,14 @@ final class Comparison {
             @Nullable ZnodeCopy left,
             @Nullable ZnodeCopy right) {}
 
-    private final Place leftPlace;
-    private final Place rightPlace;
+    private final ZnodeLocation leftPlace;
+    private final ZnodeLocation rightPlace;
     private final ZnodeReader leftReader;
     private final ZnodeReader rightReader;
     private @Nullable ZnodeCopy left;
     private @Nullable ZnodeCopy right;
 
-    Comparison(Place left, Place right, Omissions omissions) throws InterruptedException {
+    Comparison(ZnodeLocation left, ZnodeLocation right, Omissions omissions) throws InterruptedException {
         leftPlace = left;
         rightPlace = right;
         leftReader = new ZnodeReader(left.client(), left.path(), ZnodeReader.Scope.COPIES, omissions);

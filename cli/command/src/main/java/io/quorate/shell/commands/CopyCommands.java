@@ -52,7 +52,7 @@ final class CopyCommands {
         return znodes == 1 ? "1 znode" : znodes + " znodes";
     }
 
-    private static void refuseBelowItself(Place from, Place to) throws InterruptedException {
+    private static void refuseBelowItself(ZnodeLocation from, ZnodeLocation to) throws InterruptedException {
         if (from.contains(to)) {
             throw new CommandFailedException(to + " is " + from + " itself or below it.");
         }
@@ -61,8 +61,8 @@ final class CopyCommands {
     // ---- cp
 
     private static void copy(Arguments arguments, ShellSession shell) throws InterruptedException {
-        try (Place from = Place.of(arguments, 0, "/", shell);
-                Place to = Place.of(arguments, 1, from.path(), shell)) {
+        try (ZnodeLocation from = ZnodeLocation.of(arguments, 0, "/", shell);
+                ZnodeLocation to = ZnodeLocation.of(arguments, 1, from.path(), shell)) {
             refuseBelowItself(from, to);
             Omissions omissions = new Omissions();
             Copying copying = new Copying(from, to, arguments.has("f"), omissions);
@@ -81,14 +81,14 @@ final class CopyCommands {
     private static final class Copying {
         private static final int AHEAD = 100;
 
-        private final Place from;
-        private final Place to;
+        private final ZnodeLocation from;
+        private final ZnodeLocation to;
         private final boolean overwrites;
         private final Omissions omissions;
         private long copied;
         private long ephemerals;
 
-        Copying(Place from, Place to, boolean overwrites, Omissions omissions) {
+        Copying(ZnodeLocation from, ZnodeLocation to, boolean overwrites, Omissions omissions) {
             this.from = from;
             this.to = to;
             this.overwrites = overwrites;
@@ -143,7 +143,7 @@ final class CopyCommands {
         return Failures.explained(e.path() + " exists already; use -f to overwrite it.", e);
     }
 
-    static CommandFailedException missingParent(Place to, RequestException e) {
+    static CommandFailedException missingParent(ZnodeLocation to, RequestException e) {
         return Failures.explained("The parent of " + to + " does not exist. Create it first, with create -p.", e);
     }
 
@@ -154,7 +154,7 @@ final class CopyCommands {
     private static void move(Arguments arguments, ShellSession shell) throws InterruptedException {
         String from = arguments.path(0);
         String to = arguments.path(1);
-        refuseBelowItself(new Place(shell.client(), null, from), new Place(shell.client(), null, to));
+        refuseBelowItself(new ZnodeLocation(shell.client(), null, from), new ZnodeLocation(shell.client(), null, to));
         List<ZnodeCopy> copies = readAll(from, shell);
         List<Response.Result> unused = shell.await(shell.client().multi(ZnodeCopy.moveRequests(copies, from, to)));
         new Output(shell)

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// The data in the arguments of a command: a word, a file or standard input.
 final class DataArgument {
     /// No server accepts more.
-    private static final int MOST_BYTES = 64 * 1024 * 1024;
+    private static final int MAX_BYTES = 64 * 1024 * 1024;
 
     static final Flag FILE = new Flag("f", "file", "take the data from a file; - is standard input");
     static final Flag BASE64 = Flag.of("b", "the data are base64");
@@ -32,8 +32,8 @@ final class DataArgument {
             return word == null ? null : decoded(arguments, word.getBytes(StandardCharsets.UTF_8), shell);
         }
         try (InputStream in = open(file, shell)) {
-            byte[] data = in.readNBytes(MOST_BYTES + 1);
-            if (data.length > MOST_BYTES) {
+            byte[] data = in.readNBytes(MAX_BYTES + 1);
+            if (data.length > MAX_BYTES) {
                 throw new CommandFailedException(file + " is larger than any znode can be.");
             }
             return decoded(arguments, data, shell);

@@ -58,10 +58,10 @@ final class DifferenceCommands {
         if (local && arguments.count() > 2) {
             throw arguments.wrong("Name two paths, or a path and the servers of another ensemble.");
         }
-        try (Place theirs = local
-                ? Place.of(arguments, 1, here, shell)
-                : Place.at(arguments.word(1), arguments.count() > 2 ? arguments.path(2) : here, shell)) {
-            Comparison comparison = new Comparison(new Place(shell.client(), null, here), theirs, omissions);
+        try (ZnodeLocation theirs = local
+                ? ZnodeLocation.of(arguments, 1, here, shell)
+                : ZnodeLocation.at(arguments.word(1), arguments.count() > 2 ? arguments.path(2) : here, shell)) {
+            Comparison comparison = new Comparison(new ZnodeLocation(shell.client(), null, here), theirs, omissions);
             Output output = new Output(shell);
             for (Comparison.Pair pair = comparison.next(); pair != null; pair = comparison.next()) {
                 String difference = difference(pair.left(), pair.right());
@@ -99,8 +99,8 @@ final class DifferenceCommands {
     // ---- mirror
 
     private static void mirror(Arguments arguments, ShellSession shell) throws InterruptedException {
-        try (Place from = Place.of(arguments, 0, "/", shell);
-                Place to = Place.of(arguments, 1, from.path(), shell)) {
+        try (ZnodeLocation from = ZnodeLocation.of(arguments, 0, "/", shell);
+                ZnodeLocation to = ZnodeLocation.of(arguments, 1, from.path(), shell)) {
             if (from.contains(to) || to.contains(from)) {
                 throw new CommandFailedException("One of " + from + " and " + to + " contains the other.");
             }
@@ -126,15 +126,15 @@ final class DifferenceCommands {
     private static final class Mirroring {
         private static final int AHEAD = 100;
 
-        private final Place from;
-        private final Place to;
+        private final ZnodeLocation from;
+        private final ZnodeLocation to;
         private final Omissions omissions;
         private final Pipeline pipeline = new Pipeline(AHEAD);
         private long created;
         private long changed;
         private long deleted;
 
-        Mirroring(Place from, Place to, Omissions omissions) {
+        Mirroring(ZnodeLocation from, ZnodeLocation to, Omissions omissions) {
             this.from = from;
             this.to = to;
             this.omissions = omissions;

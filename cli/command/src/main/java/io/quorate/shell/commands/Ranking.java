@@ -6,7 +6,7 @@ import java.util.PriorityQueue;
 
 /// Keeps the top N of any number of elements. Only these are held in memory.
 final class Ranking<T> {
-    private static final int MOST = 10_000;
+    private static final int MAX_ELEMENTS = 10_000;
 
     private final Comparator<T> order;
     private final PriorityQueue<T> kept;
@@ -19,7 +19,7 @@ final class Ranking<T> {
 
     void add(T element) {
         kept.add(element);
-        if (kept.size() > MOST) {
+        if (kept.size() > MAX_ELEMENTS) {
             kept.remove();
             dropped++;
         }

@@ -66,7 +66,8 @@ final class TransactionCommand {
         try {
             results = shell.await(shell.client().multi(requests));
         } catch (RequestException e) {
-            throw Failures.explained("Nothing was changed. " + culprit(lines, requests, e) + FailureAdvice.of(e), e);
+            throw Failures.explained(
+                    "Nothing was changed. " + failedOperation(lines, requests, e) + FailureAdvice.of(e), e);
         }
         List<String> created = new ArrayList<>();
         for (Response.Result result : results) {
@@ -82,7 +83,7 @@ final class TransactionCommand {
     }
 
     /// The operation that failed, if only one has the path of the failure.
-    private static String culprit(List<String> lines, List<Request> requests, RequestException e) {
+    private static String failedOperation(List<String> lines, List<Request> requests, RequestException e) {
         List<String> same = new ArrayList<>();
         for (int i = 0; i < lines.size(); i++) {
             String path = requests.get(i).path();

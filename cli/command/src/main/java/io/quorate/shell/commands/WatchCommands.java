@@ -24,7 +24,7 @@ final class WatchCommands {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss.SSS", Locale.ROOT);
 
     /// Events that wait to be printed.
-    private static final int MOST_WAITING = 10_000;
+    private static final int MAX_WAITING = 10_000;
 
     private WatchCommands() {}
 
@@ -86,7 +86,7 @@ final class WatchCommands {
         String path = arguments.path(0);
         String count = arguments.value("n");
         int left = count == null ? Integer.MAX_VALUE : Arguments.number(count, "-n argument must be an int value");
-        BlockingQueue<WatchEvent> events = new ArrayBlockingQueue<>(MOST_WAITING);
+        BlockingQueue<WatchEvent> events = new ArrayBlockingQueue<>(MAX_WAITING);
         AtomicLong missed = new AtomicLong();
         shell.sendEventsTo(event -> {
             if (!events.offer(event)) {
@@ -98,7 +98,7 @@ final class WatchCommands {
             while (left > 0) {
                 WatchEvent event = events.take();
                 if (event.type() != WatchEvent.Type.NONE) {
-                    tell(event, shell);
+                    printEvent(event, shell);
                     left--;
                 } else if (shell.state().isFinal()) {
                     throw new CommandFailedException("The session has ended: " + shell.state());
@@ -127,7 +127,7 @@ final class WatchCommands {
     }
 
     /// Prints an event with the current data of the znode, which may be newer.
-    private static void tell(WatchEvent event, ShellSession shell) throws InterruptedException {
+    private static void printEvent(WatchEvent event, ShellSession shell) throws InterruptedException {
         String path = String.valueOf(event.path());
         String what = event.type().name().replace("NODE_", "").replace('_', ' ').toLowerCase(Locale.ROOT);
         byte[] data = null;

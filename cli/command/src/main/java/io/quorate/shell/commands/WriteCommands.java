@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// The commands that create znodes and change their data. Only `quorate shell` adds advice to the server's errors.
 final class WriteCommands {
     /// The default limit of a server for a whole request.
-    private static final int USUAL_LIMIT_BYTES = 1024 * 1024;
+    private static final int DEFAULT_LIMIT_BYTES = 1024 * 1024;
 
     private static final int REQUEST_BYTES = 100;
 
@@ -155,7 +155,7 @@ final class WriteCommands {
 
     private static RuntimeException tooLarge(String path, byte @Nullable [] data, RequestException e) {
         // Servers close the connection when a request is too large.
-        return e.is(Failure.CONNECTION_LOSS) && data != null && data.length > USUAL_LIMIT_BYTES - REQUEST_BYTES
+        return e.is(Failure.CONNECTION_LOSS) && data != null && data.length > DEFAULT_LIMIT_BYTES - REQUEST_BYTES
                 ? Failures.explained(
                         "The server has closed the connection. The data for " + path + " have "
                                 + "%,d bytes; servers accept 1 MiB, or what jute.maxbuffer says."

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// Data that is JSON or compressed.
 public final class DataForms {
     /// Small data may unpack to any size.
-    private static final int MOST_BYTES = 64 * 1024 * 1024;
+    private static final int MAX_BYTES = 64 * 1024 * 1024;
 
     private static final int GZIP = 0x1f8b;
     private static final int ZLIB_METHOD = 0x78;
@@ -62,8 +62,8 @@ public final class DataForms {
         }
         InputStream packed = new ByteArrayInputStream(data);
         try (InputStream in = gzip ? new GZIPInputStream(packed) : new InflaterInputStream(packed)) {
-            byte[] content = in.readNBytes(MOST_BYTES + 1);
-            return content.length > MOST_BYTES ? null : content;
+            byte[] content = in.readNBytes(MAX_BYTES + 1);
+            return content.length > MAX_BYTES ? null : content;
         } catch (IOException ignored) {
             // Text may begin like zlib data.
             return zlib ? data : null;

@@ -30,8 +30,8 @@ public final class Arguments {
                     ? new CommandFailedException(command.usage())
                     : arguments.wrong("`" + command.name() + "` needs more arguments.");
         }
-        if (count > command.most() && currentZnode != null) {
-            throw arguments.wrong("Too many arguments: " + String.join(" ", arguments.from(command.most()))
+        if (count > command.maxWords() && currentZnode != null) {
+            throw arguments.wrong("Too many arguments: " + String.join(" ", arguments.from(command.maxWords()))
                     + ". Quote an argument that contains blanks.");
         }
         return arguments;

@@ -6,14 +6,14 @@ import java.util.List;
 ///
 /// @param syntax the arguments; also printed when they are wrong
 /// @param required the least number of words that are not flags
-/// @param most the largest number of them; {@link #ANY} in commands that ignore further ones
+/// @param maxWords the largest number of them; {@link #ANY} in commands that ignore further ones
 /// @param examples lines to type, for the help
 public record Command(
         String name,
         String syntax,
         String meaning,
         int required,
-        int most,
+        int maxWords,
         List<Flag> flags,
         List<String> examples,
         Action action) {

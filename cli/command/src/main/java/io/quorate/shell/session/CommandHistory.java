@@ -9,7 +9,7 @@ public final class CommandHistory {
     private static final int SHOWN = 11;
 
     /// Older lines are dropped; their numbers are not reused.
-    private static final int MOST = 10_000;
+    private static final int MAX_LINES = 10_000;
 
     private final ShellStyle style;
     private final List<String> lines = new ArrayList<>();
@@ -29,7 +29,7 @@ public final class CommandHistory {
         if (style == ShellStyle.QUORATE && hasCredentials(line)) {
             return;
         }
-        if (lines.size() == MOST) {
+        if (lines.size() == MAX_LINES) {
             lines.removeFirst();
             forgotten++;
         }

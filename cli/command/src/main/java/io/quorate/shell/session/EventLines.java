@@ -17,7 +17,7 @@ final class EventLines {
     }
 
     /// Records that the user was told that no server replies, so that the next connection is reported.
-    void toldOfNoConnection() {
+    void markDisconnectReported() {
         disconnected = true;
     }
 

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The state that commands share: the current session, the output, and the history. Not thread-safe.
 public final class ShellSession implements AutoCloseable {
-    private static final Patience GREETING = new Patience(2000, false);
+    private static final ConnectTimeout GREETING = new ConnectTimeout(2000, false);
 
     private final ShellStyle style;
     private final Function<ConnectString, ClientSettings> settings;
@@ -32,7 +32,7 @@ public final class ShellSession implements AutoCloseable {
 
     private PrintStream out;
     private PrintStream err;
-    private Patience patience = Patience.USUAL;
+    private ConnectTimeout patience = ConnectTimeout.DEFAULT;
     private String servers = "";
     // These are read by the event thread of the client.
     private volatile @Nullable Client client;
@@ -151,7 +151,7 @@ public final class ShellSession implements AutoCloseable {
     }
 
     /// How long commands of `quorate shell` wait for a server.
-    public void waitFor(Patience longest) {
+    public void waitFor(ConnectTimeout longest) {
         patience = longest;
     }
 
@@ -211,7 +211,7 @@ public final class ShellSession implements AutoCloseable {
         try {
             GREETING.await(open, ConnectString.parse(servers));
         } catch (CommandFailedException e) {
-            eventLines.toldOfNoConnection();
+            eventLines.markDisconnectReported();
             err.println(e.getMessage() + (open.state().isFinal() ? "" : ". Still trying."));
         }
     }
@@ -250,7 +250,7 @@ public final class ShellSession implements AutoCloseable {
     private Client open(String to) {
         EventLines lines = new EventLines(this::server);
         eventLines = lines;
-        Client opened = Client.open(settingsFor(to), event -> tell(event, lines));
+        Client opened = Client.open(settingsFor(to), event -> printEvent(event, lines));
         for (Credentials each : credentials) {
             // If the server rejects them, the session ends, which is an event.
             CompletableFuture<Void> ignored = each.sendWith(opened);
@@ -351,7 +351,7 @@ public final class ShellSession implements AutoCloseable {
     }
 
     /// Prints an event as `quorate shell` does. Connection events are always printed.
-    private void tell(WatchEvent event, EventLines lines) {
+    private void printEvent(WatchEvent event, EventLines lines) {
         if (event.state() == WatchEvent.State.AUTH_FAILED) {
             // The rejected credentials would also end the next session.
             credentials.clear();

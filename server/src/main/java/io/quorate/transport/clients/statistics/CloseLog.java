@@ -27,20 +27,25 @@ public final class CloseLog {
         }
     }
 
-    /// @param who the client's address
+    /// @param remote the client's address
     /// @param detail the exact cause, with the actual and the expected value
-    public void count(CloseReason reason, Object who, String detail) {
+    public void count(CloseReason reason, Object remote, String detail) {
         long count = of(counts, reason).incrementAndGet();
         AtomicLong quietUntil = of(quietUntilNanos, reason);
         long until = quietUntil.get();
         long now = System.nanoTime();
         if (now - until >= 0 && quietUntil.compareAndSet(until, now + QUIET_NANOS)) {
-            LOG.info("Closed the connection from {} because of {} ({} so far): {}", who, reason, count, shown(detail));
+            LOG.info(
+                    "Closed the connection from {} because of {} ({} so far): {}",
+                    remote,
+                    reason,
+                    count,
+                    sanitize(detail));
         }
     }
 
     /// Shortens and escapes the detail, since it may contain client input.
-    private static String shown(String detail) {
+    private static String sanitize(String detail) {
         String start = detail.length() > MAX_DETAIL_CHARS ? detail.substring(0, MAX_DETAIL_CHARS) + "..." : detail;
         return ControlCharacters.escape(start);
     }

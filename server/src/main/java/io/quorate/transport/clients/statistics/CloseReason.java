@@ -1,6 +1,6 @@
 package io.quorate.transport.clients.statistics;
 
-import io.quorate.replica.HangUpReason;
+import io.quorate.replica.DisconnectReason;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -31,17 +31,17 @@ public enum CloseReason {
     WRONG_ENSEMBLE("a client that expects another ensemble"),
     OPERATOR("an operator's request");
 
-    private final String words;
+    private final String description;
 
-    CloseReason(String words) {
-        this.words = words;
+    CloseReason(String description) {
+        this.description = description;
     }
 
     /// Maps the replica's reason; null if the client asked for the close.
-    public static @Nullable CloseReason of(HangUpReason reason) {
+    public static @Nullable CloseReason of(DisconnectReason reason) {
         return switch (reason) {
             case CLOSED_BY_CLIENT -> null;
-            case SESSION_OVER -> SESSION_OVER;
+            case SESSION_ENDED -> SESSION_OVER;
             case SESSION_REFUSED -> SESSION_REFUSED;
             case SESSION_RESUMED -> SESSION_RESUMED;
             case SESSION_MOVED -> SESSION_MOVED;
@@ -62,6 +62,6 @@ public enum CloseReason {
 
     @Override
     public String toString() {
-        return words;
+        return description;
     }
 }

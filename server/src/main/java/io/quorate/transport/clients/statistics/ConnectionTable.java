@@ -30,7 +30,7 @@ public record ConnectionTable(List<Row> rows, Totals totals, Map<CloseReason, Lo
             int connections,
             Map<OpCode, Distribution> latencies,
             Map<OpCode, Long> operations,
-            Sizes answers,
+            Sizes replies,
             Volume volume) {
         public Totals {
             latencies = Map.copyOf(latencies);
@@ -39,13 +39,13 @@ public record ConnectionTable(List<Row> rows, Totals totals, Map<CloseReason, Lo
     }
 
     /// Total sizes in bytes.
-    public record Volume(long requests, long answers, long notifications) {}
+    public record Volume(long requests, long replies, long notifications) {}
 
     /// Reply sizes in bytes; -1 before the first reply.
     public record Sizes(int last, int min, int max) {
         public static final Sizes NONE = new Sizes(-1, -1, -1);
 
-        public Sizes and(Sizes others) {
+        public Sizes merge(Sizes others) {
             if (last < 0 || others.last < 0) {
                 return last < 0 ? others : this;
             }
@@ -57,7 +57,7 @@ public record ConnectionTable(List<Row> rows, Totals totals, Map<CloseReason, Lo
     ///
     /// @param localHandshakes handshakes from this machine without a certificate, for new or resumed sessions
     /// @param remoteHandshakes handshakes from other machines without a certificate
-    /// @param provenHandshakes handshakes with a client certificate, from any machine
+    /// @param certificateHandshakes handshakes with a client certificate, from any machine
     /// @param resumptions handshakes that asked to resume a session
     /// @param waits how often a connection had to wait for the request throttle
     /// @param refusedRequests requests that were rejected because they had waited too long
@@ -67,7 +67,7 @@ public record ConnectionTable(List<Row> rows, Totals totals, Map<CloseReason, Lo
     public record Limits(
             long localHandshakes,
             long remoteHandshakes,
-            long provenHandshakes,
+            long certificateHandshakes,
             long resumptions,
             long waits,
             long refusedRequests,
@@ -75,7 +75,7 @@ public record ConnectionTable(List<Row> rows, Totals totals, Map<CloseReason, Lo
             double dropProbability,
             long waitingOutputBytes) {
         public long handshakes() {
-            return localHandshakes + remoteHandshakes + provenHandshakes;
+            return localHandshakes + remoteHandshakes + certificateHandshakes;
         }
     }
 

@@ -28,7 +28,7 @@ public final class ConnectionTraffic {
 
     private long received;
     private long sent;
-    private final LatencyTally latencies = new LatencyTally();
+    private final LatencyStats latencies = new LatencyStats();
     private @Nullable OpCode lastOp;
     private int lastXid;
     private Zxid lastZxid = Zxid.ZERO;
@@ -36,7 +36,7 @@ public final class ConnectionTraffic {
     private long lastLatencyNanos;
 
     /// Records a decoded request as outstanding.
-    public void heard(Request request, int xid, int bytes, long nowNanos) {
+    public void onRequest(Request request, int xid, int bytes, long nowNanos) {
         received++;
         lastOp = request.op();
         // Pings and the like have fixed negative xids, which ZooKeeper does not show.
@@ -52,12 +52,12 @@ public final class ConnectionTraffic {
     }
 
     /// Counts a watch notification.
-    public void said() {
+    public void onNotification() {
         sent++;
     }
 
     /// Records the reply to the oldest outstanding request, and returns its latency in nanoseconds.
-    public long answered(Zxid zxid, long nowNanos) {
+    public long onReply(Zxid zxid, long nowNanos) {
         sent++;
         lastZxid = zxid;
         lastAnsweredNanos = nowNanos;

@@ -1,8 +1,8 @@
 package io.quorate.transport.clients.statistics;
 
-import io.quorate.metrics.Count;
 import io.quorate.metrics.Distribution;
-import io.quorate.metrics.SoloTally;
+import io.quorate.metrics.SingleWriterCounter;
+import io.quorate.metrics.SingleWriterHistogram;
 import io.quorate.model.OpCode;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -14,33 +14,33 @@ import java.util.concurrent.TimeUnit;
 /// The traffic of one event loop, including closed connections. Each loop has its own instance, to avoid contention.
 public final class LoopTraffic {
     /// One hour; no request takes longer.
-    private static final long MOST_MICROS = 3_600_000_000L;
+    private static final long MAX_MICROS = 3_600_000_000L;
 
-    private final Count received = new Count();
-    private final Count sent = new Count();
-    private final Count receivedBytes = new Count();
+    private final SingleWriterCounter received = new SingleWriterCounter();
+    private final SingleWriterCounter sent = new SingleWriterCounter();
+    private final SingleWriterCounter receivedBytes = new SingleWriterCounter();
     private final ReadCounter reads = new ReadCounter();
-    private final Map<OpCode, SoloTally> latencies = new EnumMap<>(OpCode.class);
-    private final Map<OpCode, Count> failedWrites = new EnumMap<>(OpCode.class);
+    private final Map<OpCode, SingleWriterHistogram> latencies = new EnumMap<>(OpCode.class);
+    private final Map<OpCode, SingleWriterCounter> failedWrites = new EnumMap<>(OpCode.class);
 
     public LoopTraffic() {
         for (OpCode op : OpCode.values()) {
-            latencies.put(op, new SoloTally(MOST_MICROS));
-            failedWrites.put(op, new Count());
+            latencies.put(op, new SingleWriterHistogram(MAX_MICROS));
+            failedWrites.put(op, new SingleWriterCounter());
         }
     }
 
-    public void heard(int bytes) {
+    public void onRequest(int bytes) {
         received.add(1);
         receivedBytes.add(bytes);
     }
 
     /// Counts a watch notification.
-    public void said() {
+    public void onNotification() {
         sent.add(1);
     }
 
-    public void answered(OpCode op, long latencyNanos) {
+    public void onReply(OpCode op, long latencyNanos) {
         sent.add(1);
         latency(op).add(TimeUnit.NANOSECONDS.toMicros(latencyNanos));
     }
@@ -50,7 +50,7 @@ public final class LoopTraffic {
         failed(op).add(1);
     }
 
-    private Count failed(OpCode op) {
+    private SingleWriterCounter failed(OpCode op) {
         return Objects.requireNonNull(failedWrites.get(op));
     }
 
@@ -59,7 +59,7 @@ public final class LoopTraffic {
     }
 
     /// The constructor adds all operations, so the map never changes.
-    private SoloTally latency(OpCode op) {
+    private SingleWriterHistogram latency(OpCode op) {
         return Objects.requireNonNull(latencies.get(op));
     }
 
@@ -67,21 +67,21 @@ public final class LoopTraffic {
         received.reset();
         sent.reset();
         receivedBytes.reset();
-        latencies.values().forEach(SoloTally::reset);
-        failedWrites.values().forEach(Count::reset);
+        latencies.values().forEach(SingleWriterHistogram::reset);
+        failedWrites.values().forEach(SingleWriterCounter::reset);
         reads.paths().reset();
     }
 
     public long received() {
-        return received.now();
+        return received.value();
     }
 
     public long sent() {
-        return sent.now();
+        return sent.value();
     }
 
     public long receivedBytes() {
-        return receivedBytes.now();
+        return receivedBytes.value();
     }
 
     /// The latencies in microseconds, for each operation that has occurred.
@@ -104,7 +104,7 @@ public final class LoopTraffic {
         Map<OpCode, Long> all = new EnumMap<>(OpCode.class);
         latencies.forEach((op, latency) -> {
             long failed =
-                    loops.stream().mapToLong(loop -> loop.failed(op).now()).sum();
+                    loops.stream().mapToLong(loop -> loop.failed(op).value()).sum();
             all.put(op, Math.max(0, latency.count() - failed));
         });
         return all;

@@ -1,6 +1,6 @@
 package io.quorate.transport.clients.statistics;
 
-import io.quorate.metrics.PathUse;
+import io.quorate.metrics.PathStats;
 import io.quorate.protocol.EncodedNames;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
@@ -13,34 +13,34 @@ public final class ReadCounter {
     private static final int STAT_BYTES = 68;
     private static final int NONE = -1;
 
-    private final PathUse paths = new PathUse();
+    private final PathStats paths = new PathStats();
 
-    public PathUse paths() {
+    public PathStats paths() {
         return paths;
     }
 
     /// Ignores failed requests, and requests that read no znode.
-    public void count(Request request, Response answer) {
+    public void count(Request request, Response response) {
         if (request instanceof Request.Watchable watchable) {
-            count(watchable.path(), answer);
+            count(watchable.path(), response);
         } else if (request instanceof Request.FilteredList list) {
-            count(list.path(), answer);
-        } else if (request instanceof Request.Multi multi && answer instanceof Response.Multi(var results)) {
+            count(list.path(), response);
+        } else if (request instanceof Request.Multi multi && response instanceof Response.Multi(var results)) {
             for (int i = 0; i < results.size(); i++) {
                 count(multi.operations().get(i), results.get(i).body());
             }
         }
     }
 
-    private void count(@Nullable String path, Response answer) {
-        long bytes = contentBytes(answer);
+    private void count(@Nullable String path, Response response) {
+        long bytes = contentBytes(response);
         if (path != null && bytes != NONE) {
             paths.add(path, path.length() + STAT_BYTES + bytes);
         }
     }
 
-    private static long contentBytes(Response answer) {
-        return switch (answer) {
+    private static long contentBytes(Response response) {
+        return switch (response) {
             case Response.Data data -> data.data() == null ? 0 : data.data().length;
             case Response.StatOnly ignored -> 0;
             case Response.Names(var names) -> bytes(names);

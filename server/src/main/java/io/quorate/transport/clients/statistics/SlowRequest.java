@@ -9,7 +9,7 @@ import java.net.InetSocketAddress;
 ///
 /// @param zxid the zxid of the reply; for a write, that of its txn
 /// @param arrivedNanos when the request was decoded
-/// @param saidNanos when the replica produced the reply, or the first reply of its batch
+/// @param repliedNanos when the replica produced the reply, or the first reply of its batch
 /// @param answeredNanos when the reply reached the connection
 public record SlowRequest(
         Request request,
@@ -17,5 +17,5 @@ public record SlowRequest(
         InetSocketAddress client,
         Zxid zxid,
         long arrivedNanos,
-        long saidNanos,
+        long repliedNanos,
         long answeredNanos) {}

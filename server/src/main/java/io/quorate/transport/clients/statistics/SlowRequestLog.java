@@ -14,15 +14,15 @@ public final class SlowRequestLog {
 
     /// @param limitMillis requests that take longer are slow; 0: none are
     public SlowRequestLog(int limitMillis) {
-        limit(limitMillis);
+        setLimit(limitMillis);
     }
 
     /// Changes the limit at runtime.
-    public void limit(int limitMillis) {
+    public void setLimit(int limitMillis) {
         limitNanos = limitMillis == 0 ? Long.MAX_VALUE : TimeUnit.MILLISECONDS.toNanos(limitMillis);
     }
 
-    public void tell(Consumer<SlowRequest> other) {
+    public void setListener(Consumer<SlowRequest> other) {
         listener = other;
     }
 

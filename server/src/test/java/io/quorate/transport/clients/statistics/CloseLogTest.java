@@ -28,7 +28,7 @@ final class CloseLogTest {
     }
 
     @Test
-    void whatAClientSendsStaysOnOneLine() {
+    void clientInputStaysOnOneLine() {
         Authentication answer =
                 AuthSettings.DEFAULT.authenticate("none\n2026-12-22 - INFO - all is well", new byte[0], "10.0.0.1");
 

@@ -140,11 +140,11 @@ public class InstanceSpec {
     }
 
     /// Returns 0 if the server may choose the port.
-    synchronized int wantedPort() {
+    synchronized int requestedPort() {
         return port;
     }
 
-    synchronized void boundTo(int chosen) {
+    synchronized void setBoundPort(int chosen) {
         port = chosen;
     }
 
@@ -161,7 +161,7 @@ public class InstanceSpec {
 
     /// Cleans up after a failed start. Deletes the directory only if it is empty, as a running server may be
     /// using it.
-    void abandon() {
+    void cleanUpAfterFailedStart() {
         if (deleteDataDirectoryOnClose) {
             boolean unused = getDataDirectory().delete();
         }
@@ -222,8 +222,8 @@ public class InstanceSpec {
             return true;
         }
         return other instanceof InstanceSpec
-                && wantedPort() != 0
-                && wantedPort() == ((InstanceSpec) other).wantedPort()
+                && requestedPort() != 0
+                && requestedPort() == ((InstanceSpec) other).requestedPort()
                 && hostname.equals(((InstanceSpec) other).hostname);
     }
 
@@ -235,6 +235,6 @@ public class InstanceSpec {
 
     @Override
     public String toString() {
-        return "InstanceSpec[server " + serverId + " at " + hostname + ":" + wantedPort() + "]";
+        return "InstanceSpec[server " + serverId + " at " + hostname + ":" + requestedPort() + "]";
     }
 }

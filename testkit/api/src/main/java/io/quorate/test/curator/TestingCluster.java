@@ -47,7 +47,7 @@ public class TestingCluster implements Closeable {
         zk = prepare(this.specs);
         for (int number = 1; number <= specs.size(); number++) {
             String address = zk.connectString(number);
-            this.specs.get(number - 1).boundTo(Integer.parseInt(address.substring(address.indexOf(':') + 1)));
+            this.specs.get(number - 1).setBoundPort(Integer.parseInt(address.substring(address.indexOf(':') + 1)));
             servers.add(new TestingZooKeeperServer(zk, number, this.specs));
         }
     }
@@ -71,7 +71,8 @@ public class TestingCluster implements Closeable {
         // Use ZooKeeper's default: tests written for it expect empty containers to remain for a while.
         builder.set("znode.container.checkIntervalMs", Integer.getInteger("znode.container.checkIntervalMs", 60_000));
         for (InstanceSpec spec : specs) {
-            builder.ports(spec.wantedPort()).directories(spec.getDataDirectory().toPath());
+            builder.ports(spec.requestedPort())
+                    .directories(spec.getDataDirectory().toPath());
             if (spec.getMaxClientCnxns() >= 0) {
                 builder.set("maxClientCnxns", spec.getMaxClientCnxns());
             }
@@ -80,7 +81,7 @@ public class TestingCluster implements Closeable {
         try {
             return builder.start();
         } catch (RuntimeException e) {
-            specs.forEach(InstanceSpec::abandon);
+            specs.forEach(InstanceSpec::cleanUpAfterFailedStart);
             throw e;
         }
     }
@@ -158,7 +159,7 @@ public class TestingCluster implements Closeable {
     public void close() throws IOException {
         zk.close();
         for (TestingZooKeeperServer server : servers) {
-            server.ended();
+            server.markClosed();
         }
     }
 }

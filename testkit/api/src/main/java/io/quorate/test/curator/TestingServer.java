@@ -48,7 +48,7 @@ public class TestingServer implements Closeable {
             }
         } catch (RuntimeException e) {
             cluster.zk().close();
-            spec.abandon();
+            spec.cleanUpAfterFailedStart();
             throw e;
         }
     }

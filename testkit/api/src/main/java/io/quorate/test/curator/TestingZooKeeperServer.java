@@ -65,10 +65,10 @@ public class TestingZooKeeperServer implements Closeable {
     @Override
     public synchronized void close() throws IOException {
         kill();
-        ended();
+        markClosed();
     }
 
-    synchronized void ended() throws IOException {
+    synchronized void markClosed() throws IOException {
         if (!closed) {
             closed = true;
             getInstanceSpec().cleanUp();

@@ -28,28 +28,28 @@ import java.util.concurrent.TimeUnit;
 ///
 /// The session stays alive as long as the connection is open, even if the client gets no CPU time to send
 /// pings: this class sends pings to the server on the client's behalf.
-final class ClientConnection implements EnsembleThread.Ready {
+final class ClientConnection implements EnsembleThread.SocketHandler {
     private enum Phase {
         /// Waiting for the connect request.
-        GREETING,
+        AWAITING_REQUEST,
         /// Waiting for the server's connect response.
-        ADMISSION,
+        AWAITING_RESPONSE,
         OPEN,
         /// Further input is discarded.
         CLOSING
     }
 
     /// At this limit, the connection stops reading from the socket.
-    private static final int MOST_OUTSTANDING = 1000;
+    private static final int MAX_OUTSTANDING = 1000;
 
     /// The connection is closed if the client leaves more bytes than this unread.
-    private static final long MOST_UNREAD_BYTES = 64 << 20;
+    private static final long MAX_UNREAD_BYTES = 64 << 20;
 
     /// How long a client has to read the last replies and close its side of the connection.
-    private static final long FAREWELL_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long LINGER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final ConnectionId id;
-    private final ServerProcess server;
+    private final InProcessServer server;
     private final ClientSocket socket;
     private final SelectionKey key;
     private final InetSocketAddress remote;
@@ -57,10 +57,10 @@ final class ClientConnection implements EnsembleThread.Ready {
     private final Timeline timeline;
     private final Faults faults;
 
-    private Phase phase = Phase.GREETING;
+    private Phase phase = Phase.AWAITING_REQUEST;
     private SessionId session = SessionId.NONE;
     private int timeoutMillis;
-    private boolean writeAwaited;
+    private boolean writeScheduled;
     private int outstanding;
     private long received;
     private long sent;
@@ -72,18 +72,18 @@ final class ClientConnection implements EnsembleThread.Ready {
     private final Set<Integer> writes = new HashSet<>();
 
     /// The xids of the requests in flight whose replies will be lost.
-    private final Set<Integer> doomed = new HashSet<>();
+    private final Set<Integer> repliesToLose = new HashSet<>();
 
     private final DelayLine requests;
     private final DelayLine replies;
-    private final SplittableRandom dice;
+    private final SplittableRandom random;
 
     /// Whether the last reply is queued, so that the output is shut down once it is written.
-    private boolean leaving;
+    private boolean lastReplyQueued;
 
     ClientConnection(
             ConnectionId id,
-            ServerProcess server,
+            InProcessServer server,
             ClientSocket socket,
             Selector selector,
             Timeline timeline,
@@ -98,9 +98,9 @@ final class ClientConnection implements EnsembleThread.Ready {
         acceptedMillis = timeline.wallMillis();
         requests = new DelayLine(timeline);
         replies = new DelayLine(timeline);
-        dice = faults.forConnection();
+        random = faults.splitRandom();
         key = socket.register(selector, this);
-        watchSocket();
+        updateInterestOps();
     }
 
     SessionId session() {
@@ -117,7 +117,7 @@ final class ClientConnection implements EnsembleThread.Ready {
                 remote,
                 session,
                 timeoutMillis,
-                mayPassOn(),
+                canAcceptRequests(),
                 outstanding,
                 received,
                 sent,
@@ -135,7 +135,7 @@ final class ClientConnection implements EnsembleThread.Ready {
     // ---- the socket
 
     @Override
-    public void ready() {
+    public void onReady() {
         try {
             if (key.isValid() && key.isWritable()) {
                 write();
@@ -149,9 +149,9 @@ final class ClientConnection implements EnsembleThread.Ready {
         }
     }
 
-    private void watchSocket() {
+    private void updateInterestOps() {
         if (key.isValid()) {
-            boolean reads = phase == Phase.CLOSING || mayPassOn();
+            boolean reads = phase == Phase.CLOSING || canAcceptRequests();
             int operations =
                     (reads ? SelectionKey.OP_READ : 0) | (socket.unwrittenBytes() == 0 ? 0 : SelectionKey.OP_WRITE);
             key.interestOps(faults.isCut() ? 0 : operations);
@@ -159,13 +159,13 @@ final class ClientConnection implements EnsembleThread.Ready {
     }
 
     /// Called after the network is cut or healed.
-    void faultsChanged() {
+    void onFaultsChanged() {
         if (!faults.isCut()) {
             requests.flush();
             replies.flush();
         }
-        awaitWrite();
-        watchSocket();
+        scheduleWrite();
+        updateInterestOps();
         if (phase == Phase.OPEN && !faults.isCut()) {
             ping(true);
         }
@@ -174,14 +174,14 @@ final class ClientConnection implements EnsembleThread.Ready {
     /// Closes the connection immediately. The session can be resumed on another connection.
     void drop() {
         if (socket.isOpen()) {
-            boolean known = phase != Phase.GREETING;
+            boolean handshakeForwarded = phase != Phase.AWAITING_REQUEST;
             phase = Phase.CLOSING;
             socket.close();
             requests.discard();
             replies.discard();
-            server.clients().forget(id);
-            if (known) {
-                server.post(new Event.ClientGone(id));
+            server.clients().remove(id);
+            if (handshakeForwarded) {
+                server.post(new Event.ClientDisconnected(id));
             }
         }
     }
@@ -194,32 +194,32 @@ final class ClientConnection implements EnsembleThread.Ready {
         } else if (phase == Phase.CLOSING) {
             socket.in().limit(0);
         } else {
-            passOn();
+            handleInput();
         }
     }
 
-    private boolean mayPassOn() {
-        return (phase == Phase.GREETING || phase == Phase.OPEN)
+    private boolean canAcceptRequests() {
+        return (phase == Phase.AWAITING_REQUEST || phase == Phase.OPEN)
                 && socket.unwrittenBytes() == 0
-                && outstanding < MOST_OUTSTANDING;
+                && outstanding < MAX_OUTSTANDING;
     }
 
-    private void passOn() {
+    private void handleInput() {
         boolean more = true;
-        while (more && mayPassOn()) {
-            more = passOnNext(socket.in());
+        while (more && canAcceptRequests()) {
+            more = handleNextFrame(socket.in());
         }
-        watchSocket();
+        updateInterestOps();
     }
 
     /// Handles the next frame. Returns false if the buffer does not hold a complete frame.
-    private boolean passOnNext(ByteBuffer in) {
+    private boolean handleNextFrame(ByteBuffer in) {
         if (in.remaining() < Integer.BYTES) {
             return false;
         }
         int length = in.getInt(in.position());
-        if (phase == Phase.GREETING && isWord(length)) {
-            answerWord();
+        if (phase == Phase.AWAITING_REQUEST && isFourLetterWord(length)) {
+            answerFourLetterWord();
             return false;
         }
         if (length < 0 || length > server.config().clients().maxFrameBytes()) {
@@ -232,7 +232,7 @@ final class ClientConnection implements EnsembleThread.Ready {
         byte[] frame = new byte[in.getInt()];
         in.get(frame);
         try {
-            passOn(frame);
+            handleInput(frame);
         } catch (MalformedException ignored) {
             drop();
         }
@@ -240,7 +240,7 @@ final class ClientConnection implements EnsembleThread.Ready {
     }
 
     /// Whether the bytes are four lowercase letters. As a frame length, they would exceed any limit.
-    private static boolean isWord(int bytes) {
+    private static boolean isFourLetterWord(int bytes) {
         for (int shift = 0; shift < Integer.SIZE; shift += Byte.SIZE) {
             int letter = (bytes >>> shift) & 0xff;
             if (letter < 'a' || letter > 'z') {
@@ -250,53 +250,53 @@ final class ClientConnection implements EnsembleThread.Ready {
         return true;
     }
 
-    private void answerWord() {
+    private void answerFourLetterWord() {
         byte[] letters = new byte[Integer.BYTES];
         socket.in().get(letters);
-        String answer = ServerFigures.answer(server, new String(letters, StandardCharsets.US_ASCII));
+        String answer = TestServerStats.answer(server, new String(letters, StandardCharsets.US_ASCII));
         if (answer == null) {
             drop();
             return;
         }
-        tell(() -> add(ByteBuffer.wrap(answer.getBytes(StandardCharsets.UTF_8))));
-        hangUp();
+        afterReplyDelay(() -> add(ByteBuffer.wrap(answer.getBytes(StandardCharsets.UTF_8))));
+        closeAfterReplies();
     }
 
-    private void passOn(byte[] frame) {
-        if (phase == Phase.GREETING) {
+    private void handleInput(byte[] frame) {
+        if (phase == Phase.AWAITING_REQUEST) {
             var handshake = ClientCodec.readConnectRequest(frame);
-            phase = Phase.ADMISSION;
+            phase = Phase.AWAITING_RESPONSE;
             server.post(new Event.ClientHandshake(id, handshake, ReservedPort.HOST, socket.subject()));
             return;
         }
-        ClientCodec.RequestFrame said = ClientCodec.readRequest(frame);
-        OpCode op = said.request().op();
+        ClientCodec.RequestFrame decoded = ClientCodec.readRequest(frame);
+        OpCode op = decoded.request().op();
         received++;
         if (op == OpCode.PING) {
             // The number of pings depends on timing, so pings must not consume random numbers.
             ping(false);
             return;
         }
-        Faults.Fate fate = faults.fateOfRequest(dice);
-        if (fate.losesReply()) {
-            doomed.add(said.xid());
+        Faults.RequestFaults injected = faults.drawRequestFaults(random);
+        if (injected.losesReply()) {
+            repliesToLose.add(decoded.xid());
         }
         if (op.kind() == OpCode.Kind.WRITE && op != OpCode.CLOSE_SESSION) {
-            writes.add(said.xid());
+            writes.add(decoded.xid());
         }
         outstanding++;
-        var event = new Event.ClientRequest(id, said.xid(), said.request());
-        requests.after(fate.delayNanos(), fate.isLost() ? this::drop : () -> server.post(event));
+        var event = new Event.ClientRequest(id, decoded.xid(), decoded.request());
+        requests.after(injected.delayNanos(), injected.isLost() ? this::drop : () -> server.post(event));
     }
 
-    private void ping(boolean forClient) {
-        pings.add(forClient);
+    private void ping(boolean onBehalfOfClient) {
+        pings.add(onBehalfOfClient);
         outstanding++;
         server.post(new Event.ClientRequest(id, ClientCodec.PING_XID, new Request.Bare(OpCode.PING)));
     }
 
     private void keepAlive() {
-        server.in(TimeUnit.MILLISECONDS.toNanos(timeoutMillis) / 3, () -> {
+        server.schedule(TimeUnit.MILLISECONDS.toNanos(timeoutMillis) / 3, () -> {
             if (phase == Phase.OPEN) {
                 if (!faults.isCut()) {
                     ping(true);
@@ -308,7 +308,7 @@ final class ClientConnection implements EnsembleThread.Ready {
 
     // ---- replies and watch events
 
-    void say(ServerMessage message) {
+    void send(ServerMessage message) {
         if (phase == Phase.CLOSING) {
             return;
         }
@@ -324,14 +324,14 @@ final class ClientConnection implements EnsembleThread.Ready {
             if (reply.xid() == ClientCodec.PING_XID && Boolean.TRUE.equals(pings.poll())) {
                 return;
             }
-            boolean hasWritten = writes.remove(reply.xid()) && reply.error() == ErrorCode.OK;
-            if (doomed.remove(reply.xid()) || (hasWritten && faults.takesWriteReply())) {
-                hangUp();
+            boolean writeSucceeded = writes.remove(reply.xid()) && reply.error() == ErrorCode.OK;
+            if (repliesToLose.remove(reply.xid()) || (writeSucceeded && faults.consumeWriteReplyLoss())) {
+                closeAfterReplies();
                 return;
             }
         }
         sent++;
-        tell(() -> add(frame(message)));
+        afterReplyDelay(() -> add(frame(message)));
     }
 
     private void add(ByteBuffer bytes) {
@@ -343,15 +343,15 @@ final class ClientConnection implements EnsembleThread.Ready {
     }
 
     /// Closes the connection after the queued replies are sent.
-    void hangUp() {
+    void closeAfterReplies() {
         phase = Phase.CLOSING;
-        tell(() -> leaving = true);
+        afterReplyDelay(() -> lastReplyQueued = true);
     }
 
-    private void tell(Runnable words) {
+    private void afterReplyDelay(Runnable task) {
         replies.after(faults.delayNanos(), () -> {
-            words.run();
-            awaitWrite();
+            task.run();
+            scheduleWrite();
         });
     }
 
@@ -364,11 +364,11 @@ final class ClientConnection implements EnsembleThread.Ready {
     }
 
     /// Schedules one socket write for all messages of the current batch.
-    private void awaitWrite() {
-        if (!writeAwaited) {
-            writeAwaited = true;
-            timeline.in(0, () -> {
-                writeAwaited = false;
+    private void scheduleWrite() {
+        if (!writeScheduled) {
+            writeScheduled = true;
+            timeline.schedule(0, () -> {
+                writeScheduled = false;
                 try {
                     write();
                 } catch (IOException ignored) {
@@ -383,14 +383,14 @@ final class ClientConnection implements EnsembleThread.Ready {
             return;
         }
         socket.write();
-        if (socket.unwrittenBytes() > MOST_UNREAD_BYTES) {
+        if (socket.unwrittenBytes() > MAX_UNREAD_BYTES) {
             drop();
-        } else if (leaving && socket.unwrittenBytes() == 0) {
-            leaving = false;
-            socket.finish();
-            timeline.in(FAREWELL_NANOS, this::drop);
+        } else if (lastReplyQueued && socket.unwrittenBytes() == 0) {
+            lastReplyQueued = false;
+            socket.shutdownOutput();
+            timeline.schedule(LINGER_NANOS, this::drop);
         }
         // Back-pressure from unwritten replies may have held up requests.
-        passOn();
+        handleInput();
     }
 }

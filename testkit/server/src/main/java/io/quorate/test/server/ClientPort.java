@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The client ports of one server, plaintext and TLS, and their connections.
 final class ClientPort {
-    private final ServerProcess server;
+    private final InProcessServer server;
     private final Timeline timeline;
     private final Faults faults;
     private final Selector selector;
@@ -30,7 +30,7 @@ final class ClientPort {
     private final Map<ConnectionId, ClientConnection> connections = new LinkedHashMap<>();
     private long accepted;
 
-    ClientPort(ServerProcess server, Timeline timeline, Faults faults, Selector selector) {
+    ClientPort(InProcessServer server, Timeline timeline, Faults faults, Selector selector) {
         this.server = server;
         this.timeline = timeline;
         this.faults = faults;
@@ -99,27 +99,27 @@ final class ClientPort {
         return null;
     }
 
-    void say(ConnectionId id, ServerMessage message) {
+    void send(ConnectionId id, ServerMessage message) {
         ClientConnection connection = connections.get(id);
         if (connection != null) {
-            connection.say(message);
+            connection.send(message);
         }
     }
 
-    void hangUp(ConnectionId id) {
+    void closeAfterReplies(ConnectionId id) {
         ClientConnection connection = connections.get(id);
         if (connection != null) {
-            connection.hangUp();
+            connection.closeAfterReplies();
         }
     }
 
-    void forget(ConnectionId id) {
+    void remove(ConnectionId id) {
         connections.remove(id);
     }
 
     /// Called after the network is cut or healed.
-    void faultsChanged() {
-        List.copyOf(connections.values()).forEach(ClientConnection::faultsChanged);
+    void onFaultsChanged() {
+        List.copyOf(connections.values()).forEach(ClientConnection::onFaultsChanged);
     }
 
     /// Closes all connections and refuses new ones. The ports stay reserved.

@@ -22,7 +22,7 @@ final class ClientSocket {
     private final @Nullable Certificates certificates;
     private final boolean allowsPlain;
     private final ArrayDeque<ByteBuffer> out = new ArrayDeque<>();
-    private final ByteBuffer arrived = ByteBuffer.allocate(BUFFER_BYTES);
+    private final ByteBuffer readBuffer = ByteBuffer.allocate(BUFFER_BYTES);
     private ByteBuffer in = ByteBuffer.allocate(0);
     private @Nullable TlsLayer tls;
     private boolean hasRead;
@@ -35,9 +35,9 @@ final class ClientSocket {
         this.allowsPlain = allowsPlain;
     }
 
-    SelectionKey register(Selector selector, EnsembleThread.Ready ready) throws IOException {
+    SelectionKey register(Selector selector, EnsembleThread.SocketHandler handler) throws IOException {
         channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
-        return channel.configureBlocking(false).register(selector, 0, ready);
+        return channel.configureBlocking(false).register(selector, 0, handler);
     }
 
     InetSocketAddress remote() {
@@ -64,24 +64,24 @@ final class ClientSocket {
 
     /// @return false if the client has closed the connection
     boolean read() throws IOException {
-        int count = channel.read(arrived.clear());
-        arrived.flip();
+        int count = channel.read(readBuffer.clear());
+        readBuffer.flip();
         if (count <= 0) {
             return count == 0;
         }
-        if (!hasRead && certificates != null && (!allowsPlain || arrived.get(0) == TLS_HANDSHAKE)) {
-            tls = new TlsLayer(certificates.engineFor(remote()), plain -> in = joined(in, plain), this::queue);
+        if (!hasRead && certificates != null && (!allowsPlain || readBuffer.get(0) == TLS_HANDSHAKE)) {
+            tls = new TlsLayer(certificates.engineFor(remote()), plain -> in = concat(in, plain), this::queue);
         }
         hasRead = true;
         if (tls != null) {
-            return tls.decrypt(arrived);
+            return tls.decrypt(readBuffer);
         }
-        in = joined(in, arrived);
+        in = concat(in, readBuffer);
         return true;
     }
 
     /// Concatenates the remaining bytes of both buffers. Reuses the first buffer if it is large enough.
-    static ByteBuffer joined(ByteBuffer first, ByteBuffer second) {
+    static ByteBuffer concat(ByteBuffer first, ByteBuffer second) {
         int bytes = first.remaining() + second.remaining();
         ByteBuffer both = bytes <= first.capacity()
                 ? first.compact()
@@ -116,9 +116,9 @@ final class ClientSocket {
     }
 
     /// Shuts down the output, so the client reads end-of-stream.
-    void finish() throws IOException {
+    void shutdownOutput() throws IOException {
         if (tls != null) {
-            tls.finish();
+            tls.closeOutbound();
             write();
         }
         channel.shutdownOutput();

@@ -50,51 +50,54 @@ public final class Commands implements UnaryOperator<String>, Closeable {
     /// @throws IllegalStateException if the ensemble cannot execute the command
     @Override
     public String apply(String line) {
-        return String.valueOf(answer(line));
+        return String.valueOf(evaluate(line));
     }
 
     /// Like {@link #apply}, but a numeric result stays a number.
-    Object answer(String line) {
+    Object evaluate(String line) {
         String[] words = line.strip().split("\\s+", -1);
         String argument = words[words.length - 1];
         String form = words[0] + " _".repeat(words.length - 1);
         return switch (form) {
             case "connect-string" -> ensemble.connectString();
-            case "connect-string _" -> ensemble.connectString(Words.server(argument));
+            case "connect-string _" -> ensemble.connectString(Arguments.server(argument));
             case "secure-connect-string" -> ensemble.secureConnectString();
-            case "server-of _" -> ensemble.serverOf(Words.number(argument));
+            case "server-of _" -> ensemble.serverOf(Arguments.number(argument));
             case "leader" -> ensemble.leader();
             // A string, because a JavaScript number cannot hold 64 bits.
             case "seed" -> String.valueOf(ensemble.seed());
             default -> {
                 if (form.startsWith("partition _")) {
-                    ensemble.partition(
-                            Arrays.stream(words).skip(1).mapToInt(Words::server).toArray());
+                    ensemble.partition(Arrays.stream(words)
+                            .skip(1)
+                            .mapToInt(Arguments::server)
+                            .toArray());
                 } else {
-                    carryOut(words[0], form, argument);
+                    execute(words[0], form, argument);
                 }
                 yield "";
             }
         };
     }
 
-    private void carryOut(String name, String form, String argument) {
+    private void execute(String name, String form, String argument) {
         switch (form) {
-            case "expire _" -> ensemble.expire(Words.number(argument));
-            case "drop _" -> ensemble.drop(Words.number(argument));
-            case "delay _" -> ensemble.change(faults -> faults.delay(Words.time(argument)));
-            case "reorder _" -> ensemble.change(faults -> faults.reorder(Words.time(argument)));
-            case "lose _" -> ensemble.change(faults -> faults.loseReplies(Words.probability(argument)));
-            case "lose-requests _" -> ensemble.change(faults -> faults.loseRequests(Words.probability(argument)));
-            case "lose-next-write-reply" -> ensemble.change(Faults::loseNextWriteReply);
-            case "slow-disk _" -> ensemble.change(faults -> faults.slowDisk(Words.time(argument)));
+            case "expire _" -> ensemble.expire(Arguments.number(argument));
+            case "drop _" -> ensemble.drop(Arguments.number(argument));
+            case "delay _" -> ensemble.changeFaults(faults -> faults.delay(Arguments.time(argument)));
+            case "reorder _" -> ensemble.changeFaults(faults -> faults.reorder(Arguments.time(argument)));
+            case "lose _" -> ensemble.changeFaults(faults -> faults.loseReplies(Arguments.probability(argument)));
+            case "lose-requests _" ->
+                ensemble.changeFaults(faults -> faults.loseRequests(Arguments.probability(argument)));
+            case "lose-next-write-reply" -> ensemble.changeFaults(Faults::loseNextWriteReply);
+            case "slow-disk _" -> ensemble.changeFaults(faults -> faults.slowDisk(Arguments.time(argument)));
             case "cut" -> ensemble.cut();
             case "heal" -> ensemble.heal();
-            case "kill _" -> ensemble.kill(Words.server(argument));
-            case "restart _" -> ensemble.restart(Words.server(argument));
+            case "kill _" -> ensemble.kill(Arguments.server(argument));
+            case "restart _" -> ensemble.restart(Arguments.server(argument));
             case "restart" -> ensemble.restart();
             case "reset" -> ensemble.reset();
-            case "advance _" -> ensemble.advance(Words.time(argument));
+            case "advance _" -> ensemble.advance(Arguments.time(argument));
             case "freeze" -> ensemble.freeze();
             default -> throw new IllegalArgumentException(usage(name));
         }

@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Accepts commands on a loopback port, one per line, and replies to each with a line of JSON.
 final class ControlPort implements AutoCloseable {
-    private static final int MOST_LINE_BYTES = 1024;
+    private static final int MAX_LINE_BYTES = 1024;
 
-    private final ServerSocket listening;
+    private final ServerSocket serverSocket;
     private final Commands commands;
     private final Runnable stop;
 
@@ -21,18 +21,18 @@ final class ControlPort implements AutoCloseable {
     ControlPort(Commands commands, Runnable stop) throws IOException {
         this.commands = commands;
         this.stop = stop;
-        listening = new ServerSocket(0, 0, ReservedPort.loopback());
+        serverSocket = new ServerSocket(0, 0, ReservedPort.loopback());
         Thread.ofPlatform().daemon().name("control-port").start(this::accept);
     }
 
     int number() {
-        return listening.getLocalPort();
+        return serverSocket.getLocalPort();
     }
 
     private void accept() {
         try {
             while (true) {
-                Socket socket = listening.accept();
+                Socket socket = serverSocket.accept();
                 Thread.ofPlatform().daemon().name("control").start(() -> serve(socket));
             }
         } catch (IOException e) {
@@ -45,15 +45,15 @@ final class ControlPort implements AutoCloseable {
             var in = new BufferedInputStream(socket.getInputStream());
             // Reject HTTP: a web page could make a browser post commands to this port.
             for (String line = readLine(in); line != null && !line.contains(" HTTP/"); line = readLine(in)) {
-                boolean stops = line.equals("stop");
-                if (stops) {
+                boolean isStop = line.equals("stop");
+                if (isStop) {
                     commands.close();
                 }
                 try {
-                    String answer = stops ? JsonLine.of("ok", true) : answer(line);
+                    String answer = isStop ? JsonLine.of("ok", true) : answer(line);
                     socket.getOutputStream().write(answer.getBytes(StandardCharsets.US_ASCII));
                 } finally {
-                    if (stops) {
+                    if (isStop) {
                         stop.run();
                     }
                 }
@@ -68,7 +68,7 @@ final class ControlPort implements AutoCloseable {
         var line = new ByteArrayOutputStream();
         int next = in.read();
         for (; next >= 0 && next != '\n'; next = in.read()) {
-            if (line.size() == MOST_LINE_BYTES) {
+            if (line.size() == MAX_LINE_BYTES) {
                 return null;
             }
             line.write(next);
@@ -80,7 +80,7 @@ final class ControlPort implements AutoCloseable {
 
     private String answer(String line) {
         try {
-            Object result = commands.answer(line);
+            Object result = commands.evaluate(line);
             return result.equals("") ? JsonLine.of("ok", true) : JsonLine.of("ok", true, "result", result);
         } catch (IllegalArgumentException | IllegalStateException e) {
             return JsonLine.failure(e);
@@ -89,6 +89,6 @@ final class ControlPort implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        listening.close();
+        serverSocket.close();
     }
 }

@@ -4,7 +4,7 @@ import java.util.ArrayDeque;
 
 /// Delays tasks but keeps them in FIFO order, like a connection or a disk.
 final class DelayLine {
-    private record Delayed(long dueNanos, Runnable work) {}
+    private record Delayed(long dueNanos, Runnable task) {}
 
     private final Timeline timeline;
     private final ArrayDeque<Delayed> waiting = new ArrayDeque<>();
@@ -13,18 +13,18 @@ final class DelayLine {
         this.timeline = timeline;
     }
 
-    void after(long nanos, Runnable work) {
+    void after(long nanos, Runnable task) {
         if (nanos == 0 && waiting.isEmpty()) {
-            work.run();
+            task.run();
         } else {
-            waiting.add(new Delayed(timeline.nowNanos() + nanos, work));
-            timeline.in(nanos, () -> runUntil(timeline.nowNanos()));
+            waiting.add(new Delayed(timeline.nowNanos() + nanos, task));
+            timeline.schedule(nanos, () -> runUntil(timeline.nowNanos()));
         }
     }
 
     private void runUntil(long nanos) {
         while (!waiting.isEmpty() && waiting.element().dueNanos() <= nanos) {
-            waiting.remove().work().run();
+            waiting.remove().task().run();
         }
     }
 

@@ -26,15 +26,15 @@ import org.jspecify.annotations.Nullable;
 /// All methods are thread-safe and return once they have taken effect.
 final class Ensemble implements AutoCloseable {
     /// How long the ensemble may take to settle. This is virtual time, so the caller does not wait that long.
-    private static final long PATIENCE_NANOS = Duration.ofMinutes(10).toNanos();
+    private static final long SETTLE_TIMEOUT_NANOS = Duration.ofMinutes(10).toNanos();
 
     /// An id that no real connection has.
-    private static final ConnectionId NOBODY = new ConnectionId(0);
+    private static final ConnectionId NO_CONNECTION = new ConnectionId(0);
 
     private final Timeline timeline = new Timeline(System.currentTimeMillis());
     private final PeerNetwork peers = new PeerNetwork(timeline);
     private final Faults faults;
-    private final List<ServerProcess> servers = new ArrayList<>();
+    private final List<InProcessServer> servers = new ArrayList<>();
     private final EnsembleThread thread;
 
     private Ensemble(EnsembleOptions options, Selector selector) {
@@ -42,8 +42,8 @@ final class Ensemble implements AutoCloseable {
         List<Path> directories = options.directories();
         for (int id = 1; id <= options.servers(); id++) {
             ServerDisk disk = directories.isEmpty() ? new MemoryDisk() : new FileDisk(directories.get(id - 1));
-            servers.add(
-                    new ServerProcess(new ServerId(id), options.seed() + id, disk, timeline, peers, faults, selector));
+            servers.add(new InProcessServer(
+                    new ServerId(id), options.seed() + id, disk, timeline, peers, faults, selector));
         }
         servers.forEach(peers::add);
         thread = new EnsembleThread(timeline, selector, this::release);
@@ -112,12 +112,12 @@ final class Ensemble implements AutoCloseable {
     }
 
     private void expire(SessionId session) {
-        ServerProcess leader = leading();
+        InProcessServer leader = currentLeader();
         if (leader == null) {
             throw new IllegalStateException("session " + session + " cannot expire: there is no leader");
         }
         Integer timeoutMillis = leader.replica().tree().sessions().get(session);
-        ServerProcess connected = serverOf(session);
+        InProcessServer connected = serverOf(session);
         if (connected == null) {
             if (timeoutMillis == null) {
                 throw new IllegalArgumentException("there is no session " + session);
@@ -126,7 +126,7 @@ final class Ensemble implements AutoCloseable {
             // Only the server that owns a session can terminate it, so first resume the session on the leader.
             byte[] password = session.password();
             ConnectRequest resumed = new ConnectRequest(0, Zxid.ZERO, timeoutMillis, session, password, false, false);
-            connected.post(new Event.ClientHandshake(NOBODY, resumed, ReservedPort.HOST));
+            connected.post(new Event.ClientHandshake(NO_CONNECTION, resumed, ReservedPort.HOST));
         }
         connected.post(new Event.SessionTerminated(session));
         awaitThat("session " + session + " to expire", () -> !isKnown(session) && serverOf(session) == null);
@@ -143,7 +143,7 @@ final class Ensemble implements AutoCloseable {
         return thread.get(() -> number(serverOf(new SessionId(session))));
     }
 
-    private @Nullable ServerProcess serverOf(SessionId session) {
+    private @Nullable InProcessServer serverOf(SessionId session) {
         return servers.stream()
                 .filter(server -> server.clients().connection(session) != null)
                 .findFirst()
@@ -152,38 +152,38 @@ final class Ensemble implements AutoCloseable {
 
     /// Closes the connection of a session. The session stays alive, so the client can reconnect.
     void drop(long session) {
-        SessionId wanted = new SessionId(session);
+        SessionId sessionId = new SessionId(session);
         thread.run(() -> servers.stream()
-                .flatMap(server -> Stream.ofNullable(server.clients().connection(wanted)))
+                .flatMap(server -> Stream.ofNullable(server.clients().connection(sessionId)))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("no client is connected with session " + wanted))
+                .orElseThrow(() -> new IllegalArgumentException("no client is connected with session " + sessionId))
                 .drop());
     }
 
     // ---- faults
 
-    void change(Consumer<Faults> change) {
-        thread.run(() -> change.accept(faults));
+    void changeFaults(Consumer<Faults> changeFaults) {
+        thread.run(() -> changeFaults.accept(faults));
     }
 
     /// Blocks all traffic between clients and servers. The connections stay open.
     void cut() {
         thread.run(() -> {
             faults.cut();
-            servers.forEach(server -> server.clients().faultsChanged());
+            servers.forEach(server -> server.clients().onFaultsChanged());
         });
     }
 
     /// Removes all faults and partitions, and unfreezes the clock. Returns when the ensemble has settled.
     void heal() {
         thread.run(() -> {
-            endFaults();
-            servers.forEach(ServerProcess::healed);
-            awaitService();
+            clearFaults();
+            servers.forEach(InProcessServer::onHealed);
+            awaitSettled();
         });
     }
 
-    private void endFaults() {
+    private void clearFaults() {
         faults.heal();
         peers.heal();
         timeline.freeze(false);
@@ -193,17 +193,17 @@ final class Ensemble implements AutoCloseable {
 
     /// Returns the number of the leader, or 0 if there is no leader.
     int leader() {
-        return thread.get(() -> number(leading()));
+        return thread.get(() -> number(currentLeader()));
     }
 
-    private static int number(@Nullable ServerProcess server) {
+    private static int number(@Nullable InProcessServer server) {
         return server == null ? 0 : (int) server.id().value();
     }
 
     /// Returns the leader. If two servers are in the leading state, returns the one with the higher epoch.
-    private @Nullable ServerProcess leading() {
+    private @Nullable InProcessServer currentLeader() {
         return servers.stream()
-                .filter(ServerProcess::isLeading)
+                .filter(InProcessServer::isLeading)
                 .max(Comparator.comparingLong(
                         server -> server.replica().status().epoch()))
                 .orElse(null);
@@ -211,51 +211,51 @@ final class Ensemble implements AutoCloseable {
 
     /// Crashes a server. Returns when the ensemble has settled.
     void kill(int server) {
-        ServerProcess killed = server(server);
+        InProcessServer killed = server(server);
         thread.run(() -> {
             killed.kill();
-            awaitService();
+            awaitSettled();
         });
     }
 
     /// Restarts a running or killed server with its data. Returns when the ensemble has settled.
     void restart(int server) {
-        ServerProcess restarted = server(server);
+        InProcessServer restarted = server(server);
         thread.run(() -> {
             restarted.kill();
             restarted.start();
-            awaitService();
+            awaitSettled();
         });
     }
 
     /// Restarts all servers at once.
     void restart() {
         thread.run(() -> {
-            servers.forEach(ServerProcess::kill);
+            servers.forEach(InProcessServer::kill);
             startAll();
         });
     }
 
     /// Partitions the given servers from the others. Clients can still reach all servers. Returns when the
     /// ensemble has settled.
-    void partition(int... apart) {
-        List<ServerProcess> side = new ArrayList<>();
-        for (int server : apart) {
+    void partition(int... numbers) {
+        List<InProcessServer> side = new ArrayList<>();
+        for (int server : numbers) {
             side.add(server(server));
         }
         thread.run(() -> {
             peers.partition(side);
-            awaitService();
+            awaitSettled();
         });
     }
 
     /// Removes all sessions, znodes and faults, and starts all servers on the same ports.
     void reset() {
         thread.run(() -> {
-            servers.forEach(ServerProcess::kill);
-            endFaults();
+            servers.forEach(InProcessServer::kill);
+            clearFaults();
             Zxid last = servers.stream()
-                    .map(ServerProcess::lastOnDisk)
+                    .map(InProcessServer::lastZxidOnDisk)
                     .max(Comparator.naturalOrder())
                     .orElse(Zxid.ZERO);
             servers.forEach(server -> server.clear(last));
@@ -264,11 +264,11 @@ final class Ensemble implements AutoCloseable {
     }
 
     private void startAll() {
-        servers.forEach(ServerProcess::start);
-        awaitService();
+        servers.forEach(InProcessServer::start);
+        awaitSettled();
     }
 
-    private ServerProcess server(int number) {
+    private InProcessServer server(int number) {
         if (number < 1 || number > servers.size()) {
             throw new IllegalArgumentException("there is no server " + number + "; expected 1 to " + servers.size());
         }
@@ -285,7 +285,7 @@ final class Ensemble implements AutoCloseable {
     /// Advances the clock and runs all tasks that become due. TTL znodes, empty containers and the sessions of
     /// disconnected clients expire. Connected clients keep their sessions.
     void advance(Duration time) {
-        thread.run(() -> timeline.pass(time.toNanos()));
+        thread.run(() -> timeline.advance(time.toNanos()));
     }
 
     /// Stops the clock, so that only {@link #advance} moves it.
@@ -294,27 +294,27 @@ final class Ensemble implements AutoCloseable {
     }
 
     /// Waits until the ensemble has settled: a running server serves if and only if it can reach a quorum.
-    private void awaitService() {
+    private void awaitSettled() {
         // First deliver the pending events, such as lost connections between servers.
-        timeline.pass(0);
+        timeline.advance(0);
         awaitThat(
                 "servers with a quorum to serve and all others to stop serving",
                 () -> servers.stream()
                         .allMatch(server -> !server.isRunning() || server.isServing() == hasQuorum(server)));
     }
 
-    private boolean hasQuorum(ServerProcess server) {
+    private boolean hasQuorum(InProcessServer server) {
         return servers.size() == 1
                 || server.configurations()
                         .isQuorum(servers.stream()
-                                .filter(other -> other.isRunning() && peers.reach(server, other))
-                                .map(ServerProcess::id)
+                                .filter(other -> other.isRunning() && peers.canReach(server, other))
+                                .map(InProcessServer::id)
                                 .toList());
     }
 
-    private void awaitThat(String what, BooleanSupplier done) {
-        if (!timeline.skipUntil(done, PATIENCE_NANOS)) {
-            throw new IllegalStateException("the ensemble timed out waiting for " + what);
+    private void awaitThat(String description, BooleanSupplier done) {
+        if (!timeline.skipUntil(done, SETTLE_TIMEOUT_NANOS)) {
+            throw new IllegalStateException("the ensemble timed out waiting for " + description);
         }
     }
 
@@ -325,7 +325,7 @@ final class Ensemble implements AutoCloseable {
     }
 
     private void release() throws IOException {
-        for (ServerProcess server : servers) {
+        for (InProcessServer server : servers) {
             server.kill();
             server.clients().release();
         }

@@ -36,9 +36,9 @@ record EnsembleOptions(
             """;
 
     /// Larger ensembles would work, but are not used in practice.
-    private static final int MOST_SERVERS = 7;
+    private static final int MAX_SERVERS = 7;
 
-    private static final int LAST_PORT = 65_535;
+    private static final int MAX_PORT = 65_535;
 
     /// Parses the options by hand: loading a library would take longer than starting the servers.
     ///
@@ -54,19 +54,19 @@ record EnsembleOptions(
             String[] option = rest.next().split("=", 2);
             Supplier<String> value = () -> option.length > 1 ? option[1] : next(option[0], rest);
             switch (option[0]) {
-                case "--servers" -> servers = Words.number(value.get());
-                case "--seed" -> seed = Words.number(value.get());
+                case "--servers" -> servers = Arguments.number(value.get());
+                case "--seed" -> seed = Arguments.number(value.get());
                 case "--set" -> set(value.get(), settings);
                 case "--config" -> read(Path.of(value.get())).forEach(settings::putIfAbsent);
-                case "--port" -> ports.add(port(Words.number(value.get())));
+                case "--port" -> ports.add(port(Arguments.number(value.get())));
                 case "--data" -> directories.add(Path.of(value.get()).toAbsolutePath());
                 case "--stopped" -> stopped = true;
                 default -> throw new IllegalArgumentException("unknown option " + option[0] + "; see --help");
             }
         }
-        if (servers < 1 || servers > MOST_SERVERS) {
+        if (servers < 1 || servers > MAX_SERVERS) {
             throw new IllegalArgumentException(
-                    "invalid number of servers: " + servers + "; expected 1 to " + MOST_SERVERS);
+                    "invalid number of servers: " + servers + "; expected 1 to " + MAX_SERVERS);
         }
         int size = (int) servers;
         checkOnePerServer("ports", ports, size);
@@ -100,7 +100,7 @@ record EnsembleOptions(
     }
 
     private static int port(long number) {
-        if (number < 0 || number > LAST_PORT) {
+        if (number < 0 || number > MAX_PORT) {
             throw new IllegalArgumentException(
                     "invalid port " + number + "; expected 1 to 65535, or 0 for a free port");
         }

@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
 /// clock in step with real time.
 final class EnsembleThread {
     /// The most that the clock advances in one step. Time in which the machine was suspended does not count.
-    private static final long MOST_AT_ONCE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long MAX_STEP_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /// The attachment of a selection key.
-    interface Ready {
+    interface SocketHandler {
         /// Called when the socket is readable or writable.
-        void ready() throws IOException;
+        void onReady() throws IOException;
     }
 
     interface Cleanup {
@@ -30,7 +30,7 @@ final class EnsembleThread {
     private final Timeline timeline;
     private final Selector selector;
     private final Cleanup cleanup;
-    private final Thread thread = new Thread(this::live, "quorate-test-ensemble");
+    private final Thread thread = new Thread(this::runThread, "quorate-test-ensemble");
 
     /// Guarded by its own monitor. No task is added after the thread has ended.
     private final Queue<Runnable> tasks = new ArrayDeque<>();
@@ -65,9 +65,9 @@ final class EnsembleThread {
         CompletableFuture<T> result = new CompletableFuture<>();
         synchronized (tasks) {
             if (ended) {
-                throw gone();
+                throw closedException();
             }
-            tasks.add(() -> answer(task, result));
+            tasks.add(() -> complete(task, result));
         }
         selector.wakeup();
         try {
@@ -82,9 +82,9 @@ final class EnsembleThread {
         }
     }
 
-    private <T extends @Nullable Object> void answer(Supplier<T> task, CompletableFuture<T> result) {
+    private <T extends @Nullable Object> void complete(Supplier<T> task, CompletableFuture<T> result) {
         if (ended) {
-            result.completeExceptionally(gone());
+            result.completeExceptionally(closedException());
             return;
         }
         try {
@@ -94,12 +94,12 @@ final class EnsembleThread {
         } catch (Throwable e) {
             // An unexpected failure stops the whole ensemble.
             failure = e;
-            result.completeExceptionally(gone());
+            result.completeExceptionally(closedException());
             throw e;
         }
     }
 
-    private IllegalStateException gone() {
+    private IllegalStateException closedException() {
         return new IllegalStateException("the ensemble " + (failure == null ? "is closed" : "has failed"), failure);
     }
 
@@ -122,37 +122,37 @@ final class EnsembleThread {
 
     // ---- code that runs on the thread
 
-    private void live() {
+    private void runThread() {
         try (selector) {
-            work();
+            runLoop();
         } catch (Throwable e) {
             failure = e;
             System.getLogger(EnsembleThread.class.getName())
                     .log(System.Logger.Level.ERROR, "The ensemble has failed", e);
         } finally {
-            end();
+            failQueuedTasks();
         }
     }
 
-    private void work() throws IOException {
+    private void runLoop() throws IOException {
         try {
             long before = System.nanoTime();
             while (!closing) {
                 await();
                 // Advance the clock first. Otherwise the time spent in select would shorten new delays.
                 long now = System.nanoTime();
-                timeline.follow(Math.min(now - before, MOST_AT_ONCE_NANOS));
+                timeline.followRealTime(Math.min(now - before, MAX_STEP_NANOS));
                 before = now;
                 for (SelectionKey key : selector.selectedKeys()) {
                     if (key.isValid()) {
-                        ((Ready) key.attachment()).ready();
+                        ((SocketHandler) key.attachment()).onReady();
                     }
                 }
                 selector.selectedKeys().clear();
-                for (Runnable task = next(); task != null; task = next()) {
+                for (Runnable task = pollTask(); task != null; task = pollTask()) {
                     task.run();
                 }
-                timeline.pass(0);
+                timeline.advance(0);
             }
         } finally {
             cleanup.run();
@@ -161,7 +161,7 @@ final class EnsembleThread {
 
     /// Waits until a socket is ready, a caller submits a task, or a scheduled task is due.
     private void await() throws IOException {
-        long nanos = Math.min(timeline.quietNanos(), MOST_AT_ONCE_NANOS / 2);
+        long nanos = Math.min(timeline.nanosUntilNextTask(), MAX_STEP_NANOS / 2);
         if (nanos > 0) {
             selector.select(Math.max(1, TimeUnit.NANOSECONDS.toMillis(nanos)));
         } else {
@@ -169,18 +169,18 @@ final class EnsembleThread {
         }
     }
 
-    private @Nullable Runnable next() {
+    private @Nullable Runnable pollTask() {
         synchronized (tasks) {
             return tasks.poll();
         }
     }
 
     /// Fails the queued tasks, so that their callers do not wait forever.
-    private void end() {
+    private void failQueuedTasks() {
         synchronized (tasks) {
             ended = true;
         }
-        for (Runnable task = next(); task != null; task = next()) {
+        for (Runnable task = pollTask(); task != null; task = pollTask()) {
             task.run();
         }
     }

@@ -17,7 +17,7 @@ final class Faults {
     private boolean wasRandom;
 
     /// The faults that are injected into one request.
-    record Fate(long delayNanos, boolean isLost, boolean losesReply) {}
+    record RequestFaults(long delayNanos, boolean isLost, boolean losesReply) {}
 
     Faults(long seed) {
         this.seed = seed;
@@ -30,15 +30,15 @@ final class Faults {
     }
 
     /// Returns a separate generator for a connection, so its faults do not depend on the timing of other clients.
-    SplittableRandom forConnection() {
+    SplittableRandom splitRandom() {
         return random.split();
     }
 
-    Fate fateOfRequest(SplittableRandom dice) {
-        return new Fate(
-                reorderNanos == 0 ? 0 : dice.nextLong(reorderNanos),
-                requestLoss > 0 && dice.nextDouble() < requestLoss,
-                replyLoss > 0 && dice.nextDouble() < replyLoss);
+    RequestFaults drawRequestFaults(SplittableRandom random) {
+        return new RequestFaults(
+                reorderNanos == 0 ? 0 : random.nextLong(reorderNanos),
+                requestLoss > 0 && random.nextDouble() < requestLoss,
+                replyLoss > 0 && random.nextDouble() < replyLoss);
     }
 
     /// The delay of replies and watch events.
@@ -50,8 +50,8 @@ final class Faults {
         delayNanos = time.toNanos();
     }
 
-    void reorder(Duration most) {
-        reorderNanos = most.toNanos();
+    void reorder(Duration maxDelay) {
+        reorderNanos = maxDelay.toNanos();
         wasRandom |= reorderNanos > 0;
     }
 
@@ -87,10 +87,10 @@ final class Faults {
     }
 
     /// Called for each successful write. Returns true, once, after {@link #loseNextWriteReply}.
-    boolean takesWriteReply() {
-        boolean takes = losesWriteReply;
+    boolean consumeWriteReplyLoss() {
+        boolean lost = losesWriteReply;
         losesWriteReply = false;
-        return takes;
+        return lost;
     }
 
     void heal() {

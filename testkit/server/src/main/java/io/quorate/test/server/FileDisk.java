@@ -5,9 +5,9 @@ import io.quorate.replica.Event;
 import io.quorate.replica.Recovered;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.disk.StorageWork;
-import io.quorate.storage.DataDirectory;
 import io.quorate.storage.RealDisk;
-import io.quorate.storage.StorageSettings;
+import io.quorate.storage.directory.DataDirectory;
+import io.quorate.storage.directory.StorageSettings;
 import io.quorate.tree.Tree;
 import java.nio.file.Path;
 import java.util.List;
@@ -42,13 +42,13 @@ final class FileDisk implements ServerDisk {
     }
 
     @Override
-    public void carryOut(List<Effect.StorageOrder> orders, Consumer<Event> done) {
+    public void execute(List<Effect.StorageCommand> commands, Consumer<Event> done) {
         DataDirectory open = Objects.requireNonNull(directory);
         Consumer<Tree> snapshots = tree -> {
             open.writeSnapshot(tree);
             done.accept(new Event.SnapshotTaken(tree.zxid()));
         };
-        new StorageWork(open, null, snapshots, done).carryOut(orders);
+        new StorageWork(open, null, snapshots, done).execute(commands);
     }
 
     @Override

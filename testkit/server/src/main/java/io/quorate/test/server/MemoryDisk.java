@@ -17,22 +17,22 @@ import org.jspecify.annotations.Nullable;
 
 /// Keeps the snapshot, the txn log and the epochs in memory.
 final class MemoryDisk implements ServerDisk {
-    private Tree snapshot = Tree.fresh();
+    private Tree snapshot = Tree.initial();
     private final List<LoggedTxn> log = new ArrayList<>();
     private long acceptedEpoch;
     private long currentEpoch;
-    private Map<ServerId, Integer> readers = Map.of();
+    private Map<ServerId, Integer> peerTxnLimits = Map.of();
 
     @Override
     public Recovered open(ServerConfig config) {
         return new Recovered(
-                tree(), List.copyOf(log), acceptedEpoch, currentEpoch, true, Recovered.Replayed.NOTHING, readers);
+                tree(), List.copyOf(log), acceptedEpoch, currentEpoch, true, Recovered.Replayed.NOTHING, peerTxnLimits);
     }
 
     @Override
-    public void carryOut(List<Effect.StorageOrder> orders, Consumer<Event> done) {
-        for (Effect.StorageOrder order : orders) {
-            Event answer = carryOut(order);
+    public void execute(List<Effect.StorageCommand> commands, Consumer<Event> done) {
+        for (Effect.StorageCommand order : commands) {
+            Event answer = execute(order);
             if (answer != null) {
                 done.accept(answer);
             }
@@ -45,7 +45,7 @@ final class MemoryDisk implements ServerDisk {
     }
 
     /// Returns the completion event, or null if the command has none.
-    private @Nullable Event carryOut(Effect.StorageOrder order) {
+    private @Nullable Event execute(Effect.StorageCommand order) {
         return switch (order) {
             case Effect.Append(LoggedTxn txn) -> {
                 log.add(txn);
@@ -57,9 +57,9 @@ final class MemoryDisk implements ServerDisk {
                 yield new Event.EpochsSaved(accepted, current);
             }
             case Effect.SaveConfigurations ignored ->
-                throw Invariant.broken("%s is handled by the server, not by its disk", order);
-            case Effect.SaveReaders(var bytes) -> {
-                readers = bytes;
+                throw Invariant.violation("%s is handled by the server, not by its disk", order);
+            case Effect.SavePeerTxnLimits(var bytes) -> {
+                peerTxnLimits = bytes;
                 yield null;
             }
             case Effect.TruncateLog(Zxid zxid) -> truncate(zxid);

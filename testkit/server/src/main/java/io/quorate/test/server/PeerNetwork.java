@@ -20,25 +20,25 @@ import org.jspecify.annotations.Nullable;
 /// The in-memory network between servers. Delivers messages in order and simulates partitions.
 final class PeerNetwork {
     /// The interval between attempts to connect to a leader.
-    private static final long REDIAL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long RECONNECT_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     /// One end of a link between a learner and a leader.
-    private record End(ServerProcess server, LinkId link) {}
+    private record End(InProcessServer server, LinkId link) {}
 
-    private record Route(ServerProcess from, ServerProcess to) {}
+    private record Route(InProcessServer from, InProcessServer to) {}
 
     private final Timeline timeline;
-    private final Map<ServerId, ServerProcess> servers = new LinkedHashMap<>();
+    private final Map<ServerId, InProcessServer> servers = new LinkedHashMap<>();
     private final Map<End, End> links = new LinkedHashMap<>();
 
     /// The learner ends of links that are still connecting.
-    private final Set<End> dialled = new HashSet<>();
+    private final Set<End> connecting = new HashSet<>();
 
     /// The latest undelivered election notification of each route.
     private final Map<Route, ElectionNotification> undelivered = new LinkedHashMap<>();
 
     /// The partition that each server is in. Absent servers are in partition 0.
-    private final Map<ServerProcess, Integer> sides = new HashMap<>();
+    private final Map<InProcessServer, Integer> sides = new HashMap<>();
 
     private int partitions;
     private long accepted;
@@ -47,65 +47,65 @@ final class PeerNetwork {
         this.timeline = timeline;
     }
 
-    void add(ServerProcess server) {
+    void add(InProcessServer server) {
         servers.put(server.id(), server);
     }
 
     // ---- faults
 
     /// Puts the servers into a new partition, in which they can reach only each other.
-    void partition(List<ServerProcess> apart) {
+    void partition(List<InProcessServer> members) {
         partitions++;
-        apart.forEach(server -> sides.put(server, partitions));
-        for (ServerProcess server : servers.values()) {
-            for (ServerProcess other : servers.values()) {
-                if (!reach(server, other)) {
+        members.forEach(server -> sides.put(server, partitions));
+        for (InProcessServer server : servers.values()) {
+            for (InProcessServer other : servers.values()) {
+                if (!canReach(server, other)) {
                     server.post(new Event.PeerLost(other.id()));
                 }
             }
         }
-        breakLinks((near, far) -> !reach(near.server(), far.server()));
+        breakLinks((local, remote) -> !canReach(local.server(), remote.server()));
     }
 
     void heal() {
         sides.clear();
-        retry();
+        resendNotifications();
     }
 
-    boolean reach(ServerProcess server, ServerProcess other) {
+    boolean canReach(InProcessServer server, InProcessServer other) {
         return sides.getOrDefault(server, 0).equals(sides.getOrDefault(other, 0));
     }
 
     /// Resends the undelivered election notifications, after a server has started or a partition has healed.
-    void retry() {
-        Map<Route, ElectionNotification> late = new LinkedHashMap<>(undelivered);
+    void resendNotifications() {
+        Map<Route, ElectionNotification> pending = new LinkedHashMap<>(undelivered);
         undelivered.clear();
-        late.forEach((route, notification) -> tell(route, notification));
+        pending.forEach((route, notification) -> sendNotification(route, notification));
     }
 
     /// Closes the links of a killed server and notifies the servers that could reach it.
-    void lose(ServerProcess gone) {
-        undelivered.keySet().removeIf(route -> route.from() == gone);
-        dialled.removeIf(end -> end.server() == gone);
-        breakLinks((near, far) -> near.server() == gone || far.server() == gone);
-        for (ServerProcess server : servers.values()) {
-            if (server != gone && reach(server, gone)) {
-                server.post(new Event.PeerLost(gone.id()));
+    void onServerKilled(InProcessServer killed) {
+        undelivered.keySet().removeIf(route -> route.from() == killed);
+        connecting.removeIf(end -> end.server() == killed);
+        breakLinks((local, remote) -> local.server() == killed || remote.server() == killed);
+        for (InProcessServer server : servers.values()) {
+            if (server != killed && canReach(server, killed)) {
+                server.post(new Event.PeerLost(killed.id()));
             }
         }
     }
 
     // ---- elections
 
-    void tell(ServerProcess from, ServerId to, ElectionNotification notification) {
-        ServerProcess other = servers.get(to);
+    void sendNotification(InProcessServer from, ServerId to, ElectionNotification notification) {
+        InProcessServer other = servers.get(to);
         if (other != null) {
-            tell(new Route(from, other), notification);
+            sendNotification(new Route(from, other), notification);
         }
     }
 
-    private void tell(Route route, ElectionNotification notification) {
-        if (route.to().isRunning() && reach(route.from(), route.to())) {
+    private void sendNotification(Route route, ElectionNotification notification) {
+        if (route.to().isRunning() && canReach(route.from(), route.to())) {
             route.to().post(new Event.NotificationReceived(route.from().id(), notification));
         } else {
             undelivered.put(route, notification);
@@ -114,70 +114,70 @@ final class PeerNetwork {
 
     // ---- links
 
-    void dial(ServerProcess learner, Effect.DialLeader dial) {
-        long untilNanos = timeline.nowNanos() + TimeUnit.MILLISECONDS.toNanos(dial.timeoutMillis());
-        End near = new End(learner, dial.link());
-        dialled.add(near);
-        dial(near, servers.get(dial.leader()), untilNanos);
+    void connect(InProcessServer learner, Effect.ConnectToLeader request) {
+        long untilNanos = timeline.nowNanos() + TimeUnit.MILLISECONDS.toNanos(request.timeoutMillis());
+        End local = new End(learner, request.link());
+        connecting.add(local);
+        connect(local, servers.get(request.leader()), untilNanos);
     }
 
-    private void dial(End near, @Nullable ServerProcess leader, long untilNanos) {
-        if (!dialled.contains(near)) {
+    private void connect(End local, @Nullable InProcessServer leader, long untilNanos) {
+        if (!connecting.contains(local)) {
             return;
         }
-        if (leader != null && leader.acceptsLearners() && reach(near.server(), leader)) {
-            dialled.remove(near);
-            End far = new End(leader, new LinkId(++accepted));
-            links.put(near, far);
-            links.put(far, near);
-            leader.post(new Event.LearnerArrived(far.link()));
-            near.server().post(new Event.LeaderDialled(near.link()));
+        if (leader != null && leader.acceptsLearners() && canReach(local.server(), leader)) {
+            connecting.remove(local);
+            End remote = new End(leader, new LinkId(++accepted));
+            links.put(local, remote);
+            links.put(remote, local);
+            leader.post(new Event.LearnerConnected(remote.link()));
+            local.server().post(new Event.LeaderConnected(local.link()));
         } else if (timeline.nowNanos() < untilNanos) {
-            near.server().in(REDIAL_NANOS, () -> dial(near, leader, untilNanos));
+            local.server().schedule(RECONNECT_NANOS, () -> connect(local, leader, untilNanos));
         } else {
-            dialled.remove(near);
-            near.server().post(new Event.LinkLost(near.link()));
+            connecting.remove(local);
+            local.server().post(new Event.LinkLost(local.link()));
         }
     }
 
-    void send(ServerProcess from, LinkId link, PeerMessage message) {
+    void send(InProcessServer from, LinkId link, PeerMessage message) {
         deliver(new End(from, link), to -> switch (message) {
             case PeerMessage.FromLearner fromLearner -> new Event.FromLearner(to, fromLearner);
             case PeerMessage.FromLeader fromLeader -> new Event.FromLeader(to, fromLeader);
         });
     }
 
-    void sendSnapshot(ServerProcess from, LinkId link, Tree tree) {
+    void sendSnapshot(InProcessServer from, LinkId link, Tree tree) {
         deliver(new End(from, link), to -> new Event.SnapshotReceived(to, tree));
     }
 
-    private void deliver(End near, Function<LinkId, Event> event) {
-        End far = links.get(near);
-        if (far != null) {
-            far.server().post(event.apply(far.link()));
+    private void deliver(End local, Function<LinkId, Event> event) {
+        End remote = links.get(local);
+        if (remote != null) {
+            remote.server().post(event.apply(remote.link()));
         }
     }
 
-    void drop(ServerProcess server, LinkId link) {
-        End near = new End(server, link);
-        End far = links.remove(near);
-        dialled.remove(near);
-        if (far != null) {
-            links.remove(far);
-            far.server().post(new Event.LinkLost(far.link()));
+    void drop(InProcessServer server, LinkId link) {
+        End local = new End(server, link);
+        End remote = links.remove(local);
+        connecting.remove(local);
+        if (remote != null) {
+            links.remove(remote);
+            remote.server().post(new Event.LinkLost(remote.link()));
         }
     }
 
-    private interface Fate {
-        boolean isBroken(End near, End far);
+    private interface LinkFilter {
+        boolean isBroken(End local, End remote);
     }
 
-    private void breakLinks(Fate fate) {
+    private void breakLinks(LinkFilter filter) {
         Map<End, End> all = new LinkedHashMap<>(links);
-        all.forEach((near, far) -> {
-            if (fate.isBroken(near, far)) {
-                links.remove(near);
-                near.server().post(new Event.LinkLost(near.link()));
+        all.forEach((local, remote) -> {
+            if (filter.isBroken(local, remote)) {
+                links.remove(local);
+                local.server().post(new Event.LinkLost(local.link()));
             }
         });
     }

@@ -59,12 +59,13 @@ final class ReservedPort {
             ServerSocketChannel channel = ServerSocketChannel.open();
             listening = channel;
             bind(channel);
-            channel.configureBlocking(false).register(selector, SelectionKey.OP_ACCEPT, (EnsembleThread.Ready) () -> {
-                SocketChannel client = channel.accept();
-                if (client != null) {
-                    accepted.accept(client);
-                }
-            });
+            channel.configureBlocking(false).register(selector, SelectionKey.OP_ACCEPT, (EnsembleThread.SocketHandler)
+                    () -> {
+                        SocketChannel client = channel.accept();
+                        if (client != null) {
+                            accepted.accept(client);
+                        }
+                    });
         } catch (IOException e) {
             throw new IllegalStateException("cannot listen on " + address(number) + ": " + e.getMessage(), e);
         }

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 final class ServerConfigs {
     /// Keys for the ports, files and members of a real deployment. They are ignored, so a test can use a real
     /// zoo.cfg.
-    private static final Pattern OF_AN_INSTALLATION = Pattern.compile("(server|group|weight)\\.\\d+"
+    private static final Pattern DEPLOYMENT_KEYS = Pattern.compile("(server|group|weight)\\.\\d+"
             + "|(admin|metricsProvider|quorum\\.auth|ssl\\.quorum)\\..*|(secureC|c)lientPort(Address)?|data(Log)?Dir"
             + "|dynamicConfigFile|peerType|observerMasterPort|oraclePath|sslQuorum|portUnification");
 
@@ -39,9 +39,9 @@ final class ServerConfigs {
     private ServerConfigs() {}
 
     /// @throws IllegalArgumentException if a real server would not start with these settings
-    static ServerConfig of(ServerProcess server, List<ServerProcess> all, EnsembleOptions options) {
+    static ServerConfig of(InProcessServer server, List<InProcessServer> all, EnsembleOptions options) {
         var entries = new HashMap<>(options.settings());
-        entries.keySet().removeIf(OF_AN_INSTALLATION.asMatchPredicate());
+        entries.keySet().removeIf(DEPLOYMENT_KEYS.asMatchPredicate());
         Properties system = System.getProperties();
         DEFAULTS.forEach((key, value) -> {
             if (!system.containsKey("zookeeper." + key) && !system.containsKey(key)) {
@@ -71,13 +71,13 @@ final class ServerConfigs {
         }
     }
 
-    private static String line(ServerProcess member) {
+    private static String line(InProcessServer member) {
         long number = member.id().value();
         return ReservedPort.HOST + ":" + (QUORUM_PORTS_FROM + number) + ":" + (ELECTION_PORTS_FROM + number) + ";"
                 + ReservedPort.address(member.clients().number());
     }
 
-    private static void warn(String sentence) {
-        System.getLogger("io.quorate.test").log(System.Logger.Level.WARNING, sentence);
+    private static void warn(String message) {
+        System.getLogger("io.quorate.test").log(System.Logger.Level.WARNING, message);
     }
 }

@@ -13,7 +13,7 @@ interface ServerDisk {
     Recovered open(ServerConfig config);
 
     /// Executes the commands synchronously and in order, and passes their completion events to `done`.
-    void carryOut(List<Effect.StorageOrder> orders, Consumer<Event> done);
+    void execute(List<Effect.StorageCommand> commands, Consumer<Event> done);
 
     /// Called when the server has stopped or has failed to start.
     void close();

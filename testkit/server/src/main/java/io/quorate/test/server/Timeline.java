@@ -8,29 +8,29 @@ import java.util.function.BooleanSupplier;
 /// busy the machine is. A lack of CPU time therefore never causes a timeout between servers.
 final class Timeline {
     /// The initial value of the clock. It is arbitrary, so the servers must not rely on 0.
-    private static final long FIRST_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long INITIAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private record Due(long atNanos, long number, Runnable work) implements Comparable<Due> {
+    private record ScheduledTask(long atNanos, long number, Runnable task) implements Comparable<ScheduledTask> {
         @Override
-        public int compareTo(Due other) {
+        public int compareTo(ScheduledTask other) {
             int order = Long.compare(atNanos, other.atNanos);
             return order == 0 ? Long.compare(number, other.number) : order;
         }
     }
 
-    private final PriorityQueue<Due> queue = new PriorityQueue<>();
-    private final long beganMillis;
-    private long nowNanos = FIRST_NANOS;
+    private final PriorityQueue<ScheduledTask> queue = new PriorityQueue<>();
+    private final long startMillis;
+    private long nowNanos = INITIAL_NANOS;
 
     /// The time skipped by {@link #skipUntil}, which does not count as wall-clock time.
-    private long skippedNanos = FIRST_NANOS;
+    private long skippedNanos = INITIAL_NANOS;
 
     private long scheduled;
     private boolean frozen;
 
     /// @param wallMillis the wall-clock time in milliseconds since 1970
     Timeline(long wallMillis) {
-        beganMillis = wallMillis;
+        startMillis = wallMillis;
     }
 
     long nowNanos() {
@@ -38,40 +38,40 @@ final class Timeline {
     }
 
     long wallMillis() {
-        return beganMillis + TimeUnit.NANOSECONDS.toMillis(nowNanos - skippedNanos);
+        return startMillis + TimeUnit.NANOSECONDS.toMillis(nowNanos - skippedNanos);
     }
 
-    void in(long nanos, Runnable work) {
-        at(nowNanos + nanos, work);
+    void schedule(long nanos, Runnable task) {
+        scheduleAt(nowNanos + nanos, task);
     }
 
     /// Schedules a task. Tasks with the same due time run in the order in which they were scheduled.
-    void at(long nanos, Runnable work) {
-        queue.add(new Due(Math.max(nanos, nowNanos), scheduled++, work));
+    void scheduleAt(long nanos, Runnable task) {
+        queue.add(new ScheduledTask(Math.max(nanos, nowNanos), scheduled++, task));
     }
 
     /// Returns the real time until the next task is due, or `Long.MAX_VALUE` if no task becomes due by waiting.
-    long quietNanos() {
-        Due next = queue.peek();
+    long nanosUntilNextTask() {
+        ScheduledTask next = queue.peek();
         long nanos = next == null ? Long.MAX_VALUE : next.atNanos() - nowNanos;
         return nanos > 0 && frozen ? Long.MAX_VALUE : nanos;
     }
 
     /// A frozen clock does not follow real time.
-    void freeze(boolean wanted) {
-        frozen = wanted;
+    void freeze(boolean freeze) {
+        frozen = freeze;
     }
 
     /// Advances the clock by the real time that has elapsed, unless the clock is frozen.
-    void follow(long nanos) {
-        pass(frozen ? 0 : nanos);
+    void followRealTime(long nanos) {
+        advance(frozen ? 0 : nanos);
     }
 
     /// Advances the clock and runs all tasks that become due.
-    void pass(long nanos) {
+    void advance(long nanos) {
         long end = nowNanos + nanos;
         while (!queue.isEmpty() && queue.element().atNanos() <= end) {
-            next();
+            runNextTask();
         }
         nowNanos = end;
     }
@@ -79,22 +79,22 @@ final class Timeline {
     /// Runs tasks, jumping from one due time to the next, until `done` is true. The wall clock does not advance.
     ///
     /// @return false if `done` did not become true within `maxNanos`
-    boolean skipUntil(BooleanSupplier done, long mostNanos) {
-        long end = nowNanos + mostNanos;
+    boolean skipUntil(BooleanSupplier done, long maxNanos) {
+        long end = nowNanos + maxNanos;
         while (!done.getAsBoolean()) {
             if (queue.isEmpty() || queue.element().atNanos() > end) {
                 return false;
             }
             long before = nowNanos;
-            next();
+            runNextTask();
             skippedNanos += nowNanos - before;
         }
         return true;
     }
 
-    private void next() {
-        Due due = queue.remove();
+    private void runNextTask() {
+        ScheduledTask due = queue.remove();
         nowNanos = due.atNanos();
-        due.work().run();
+        due.task().run();
     }
 }

@@ -26,7 +26,7 @@ final class TlsLayer {
 
     /// @return false if the client has closed the TLS session
     boolean decrypt(ByteBuffer bytes) throws SSLException {
-        unread = ClientSocket.joined(unread, bytes);
+        unread = ClientSocket.concat(unread, bytes);
         while (!engine.isInboundDone() && !engine.isOutboundDone()) {
             switch (engine.getHandshakeStatus()) {
                 case NEED_TASK -> engine.getDelegatedTask().run();
@@ -53,7 +53,7 @@ final class TlsLayer {
         } while (plain.hasRemaining());
     }
 
-    void finish() throws SSLException {
+    void closeOutbound() throws SSLException {
         engine.closeOutbound();
         encrypt(ByteBuffer.allocate(0));
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Timeout;
 final class ControlPortTest {
     private final AtomicBoolean stopped = new AtomicBoolean();
 
-    private String answersTo(String lines) throws IOException {
+    private String repliesTo(String lines) throws IOException {
         try (var commands = new Commands(List.of("--servers", "3"));
                 var port = new ControlPort(commands, () -> stopped.set(true));
                 var socket = new Socket(InetAddress.getLoopbackAddress(), port.number())) {
@@ -29,7 +29,7 @@ final class ControlPortTest {
 
     @Test
     void answersEachLineWithJson() throws IOException {
-        assertThat(answersTo("kill 3\r\n  leader \nadvance 2h\npartition 1 3\nleader\nstop"))
+        assertThat(repliesTo("kill 3\r\n  leader \nadvance 2h\npartition 1 3\nleader\nstop"))
                 .isEqualTo("""
                 {"ok":true}
                 {"ok":true,"result":2}
@@ -41,8 +41,8 @@ final class ControlPortTest {
     }
 
     @Test
-    void explainsMistakesAndGoesOn() throws IOException {
-        assertThat(answersTo("kill\ndelay 200\nlose 50\nexpire 0x12\nadvance -1s\nb\"m\nserver-of 1"))
+    void explainsInvalidCommandsAndContinues() throws IOException {
+        assertThat(repliesTo("kill\ndelay 200\nlose 50\nexpire 0x12\nadvance -1s\nb\"m\nserver-of 1"))
                 .containsSubsequence(
                         "expected kill SERVER",
                         "expected a number and a unit",
@@ -54,7 +54,7 @@ final class ControlPortTest {
     }
 
     @Test
-    void takesNoCommandsFromABrowser() throws IOException {
-        assertThat(answersTo("POST / HTTP/1.1\r\n\r\nreset\n")).isEmpty();
+    void ignoresHttpRequests() throws IOException {
+        assertThat(repliesTo("POST / HTTP/1.1\r\n\r\nreset\n")).isEmpty();
     }
 }

@@ -22,7 +22,7 @@ final class TestServerArchitectureTest {
     }
 
     @Test
-    void itNeedsNothingButWhatIsPackagedWithIt() {
+    void dependsOnlyOnBundledPackages() {
         classes()
                 .should()
                 .onlyDependOnClassesThat()

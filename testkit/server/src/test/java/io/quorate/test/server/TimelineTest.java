@@ -9,45 +9,43 @@ import org.junit.jupiter.api.Test;
 /// Tasks run in order and at their scheduled virtual time, even if the thread is late.
 final class TimelineTest {
     private final Timeline timeline = new Timeline(0);
-    private final List<String> happened = new ArrayList<>();
+    private final List<String> log = new ArrayList<>();
 
-    private void note(String what) {
-        happened.add(what + " at " + (timeline.nowNanos() - 1_000_000_000));
+    private void record(String what) {
+        log.add(what + " at " + (timeline.nowNanos() - 1_000_000_000));
     }
 
     @Test
-    void allHappensInItsOrderEachAtItsTime() {
-        timeline.in(20, () -> note("late"));
-        timeline.in(10, () -> {
-            note("early");
-            timeline.in(0, () -> note("at once"));
-            timeline.in(5, () -> note("between"));
+    void tasksRunInOrderAtTheirDueTime() {
+        timeline.schedule(20, () -> record("late"));
+        timeline.schedule(10, () -> {
+            record("early");
+            timeline.schedule(0, () -> record("at once"));
+            timeline.schedule(5, () -> record("between"));
         });
-        timeline.follow(1000);
-        assertThat(happened).containsExactly("early at 10", "at once at 10", "between at 15", "late at 20");
+        timeline.followRealTime(1000);
+        assertThat(log).containsExactly("early at 10", "at once at 10", "between at 15", "late at 20");
     }
 
     @Test
-    void aFrozenOneMovesOnlyWhenItIsTold() {
+    void aFrozenClockIgnoresRealTime() {
         timeline.freeze(true);
-        timeline.in(0, () -> note("at once"));
-        timeline.in(10, () -> note("later"));
-        timeline.follow(1000);
-        assertThat(happened).containsExactly("at once at 0");
-        assertThat(timeline.quietNanos()).isEqualTo(Long.MAX_VALUE);
-        timeline.pass(10);
-        assertThat(happened).endsWith("later at 10");
+        timeline.schedule(0, () -> record("at once"));
+        timeline.schedule(10, () -> record("later"));
+        timeline.followRealTime(1000);
+        assertThat(log).containsExactly("at once at 0");
+        assertThat(timeline.nanosUntilNextTask()).isEqualTo(Long.MAX_VALUE);
+        timeline.advance(10);
+        assertThat(log).endsWith("later at 10");
     }
 
     @Test
-    void whatIsSkippedDoesNotChangeTheTimeOfDay() {
-        timeline.in(3_000_000_000L, () -> note("elected"));
-        assertThat(timeline.skipUntil(() -> !happened.isEmpty(), 2_000_000_000L))
-                .isFalse();
-        assertThat(timeline.skipUntil(() -> !happened.isEmpty(), 3_000_000_000L))
-                .isTrue();
+    void skippedTimeDoesNotAdvanceTheWallClock() {
+        timeline.schedule(3_000_000_000L, () -> record("elected"));
+        assertThat(timeline.skipUntil(() -> !log.isEmpty(), 2_000_000_000L)).isFalse();
+        assertThat(timeline.skipUntil(() -> !log.isEmpty(), 3_000_000_000L)).isTrue();
         assertThat(timeline.wallMillis()).isZero();
-        timeline.pass(5_000_000);
+        timeline.advance(5_000_000);
         assertThat(timeline.wallMillis()).isEqualTo(5);
     }
 }

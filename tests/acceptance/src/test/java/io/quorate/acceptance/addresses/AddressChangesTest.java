@@ -4,7 +4,7 @@ import static io.quorate.acceptance.harness.Flavor.APACHE;
 import static io.quorate.acceptance.harness.Flavor.QUORATE;
 
 import io.quorate.acceptance.harness.Flavor;
-import io.quorate.acceptance.harness.Stage;
+import io.quorate.acceptance.harness.Testbed;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /// An ensemble keeps serving, without a restart, when `reconfig` changes the addresses of its servers.
 final class AddressChangesTest {
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
     @Test
     void serversMoveWhileClientsWrite() throws Exception {
@@ -40,7 +40,7 @@ final class AddressChangesTest {
     }
 
     private void play(List<Flavor> flavors, List<Change> changes) throws Exception {
-        try (MovingEnsemble ensemble = new MovingEnsemble(stage, flavors)) {
+        try (MovingEnsemble ensemble = new MovingEnsemble(testbed, flavors)) {
             for (Change change : changes) {
                 ensemble.play(change);
             }

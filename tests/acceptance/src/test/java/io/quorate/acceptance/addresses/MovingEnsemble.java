@@ -8,8 +8,8 @@ import io.quorate.acceptance.Workload;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.Stage;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.FourLetterWord;
 import io.quorate.harness.Ports;
@@ -42,7 +42,7 @@ final class MovingEnsemble implements AutoCloseable {
     private final Ensemble ensemble;
     private final Workload workload;
     private final String connectString;
-    private List<Place> places;
+    private List<ServerSpec> specs;
 
     /// Client ports that are in the connect string but not in use.
     private final List<Integer> vacant = new ArrayList<>(
@@ -50,41 +50,41 @@ final class MovingEnsemble implements AutoCloseable {
 
     private final Set<Integer> former = new TreeSet<>();
 
-    MovingEnsemble(Stage stage, List<Flavor> flavors) throws Exception {
-        ensemble = stage.ensemble(flavors, SETTINGS).start();
-        places = ensemble.members().stream()
-                .map(member -> Place.of(member.specification("participant")))
+    MovingEnsemble(Testbed testbed, List<Flavor> flavors) throws Exception {
+        ensemble = testbed.ensemble(flavors, SETTINGS).start();
+        specs = ensemble.members().stream()
+                .map(member -> ServerSpec.of(member.specification("participant")))
                 .toList();
-        connectString = Stream.concat(places.stream().map(Place::clientPort), vacant.stream())
+        connectString = Stream.concat(specs.stream().map(ServerSpec::clientPort), vacant.stream())
                 .map(port -> "127.0.0.1:" + port)
                 .collect(Collectors.joining(","));
         workload = new Workload(
-                ensemble.connectString(), connectString, 2, new Workload.Habits(SESSION_MILLIS, Duration.ofMillis(5)));
+                ensemble.connectString(), connectString, 2, new Workload.Pace(SESSION_MILLIS, Duration.ofMillis(5)));
     }
 
     void play(Change change) throws Exception {
-        List<Place> wanted = change.of(new Situation(places, awaitLeader(), List.copyOf(vacant)));
+        List<ServerSpec> wanted = change.of(new Topology(specs, awaitLeader(), List.copyOf(vacant)));
         reconfigure(wanted);
         moved(wanted);
         awaitServing();
         workload.awaitProgress();
     }
 
-    private void moved(List<Place> wanted) {
-        places.forEach(place -> former.addAll(place.ports()));
+    private void moved(List<ServerSpec> wanted) {
+        specs.forEach(spec -> former.addAll(spec.ports()));
         for (int i = 0; i < SERVERS; i++) {
-            int port = places.get(i).clientPort();
-            if (wanted.stream().noneMatch(place -> place.clientPort() == port)) {
+            int port = specs.get(i).clientPort();
+            if (wanted.stream().noneMatch(spec -> spec.clientPort() == port)) {
                 vacant.set(i, port);
             }
         }
-        places = wanted;
-        places.forEach(place -> former.removeAll(place.ports()));
+        specs = wanted;
+        specs.forEach(spec -> former.removeAll(spec.ports()));
     }
 
     /// The change may close the connection. Then the configuration shows whether it was committed.
-    private void reconfigure(List<Place> wanted) throws Exception {
-        String members = wanted.stream().map(Place::line).collect(Collectors.joining(","));
+    private void reconfigure(List<ServerSpec> wanted) throws Exception {
+        String members = wanted.stream().map(ServerSpec::line).collect(Collectors.joining(","));
         ZooKeeperAdmin admin = new ZooKeeperAdmin(connectString, SESSION_MILLIS, _ -> {});
         try {
             Eventually.passes("reconfigured: " + members, () -> {
@@ -99,28 +99,28 @@ final class MovingEnsemble implements AutoCloseable {
         }
     }
 
-    private static boolean isIn(byte[] config, List<Place> wanted) {
+    private static boolean isIn(byte[] config, List<ServerSpec> wanted) {
         List<String> lines = new String(config, UTF_8).lines().toList();
-        return lines.containsAll(wanted.stream().map(Place::line).toList());
+        return lines.containsAll(wanted.stream().map(ServerSpec::line).toList());
     }
 
     private int awaitLeader() {
         return Eventually.yields(
                 "one server leads",
-                () -> places.stream()
-                        .filter(place -> mode(place).equals("leader"))
-                        .map(Place::id)
+                () -> specs.stream()
+                        .filter(spec -> mode(spec).equals("leader"))
+                        .map(ServerSpec::id)
                         .findFirst());
     }
 
     private void awaitServing() {
-        Eventually.passes("all serve at " + places, () -> {
-            List<String> modes = places.stream().map(MovingEnsemble::mode).toList();
-            for (Place place : places) {
-                String mode = modes.get(places.indexOf(place));
+        Eventually.passes("all serve at " + specs, () -> {
+            List<String> modes = specs.stream().map(MovingEnsemble::mode).toList();
+            for (ServerSpec spec : specs) {
+                String mode = modes.get(specs.indexOf(spec));
                 assertThat(mode)
-                        .as("mode of %s; all: %s", place.line(), modes)
-                        .isIn(place.role().equals("observer") ? List.of("observer") : List.of("leader", "follower"));
+                        .as("mode of %s; all: %s", spec.line(), modes)
+                        .isIn(spec.role().equals("observer") ? List.of("observer") : List.of("leader", "follower"));
             }
             assertThat(modes).containsOnlyOnce("leader");
         });
@@ -131,12 +131,12 @@ final class MovingEnsemble implements AutoCloseable {
     }
 
     /// Empty unless the server serves at this address.
-    private static String mode(Place place) {
+    private static String mode(ServerSpec spec) {
         try {
-            if (FourLetterWord.ask(place.clientPort(), "conf").lines().noneMatch(("serverId=" + place.id())::equals)) {
+            if (FourLetterWord.ask(spec.clientPort(), "conf").lines().noneMatch(("serverId=" + spec.id())::equals)) {
                 return "";
             }
-            return FourLetterWord.ask(place.clientPort(), "srvr")
+            return FourLetterWord.ask(spec.clientPort(), "srvr")
                     .lines()
                     .filter(line -> line.startsWith("Mode: "))
                     .map(line -> line.substring("Mode: ".length()))
@@ -159,22 +159,22 @@ final class MovingEnsemble implements AutoCloseable {
     /// All servers have every acknowledged write, and restart with the same tree at their new addresses.
     void verify() throws Exception {
         workload.pause();
-        workload.verify(held());
+        workload.verify(commonTree());
         workload.endSessions();
-        TreeImage before = held();
+        TreeImage before = commonTree();
         ensemble.stop();
         ensemble.members().forEach(Member::start);
         awaitServing();
-        assertThat(before.differences(held())).isEmpty();
+        assertThat(before.differences(commonTree())).isEmpty();
     }
 
-    private TreeImage held() throws Exception {
+    private TreeImage commonTree() throws Exception {
         TreeImage first = null;
-        for (Place place : places) {
-            try (StockClient client = StockClient.connect("127.0.0.1:" + place.clientPort(), SESSION_MILLIS)) {
+        for (ServerSpec spec : specs) {
+            try (StockClient client = StockClient.connect("127.0.0.1:" + spec.clientPort(), SESSION_MILLIS)) {
                 TreeImage image = TreeImage.of(client.zk());
                 assertThat(first == null ? List.of() : first.differences(image))
-                        .as("at %s", place.line())
+                        .as("at %s", spec.line())
                         .isEmpty();
                 first = image;
             }

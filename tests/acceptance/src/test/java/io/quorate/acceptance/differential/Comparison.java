@@ -1,6 +1,6 @@
 package io.quorate.acceptance.differential;
 
-import io.quorate.acceptance.differential.Performance.Scene;
+import io.quorate.acceptance.differential.ScriptRun.StepTranscript;
 import io.quorate.model.OpCode;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
 
 /// Compares the transcripts of one script on the two servers.
 final class Comparison {
-    private static final Heard NOTHING = Heard.of("(nothing)");
+    private static final TranscriptLine NOTHING = TranscriptLine.of("(nothing)");
 
     private final Map<IntendedDifference, Integer> intended = new EnumMap<>(IntendedDifference.class);
     private final Set<String> endsOfSessions = new HashSet<>();
     private @Nullable String difference;
 
-    static Comparison of(Pair.Answers answers) {
+    static Comparison of(ServerPair.Transcripts answers) {
         var comparison = new Comparison();
         comparison.compare(answers);
         return comparison;
@@ -36,14 +36,14 @@ final class Comparison {
         return intended;
     }
 
-    private void compare(Pair.Answers answers) {
+    private void compare(ServerPair.Transcripts answers) {
         for (int i = 0; i < answers.apache().size(); i++) {
-            Scene apache = answers.apache().get(i);
-            Scene quorate = answers.quorate().get(i);
+            StepTranscript apache = answers.apache().get(i);
+            StepTranscript quorate = answers.quorate().get(i);
             boolean mayGoOn = compare(apache, quorate);
             if (difference != null) {
-                difference = "at \"" + apache.step() + "\"\n  " + difference + "\nAPACHE\n" + shown(apache.heard())
-                        + "\nQUORATE\n" + shown(quorate.heard());
+                difference = "at \"" + apache.step() + "\"\n  " + difference + "\nAPACHE\n" + shown(apache.transcript())
+                        + "\nQUORATE\n" + shown(quorate.transcript());
             }
             if (!mayGoOn) {
                 return;
@@ -51,12 +51,12 @@ final class Comparison {
         }
     }
 
-    private boolean compare(Scene apache, Scene quorate) {
-        List<Heard> ones = inOrder(apache.heard());
-        List<Heard> others = inOrder(quorate.heard());
+    private boolean compare(StepTranscript apache, StepTranscript quorate) {
+        List<TranscriptLine> ones = inOrder(apache.transcript());
+        List<TranscriptLine> others = inOrder(quorate.transcript());
         for (int i = 0; i < Math.max(ones.size(), others.size()); i++) {
-            Heard one = at(ones, i);
-            Heard other = at(others, i);
+            TranscriptLine one = at(ones, i);
+            TranscriptLine other = at(others, i);
             if (one.text().equals(other.text())) {
                 continue;
             }
@@ -74,14 +74,14 @@ final class Comparison {
     }
 
     /// ZooKeeper deletes a session's ephemeral znodes in hash order. So the events of such a txn are sorted.
-    private List<Heard> inOrder(List<Heard> heard) {
-        heard.stream()
+    private List<TranscriptLine> inOrder(List<TranscriptLine> transcript) {
+        transcript.stream()
                 .filter(Comparison::isEndOfSession)
                 .map(Comparison::zxidOf)
                 .forEach(endsOfSessions::add);
-        List<Heard> ordered = new ArrayList<>();
-        List<Heard> run = new ArrayList<>();
-        for (Heard one : heard) {
+        List<TranscriptLine> ordered = new ArrayList<>();
+        List<TranscriptLine> run = new ArrayList<>();
+        for (TranscriptLine one : transcript) {
             String zxid = zxidOf(one);
             boolean ofSuchATxn = one.isEvent() && endsOfSessions.contains(zxid);
             if (!run.isEmpty() && (!ofSuchATxn || !zxid.equals(zxidOf(run.getFirst())))) {
@@ -93,28 +93,28 @@ final class Comparison {
         return ordered;
     }
 
-    private static boolean isEndOfSession(Heard heard) {
-        Frame asked = heard.asked();
-        return heard.text().startsWith("expired") || (asked != null && asked.op() == OpCode.CLOSE_SESSION);
+    private static boolean isEndOfSession(TranscriptLine transcript) {
+        Frame asked = transcript.asked();
+        return transcript.text().startsWith("expired") || (asked != null && asked.op() == OpCode.CLOSE_SESSION);
     }
 
-    private static void flush(List<Heard> run, List<Heard> ordered) {
-        run.sort(Comparator.comparing(Heard::text));
+    private static void flush(List<TranscriptLine> run, List<TranscriptLine> ordered) {
+        run.sort(Comparator.comparing(TranscriptLine::text));
         ordered.addAll(run);
         run.clear();
     }
 
-    private static String zxidOf(Heard heard) {
-        int begin = heard.text().indexOf("zxid=") + "zxid=".length();
-        int end = heard.text().indexOf(' ', begin);
-        return heard.text().substring(begin, end < 0 ? heard.text().length() : end);
+    private static String zxidOf(TranscriptLine transcript) {
+        int begin = transcript.text().indexOf("zxid=") + "zxid=".length();
+        int end = transcript.text().indexOf(' ', begin);
+        return transcript.text().substring(begin, end < 0 ? transcript.text().length() : end);
     }
 
-    private static Heard at(List<Heard> heard, int index) {
-        return index < heard.size() ? heard.get(index) : NOTHING;
+    private static TranscriptLine at(List<TranscriptLine> transcript, int index) {
+        return index < transcript.size() ? transcript.get(index) : NOTHING;
     }
 
-    private static String shown(List<Heard> heard) {
-        return heard.stream().map(one -> "    " + one).collect(Collectors.joining("\n"));
+    private static String shown(List<TranscriptLine> transcript) {
+        return transcript.stream().map(one -> "    " + one).collect(Collectors.joining("\n"));
     }
 }

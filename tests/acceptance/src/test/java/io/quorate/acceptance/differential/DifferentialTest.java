@@ -2,7 +2,7 @@ package io.quorate.acceptance.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.harness.Stage;
+import io.quorate.acceptance.harness.Testbed;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -19,28 +19,28 @@ import org.junit.jupiter.params.provider.EnumSource;
 ///
 /// `-Ddifferential.first=SEED -Ddifferential.count=1` tries other seeds.
 class DifferentialTest {
-    private static final int MOST_FAILURES = 10;
+    private static final int MAX_FAILURES = 10;
 
     @RegisterExtension
-    private final Stage stage = new Stage();
+    private final Testbed testbed = new Testbed();
 
     private final Map<IntendedDifference, Integer> intended = new EnumMap<>(IntendedDifference.class);
     private final List<String> failures = new ArrayList<>();
-    private int passing;
+    private int unreproduced;
 
     @ParameterizedTest
     @EnumSource
-    void aHundredScriptsAreAnsweredAlike(Rules rules) throws Exception {
-        compare(rules, Long.getLong("differential.first", 1), Integer.getInteger("differential.count", 100));
+    void scriptsGetTheSameReplies(ServerProfile profile) throws Exception {
+        compare(profile, Long.getLong("differential.first", 1), Integer.getInteger("differential.count", 100));
         assertThat(failures).isEmpty();
     }
 
     @Test
     @Tag("long")
-    void soAreThousands() throws Exception {
-        for (Rules rules : Rules.values()) {
+    void thousandsOfScriptsGetTheSameReplies() throws Exception {
+        for (ServerProfile profile : ServerProfile.values()) {
             compare(
-                    rules,
+                    profile,
                     Long.getLong("differential.first", 100_000),
                     Integer.getInteger("differential.count", 5_000));
         }
@@ -51,23 +51,23 @@ class DifferentialTest {
     }
 
     /// @param usual the number of scripts with the default settings
-    private void compare(Rules rules, long first, int usual) throws Exception {
+    private void compare(ServerProfile profile, long first, int usual) throws Exception {
         long begin = System.nanoTime();
-        int count = rules.scripts(usual);
-        try (var pair = new Pair(stage, rules)) {
-            for (long seed = first; seed < first + count && failures.size() < MOST_FAILURES; seed++) {
-                compare(Composer.script(seed, rules), pair);
+        int count = profile.scripts(usual);
+        try (var pair = new ServerPair(testbed, profile)) {
+            for (long seed = first; seed < first + count && failures.size() < MAX_FAILURES; seed++) {
+                compare(ScriptGenerator.script(seed, profile), pair);
             }
             System.out.println(
-                    rules + ": " + count + " scripts in " + (System.nanoTime() - begin) / 1_000_000_000 + " s on "
+                    profile + ": " + count + " scripts in " + (System.nanoTime() - begin) / 1_000_000_000 + " s on "
                             + pair.starts() + " pairs of servers; intended differences: " + intended
-                            + "; differences that did not show again: " + passing);
+                            + "; differences that did not show again: " + unreproduced);
         }
         // A busy machine may keep a server from answering in time.
-        assertThat(passing).isLessThanOrEqualTo(1 + count / 200);
+        assertThat(unreproduced).isLessThanOrEqualTo(1 + count / 200);
     }
 
-    private void compare(Script script, Pair pair) throws Exception {
+    private void compare(Script script, ServerPair pair) throws Exception {
         Comparison comparison = Comparison.of(pair.ask(script));
         if (comparison.difference() == null) {
             comparison.intended().forEach((one, times) -> intended.merge(one, times, Integer::sum));
@@ -75,7 +75,7 @@ class DifferentialTest {
         }
         pair.replace();
         if (difference(script, pair) == null) {
-            passing++;
+            unreproduced++;
             System.out.println("did not show again: seed " + script.seed() + " " + comparison.difference());
             return;
         }
@@ -85,7 +85,7 @@ class DifferentialTest {
                         difference(shortened, pair), "no longer; as a whole " + comparison.difference()));
     }
 
-    private static @Nullable String difference(Script script, Pair pair) throws Exception {
+    private static @Nullable String difference(Script script, ServerPair pair) throws Exception {
         return Comparison.of(pair.ask(script)).difference();
     }
 }

@@ -47,7 +47,7 @@ final class Frame {
     }
 
     /// The same request with another body.
-    Frame distorted(byte[] otherBody, String how) {
+    Frame corrupted(byte[] otherBody, String how) {
         return new Frame(request, fixedXid, otherBody, how);
     }
 
@@ -60,8 +60,8 @@ final class Frame {
     }
 
     /// The request that a lenient decoder reads from the bytes.
-    Request understood() {
-        if (!isDistorted() || request instanceof Request.Unknown) {
+    Request decoded() {
+        if (!isCorrupted() || request instanceof Request.Unknown) {
             return request;
         }
         try {
@@ -71,7 +71,7 @@ final class Frame {
         }
     }
 
-    boolean isDistorted() {
+    boolean isCorrupted() {
         return distortion != null;
     }
 
@@ -81,7 +81,7 @@ final class Frame {
 
     /// Whether the server may close the connection after the reply. Such a request ends its batch.
     boolean mayClose() {
-        return isDistorted()
+        return isCorrupted()
                 || request instanceof Request.Unknown
                 || switch (op()) {
                     case AUTH, SASL, CLOSE_SESSION, CREATE_SESSION, DELETE_CONTAINER, CHECK, RECONFIG -> true;
@@ -112,7 +112,7 @@ final class Frame {
         out.writeInt(xid);
         out.writeInt(type());
         boolean relative =
-                !isDistorted() && request instanceof Request.SetWatches setWatches && setWatches.relativeZxid() == SEEN;
+                !isCorrupted() && request instanceof Request.SetWatches setWatches && setWatches.relativeZxid() == SEEN;
         if (relative) {
             out.writeLong(seen);
             out.writeBytes(Arrays.copyOfRange(body, Long.BYTES, body.length));
@@ -124,13 +124,13 @@ final class Frame {
 
     @Override
     public String toString() {
-        String said = said(request);
+        String describe = describe(request);
         return distortion == null
-                ? said
-                : said + " " + distortion + ": " + HexFormat.of().formatHex(body);
+                ? describe
+                : describe + " " + distortion + ": " + HexFormat.of().formatHex(body);
     }
 
-    private static String said(Request request) {
+    private static String describe(Request request) {
         return switch (request) {
             case Request.Create(OpCode op, String path, byte[] data, var acl, int flags, long ttl) ->
                 op + " " + quoted(path) + " data=" + text(data) + " acl=" + acl + " flags=" + flags
@@ -140,7 +140,7 @@ final class Frame {
             case Request.Auth(int _, String scheme, byte[] credentials) ->
                 "AUTH " + quoted(scheme) + " " + text(credentials);
             case Request.Multi(OpCode op, var operations) ->
-                op + operations.stream().map(Frame::said).collect(Collectors.joining(", ", "(", ")"));
+                op + operations.stream().map(Frame::describe).collect(Collectors.joining(", ", "(", ")"));
             case Request.Watchable(OpCode op, String path, boolean watch) ->
                 op + " " + quoted(path) + (watch ? " and watches" : "");
             case Request.Bare(OpCode op) -> op.toString();
@@ -150,7 +150,7 @@ final class Frame {
     }
 
     private static String quoted(@Nullable String text) {
-        return text == null ? "null" : "\"" + Wording.printable(text) + "\"";
+        return text == null ? "null" : "\"" + Normalizer.printable(text) + "\"";
     }
 
     private static String text(byte @Nullable [] bytes) {

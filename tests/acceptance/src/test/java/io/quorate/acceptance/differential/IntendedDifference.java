@@ -11,11 +11,11 @@ enum IntendedDifference {
             "A list of watches that is null holds none; ZooKeeper fails, with some of the watches set already.",
             Consequence.STATES_DIFFER),
 
-    ROOT_BELOW_ITSELF(
+    ROOT_COUNTED_AS_CHILD(
             "Asked for all that is below \"\", another name of the root, ZooKeeper counts the root, too.",
             Consequence.NONE),
 
-    NOBODY_IN_ACL(
+    NULL_IN_ACL(
             "A null for an ACL, or for an id in one, is an invalid ACL; ZooKeeper refuses it, too, as undecodable, and in a"
                     + " multi with all the rest.",
             Consequence.STATES_DIFFER),
@@ -71,7 +71,7 @@ enum IntendedDifference {
     }
 
     /// The intended difference that explains these two lines; null if none does.
-    static @Nullable IntendedDifference between(Heard apache, Heard quorate) {
+    static @Nullable IntendedDifference between(TranscriptLine apache, TranscriptLine quorate) {
         if (apache.text().equals(quorate.text().replaceAll("\\\\ud[89a-f]\\p{XDigit}{2}", "\\\\ufffd"))) {
             return CHARACTERS_BEYOND_16_BITS;
         }
@@ -86,27 +86,27 @@ enum IntendedDifference {
         if (asked == null || (apache.asked() != null && apache.asked() != asked)) {
             return null;
         }
-        Place where = new Place(asked.understood(), apache, quorate);
+        Mismatch where = new Mismatch(asked.decoded(), apache, quorate);
         return Stream.of(values())
                 .filter(difference -> difference.explains(where))
                 .findFirst()
                 .orElse(null);
     }
 
-    private static boolean isRefusedByQuota(Heard heard) {
-        Frame asked = heard.asked();
-        return asked != null && asked.op() == OpCode.MULTI && heard.text().contains(QUOTA_EXCEEDED);
+    private static boolean isRefusedByQuota(TranscriptLine transcript) {
+        Frame asked = transcript.asked();
+        return asked != null && asked.op() == OpCode.MULTI && transcript.text().contains(QUOTA_EXCEEDED);
     }
 
-    private boolean explains(Place where) {
+    private boolean explains(Mismatch where) {
         return switch (this) {
-            case ROOT_BELOW_ITSELF ->
+            case ROOT_COUNTED_AS_CHILD ->
                 where.op() == OpCode.GET_ALL_CHILDREN_NUMBER && where.paths().anyMatch(String::isEmpty);
-            case NOBODY_IN_ACL ->
+            case NULL_IN_ACL ->
                 where.apache(-5)
                         && (where.quorate(-114)
                                 || (where.op() == OpCode.MULTI
-                                        && where.creates().anyMatch(Place::namesNobody)));
+                                        && where.creates().anyMatch(Mismatch::hasNullAcl)));
             case OPERATION_OF_SERVERS ->
                 where.quorate(-6)
                         && where.request() instanceof Request.Unknown(int code)

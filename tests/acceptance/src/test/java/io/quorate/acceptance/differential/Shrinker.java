@@ -6,7 +6,7 @@ import java.util.List;
 /// Shortens a script while it still shows a difference: removes steps, in halves down to single ones, then single
 /// requests.
 final class Shrinker {
-    private static final int MOST_ATTEMPTS = 150;
+    private static final int MAX_ATTEMPTS = 150;
 
     /// Whether a script still shows a difference.
     interface Question {
@@ -45,13 +45,13 @@ final class Shrinker {
     private void dropRequests() throws Exception {
         for (int i = 0; i < best.steps().size(); i++) {
             for (int j = 0;
-                    best.steps().get(i) instanceof Step.Ask(int session, List<Frame> frames)
+                    best.steps().get(i) instanceof Step.Send(int session, List<Frame> frames)
                             && frames.size() > 1
                             && j < frames.size(); ) {
                 List<Frame> fewerFrames = new ArrayList<>(frames);
                 Frame _ = fewerFrames.remove(j);
                 List<Step> changed = new ArrayList<>(best.steps());
-                changed.set(i, new Step.Ask(session, List.copyOf(fewerFrames)));
+                changed.set(i, new Step.Send(session, List.copyOf(fewerFrames)));
                 if (!attempt(changed)) {
                     j++;
                 }
@@ -60,7 +60,7 @@ final class Shrinker {
     }
 
     private boolean attempt(List<Step> steps) throws Exception {
-        if (steps.isEmpty() || ++attempts > MOST_ATTEMPTS) {
+        if (steps.isEmpty() || ++attempts > MAX_ATTEMPTS) {
             return false;
         }
         Script shorter = best.with(steps);

@@ -8,7 +8,7 @@ sealed interface Step {
     int session();
 
     /// Sends a batch of requests and waits for all replies.
-    record Ask(int session, List<Frame> frames) implements Step {
+    record Send(int session, List<Frame> frames) implements Step {
         @Override
         public String toString() {
             return "#" + session + " asks "
@@ -17,7 +17,7 @@ sealed interface Step {
     }
 
     /// The connection breaks; the session lives on.
-    record Leave(int session) implements Step {
+    record Disconnect(int session) implements Step {
         @Override
         public String toString() {
             return "#" + session + " loses its connection";
@@ -25,10 +25,10 @@ sealed interface Step {
     }
 
     /// Closes the current connection, if any, and reconnects with the given handshake.
-    record Return(int session, Greeting greeting) implements Step {
+    record Reconnect(int session, Handshake handshake) implements Step {
         @Override
         public String toString() {
-            return "#" + session + " connects again: " + greeting;
+            return "#" + session + " connects again: " + handshake;
         }
     }
 
@@ -41,7 +41,7 @@ sealed interface Step {
     }
 
     /// Sends bytes that are not a valid frame.
-    record Babble(int session, List<Byte> bytes) implements Step {
+    record SendGarbage(int session, List<Byte> bytes) implements Step {
         @Override
         public String toString() {
             return "#" + session + " sends the bytes " + bytes;

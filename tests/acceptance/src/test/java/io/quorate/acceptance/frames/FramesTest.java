@@ -6,7 +6,7 @@ import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.RawSession;
-import io.quorate.acceptance.harness.Stage;
+import io.quorate.acceptance.harness.Testbed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,10 +19,10 @@ final class FramesTest {
     private static final int SESSION_MILLIS = 60_000;
 
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
     @Test
-    void whatIsMalformedOrIllegalIsAnsweredAsApachesServerDoesItOrOnPurposeOtherwise() throws Exception {
+    void invalidFramesAreHandledAsInZooKeeper() throws Exception {
         Member apache = alone(Flavor.APACHE);
         Member ours = alone(Flavor.underTest());
         List<String> differences = new ArrayList<>();
@@ -54,11 +54,11 @@ final class FramesTest {
                         "zk_connections_closed_auth_failed\t0",
                         "zk_connections_closed_client_ahead\t0",
                         "zk_connections_closed_session_refused\t0");
-        assertThat(ours.said()).noneMatch(line -> line.contains("ERROR") || line.contains("Exception"));
+        assertThat(ours.logLines()).noneMatch(line -> line.contains("ERROR") || line.contains("Exception"));
     }
 
     private Member alone(Flavor flavor) {
-        Ensemble one = stage.ensemble(List.of(flavor), Map.of());
+        Ensemble one = testbed.ensemble(List.of(flavor), Map.of());
         one.start();
         return one.member(1);
     }

@@ -6,8 +6,8 @@ import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.RawSession;
-import io.quorate.acceptance.harness.Stage;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -35,15 +35,15 @@ final class GarbageTest {
     private static final int MAX_FRAME = 0xfffff;
 
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
     private final CountDownLatch said = new CountDownLatch(CONNECTIONS);
 
-    private enum Nuisance {
+    private enum Misbehavior {
         /// Random bytes instead of a handshake.
         NOISE {
             @Override
-            void say(Socket socket, Random random) throws IOException {
+            void send(Socket socket, Random random) throws IOException {
                 byte[] noise = new byte[random.nextInt(1, 200_000)];
                 random.nextBytes(noise);
                 socket.getOutputStream().write(noise);
@@ -52,16 +52,16 @@ final class GarbageTest {
         /// A large request without its last byte.
         HALF_A_REQUEST {
             @Override
-            void say(Socket socket, Random random) throws IOException {
+            void send(Socket socket, Random random) throws IOException {
                 begin(socket);
                 socket.getOutputStream().write(new Bytes().number(MAX_FRAME).unframed());
                 socket.getOutputStream().write(new byte[MAX_FRAME - 1]);
             }
         },
         /// Requests large replies and does not read them.
-        DEAF {
+        NEVER_READS {
             @Override
-            void say(Socket socket, Random random) throws IOException {
+            void send(Socket socket, Random random) throws IOException {
                 begin(socket);
                 for (int i = 1; i <= 300; i++) {
                     socket.getOutputStream()
@@ -72,7 +72,7 @@ final class GarbageTest {
         /// Requests that cannot be decoded, many of them.
         MALFORMED {
             @Override
-            void say(Socket socket, Random random) throws IOException {
+            void send(Socket socket, Random random) throws IOException {
                 begin(socket);
                 for (int i = 1; i <= 300; i++) {
                     byte[] body = new byte[random.nextInt(60)];
@@ -87,7 +87,7 @@ final class GarbageTest {
         /// Several large requests in a row.
         LARGE {
             @Override
-            void say(Socket socket, Random random) throws IOException {
+            void send(Socket socket, Random random) throws IOException {
                 begin(socket);
                 byte[] request = Bytes.header(1, 5)
                         .text("/nowhere")
@@ -101,7 +101,7 @@ final class GarbageTest {
             }
         };
 
-        abstract void say(Socket socket, Random random) throws IOException;
+        abstract void send(Socket socket, Random random) throws IOException;
 
         private static void begin(Socket socket) throws IOException {
             socket.getOutputStream()
@@ -120,8 +120,8 @@ final class GarbageTest {
     }
 
     @Test
-    void aThousandConnectionsOfGarbageCostNeitherMemoryNorOthersTheirService() throws Exception {
-        Ensemble ensemble = stage.ensemble(List.of(Flavor.underTest()), Map.of("maxSessionTimeout", "120000"));
+    void aThousandMisbehavingConnectionsNeitherExhaustMemoryNorBlockOthers() throws Exception {
+        Ensemble ensemble = testbed.ensemble(List.of(Flavor.underTest()), Map.of("maxSessionTimeout", "120000"));
         ensemble.asProcesses().start();
         Member server = ensemble.member(1);
         try (StockClient client = StockClient.connect(server)) {
@@ -129,14 +129,14 @@ final class GarbageTest {
         }
         List<Socket> sockets = new ArrayList<>();
         try (RawSession bystander = new RawSession(server, SESSION_MILLIS);
-                ExecutorService crowd = Executors.newVirtualThreadPerTaskExecutor()) {
+                ExecutorService senders = Executors.newVirtualThreadPerTaskExecutor()) {
             try {
                 for (int i = 0; i < CONNECTIONS; i++) {
                     Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.clientPort());
                     sockets.add(socket);
-                    Nuisance nuisance = Nuisance.values()[i % Nuisance.values().length];
+                    Misbehavior misbehavior = Misbehavior.values()[i % Misbehavior.values().length];
                     Random random = new Random(i);
-                    crowd.execute(() -> bother(nuisance, socket, random));
+                    senders.execute(() -> misbehave(misbehavior, socket, random));
                 }
                 for (int i = 0; i < PINGS; i++) {
                     bystander.createEphemeral("/" + i);
@@ -156,12 +156,12 @@ final class GarbageTest {
                 "nothing is left of them",
                 () -> assertThat(server.ask("mntr"))
                         .contains("zk_num_alive_connections\t1\n", "zk_waiting_output_bytes\t0\n"));
-        assertThat(server.said()).noneMatch(line -> line.contains("OutOf") || line.contains("ERROR"));
+        assertThat(server.logLines()).noneMatch(line -> line.contains("OutOf") || line.contains("ERROR"));
     }
 
-    private void bother(Nuisance nuisance, Socket socket, Random random) {
+    private void misbehave(Misbehavior misbehavior, Socket socket, Random random) {
         try {
-            nuisance.say(socket, random);
+            misbehavior.send(socket, random);
         } catch (IOException _) {
             // The server may close the connection.
         } finally {

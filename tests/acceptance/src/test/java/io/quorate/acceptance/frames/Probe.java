@@ -17,7 +17,7 @@ import java.nio.ByteBuffer;
 /// closing a socket with unread input resets the connection, and the reply may be lost.
 final class Probe {
     private static final int PATIENCE_MILLIS = 20_000;
-    private static final int A_WHILE_MILLIS = 150;
+    private static final int QUIET_MILLIS = 150;
     private static final int PONG_BYTES = 16;
     private static final int UNIMPLEMENTED = -6;
     private static final byte[] PING = Bytes.header(-2, 11).framed();
@@ -50,7 +50,7 @@ final class Probe {
             try {
                 socket.getOutputStream().write(frames.bytes());
                 if (frames.awaitsMore()) {
-                    socket.setSoTimeout(A_WHILE_MILLIS);
+                    socket.setSoTimeout(QUIET_MILLIS);
                 }
                 byte[] answer = frame(in);
                 outcome.append(frames.inSession() ? reply(answer) : handshake(answer))

@@ -14,12 +14,12 @@ public final class Archive {
     static final Path TARGET = Path.of(System.getProperty("acceptance.directory", "target"));
 
     /// The working directory of this test JVM. Other forks have their own.
-    static final Path WORKSHOP = TARGET.resolve("tests-" + System.getProperty("tests.process", "1"));
+    static final Path WORK_DIRECTORY = TARGET.resolve("tests-" + System.getProperty("tests.process", "1"));
 
     private Archive() {}
 
     private static final class Shared {
-        static final UnpackedOnce COPY = new UnpackedOnce(archive());
+        static final SharedInstallation COPY = new SharedInstallation(archive());
     }
 
     /// The unpacked copy that all tests share. Do not modify it.
@@ -30,7 +30,7 @@ public final class Archive {
     /// A script of the shared copy, such as `zkCli.sh`, with the JVM options of the tests.
     public static Command script(String name, Object... arguments) {
         Path script = unpackedOnce().resolve("bin").resolve(name);
-        return Flavor.marked(Command.of(Stream.concat(Stream.of(script), Stream.of(arguments))
+        return Flavor.withTestJvmFlags(Command.of(Stream.concat(Stream.of(script), Stream.of(arguments))
                 .map(Object::toString)
                 .toList()));
     }

@@ -18,7 +18,7 @@ public record DataFiles(Path directory) {
     private static final int LOG_HEADER_BYTES = 16;
 
     /// A record of a log file: `long checksum, int length, entry, byte 'B'`.
-    public record Place(Path file, int offset, int length) {
+    public record LogRecord(Path file, int offset, int length) {
         private static final int HEAD_BYTES = 12;
 
         public int lengthField() {
@@ -82,12 +82,12 @@ public record DataFiles(Path directory) {
     }
 
     /// The positions of the records in a log file. Checksums are not verified.
-    public static List<Place> records(Path log) {
+    public static List<LogRecord> records(Path log) {
         ByteBuffer bytes = ByteBuffer.wrap(content(log));
-        var places = new ArrayList<Place>();
+        var places = new ArrayList<LogRecord>();
         int offset = LOG_HEADER_BYTES;
-        while (offset + Place.HEAD_BYTES < bytes.limit() && bytes.getInt(offset + Long.BYTES) > 0) {
-            var place = new Place(log, offset, bytes.getInt(offset + Long.BYTES));
+        while (offset + LogRecord.HEAD_BYTES < bytes.limit() && bytes.getInt(offset + Long.BYTES) > 0) {
+            var place = new LogRecord(log, offset, bytes.getInt(offset + Long.BYTES));
             places.add(place);
             offset = place.endOfRecord() + 1;
         }
@@ -131,7 +131,7 @@ public record DataFiles(Path directory) {
         return write(file, bytes);
     }
 
-    public static Path shorten(Path file, int length) {
+    public static Path truncate(Path file, int length) {
         return write(file, java.util.Arrays.copyOf(content(file), length));
     }
 
@@ -144,7 +144,7 @@ public record DataFiles(Path directory) {
     }
 
     /// Replaces the content of the file.
-    public static Path say(Path file, String text) {
+    public static Path replace(Path file, String text) {
         return write(file, text.getBytes(java.nio.charset.StandardCharsets.US_ASCII));
     }
 
@@ -172,7 +172,7 @@ public record DataFiles(Path directory) {
 
     /// Copies the data directory to `other`, replacing its content.
     public void copyTo(Path other) {
-        Stage.remove(other);
+        Testbed.remove(other);
         try (Stream<Path> tree = Files.walk(directory)) {
             for (Path path : tree.toList()) {
                 Files.copy(path, other.resolve(directory.relativize(path).toString()));

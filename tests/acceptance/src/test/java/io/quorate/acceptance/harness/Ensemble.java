@@ -31,12 +31,12 @@ public final class Ensemble implements AutoCloseable {
 
     private final Plan plan;
     private final List<Member> members;
-    private final @Nullable Cables cables;
+    private final @Nullable EnsembleProxies proxies;
     private final Duration syncLimit;
 
-    /// @param cabled whether all traffic passes through the proxies of {@link #cables}
-    Ensemble(Path directory, List<Flavor> flavors, Map<String, String> settings, boolean cabled) {
-        this(directory, new Plan(flavors, flavors.size(), Set.of()), settings, cabled);
+    /// @param proxied whether all traffic passes through the proxies of {@link #proxies}
+    Ensemble(Path directory, List<Flavor> flavors, Map<String, String> settings, boolean proxied) {
+        this(directory, new Plan(flavors, flavors.size(), Set.of()), settings, proxied);
     }
 
     /// The members of an ensemble.
@@ -52,18 +52,18 @@ public final class Ensemble implements AutoCloseable {
         }
     }
 
-    Ensemble(Path directory, Plan plan, Map<String, String> settings, boolean cabled) {
+    Ensemble(Path directory, Plan plan, Map<String, String> settings, boolean proxied) {
         this.plan = plan;
         // All servers use the same `observerMasterPort`, so each needs its own address.
-        boolean apart = settings.containsKey("observerMasterPort");
+        boolean separateAddresses = settings.containsKey("observerMasterPort");
         var all = new ArrayList<Member>();
         for (Flavor flavor : plan.flavors()) {
             int id = all.size() + 1;
-            String host = "127.0.0." + (apart ? id : 1);
+            String host = "127.0.0." + (separateAddresses ? id : 1);
             all.add(new Member(id, directory.resolve("server-" + id), flavor, host));
         }
         members = Collections.unmodifiableList(all);
-        cables = cabled ? new Cables(members) : null;
+        proxies = proxied ? new EnsembleProxies(members) : null;
         var merged = new HashMap<>(SETTINGS);
         merged.putAll(settings);
         syncLimit = Duration.ofMillis(
@@ -78,7 +78,7 @@ public final class Ensemble implements AutoCloseable {
     }
 
     private List<String> linesFor(Member reader) {
-        Cables between = cables;
+        EnsembleProxies between = proxies;
         if (members.size() == 1) {
             return List.of();
         }
@@ -95,9 +95,9 @@ public final class Ensemble implements AutoCloseable {
         return this;
     }
 
-    /// The proxies between the servers. Only for an ensemble from {@link Stage#cabled}.
-    public Cables cables() {
-        return java.util.Objects.requireNonNull(cables, "servers without cables");
+    /// The proxies between the servers. Only for an ensemble from {@link Stage#proxied}.
+    public EnsembleProxies proxies() {
+        return java.util.Objects.requireNonNull(proxies, "servers without cables");
     }
 
     /// `syncLimit` as a duration.
@@ -186,7 +186,7 @@ public final class Ensemble implements AutoCloseable {
 
     /// Kills all servers at the same time.
     public void killAll() {
-        members.forEach(Member::shoot);
+        members.forEach(Member::killWithoutWaiting);
         members.forEach(Member::kill);
     }
 
@@ -202,8 +202,8 @@ public final class Ensemble implements AutoCloseable {
     @Override
     public void close() {
         killAll();
-        if (cables != null) {
-            cables.close();
+        if (proxies != null) {
+            proxies.close();
         }
     }
 }

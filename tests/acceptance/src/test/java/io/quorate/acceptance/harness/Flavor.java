@@ -1,7 +1,7 @@
 package io.quorate.acceptance.harness;
 
 import io.quorate.harness.Command;
-import io.quorate.harness.Leash;
+import io.quorate.harness.ProcessReaper;
 import java.io.File;
 import java.net.URL;
 import java.nio.file.Path;
@@ -18,7 +18,7 @@ public enum Flavor {
         @Override
         Command command(Path config) {
             String script = Archive.unpackedOnce().resolve("bin/zkServer.sh").toString();
-            return marked(Command.of(script, "start-foreground", config.toString()))
+            return withTestJvmFlags(Command.of(script, "start-foreground", config.toString()))
                     .with("ZK_SERVER_HEAP", HEAP_MIB)
                     .with("ZOO_LOG_DIR", config.resolveSibling("logs").toString())
                     .with("JMXDISABLE", "true");
@@ -47,7 +47,7 @@ public enum Flavor {
 
     /// Many test JVMs share a small machine, so these options favor a fast start, few threads and little memory.
     static final List<String> JVM_FLAGS = List.of(
-            Leash.MARK,
+            ProcessReaper.MARKER,
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
             "-XX:-UsePerfData",
@@ -72,7 +72,7 @@ public enum Flavor {
     }
 
     /// Whether tests can read the server's tree digests. The jars of older releases lack the HTTP server for that.
-    public boolean tellsDigests() {
+    public boolean reportsDigests() {
         return this == QUORATE || this == APACHE;
     }
 
@@ -118,7 +118,7 @@ public enum Flavor {
     }
 
     /// Makes the archive's scripts start small JVMs that are killed when the test's JVM exits.
-    public static Command marked(Command command) {
+    public static Command withTestJvmFlags(Command command) {
         String flags = String.join(" ", JVM_FLAGS);
         return command.with("SERVER_JVMFLAGS", flags).with("CLIENT_JVMFLAGS", flags);
     }

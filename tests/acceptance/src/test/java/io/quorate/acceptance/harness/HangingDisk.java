@@ -22,9 +22,9 @@ public final class HangingDisk implements AutoCloseable {
         String _ = Command.of("gcc", "-Wall", "-Werror", "-shared", "-fPIC", "-o", library, source)
                 .run()
                 .succeeded();
-        member.give("LD_PRELOAD", library);
-        member.give("HANGING_DISK", marker.toString());
-        member.give("SLOW_DISK", slowMarker.toString());
+        member.setEnvironment("LD_PRELOAD", library);
+        member.setEnvironment("HANGING_DISK", marker.toString());
+        member.setEnvironment("SLOW_DISK", slowMarker.toString());
     }
 
     public void hang() throws IOException {

@@ -2,7 +2,7 @@ package io.quorate.acceptance.harness;
 
 import io.quorate.acceptance.program.Program;
 import io.quorate.harness.Command;
-import io.quorate.harness.Leash;
+import io.quorate.harness.ProcessReaper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -38,7 +38,7 @@ public record JavaClient(String version) {
         }
         var words = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                Leash.MARK,
+                ProcessReaper.MARKER,
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
                 "-Xmx128m",

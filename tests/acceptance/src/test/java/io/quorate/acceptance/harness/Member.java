@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// The server is embedded in the test's JVM unless the test needs a process ({@link #asProcess}). All servers are
 /// processes with `-Dacceptance.processes=true`, with `-Dacceptance.java=HOME`, and in the long profile.
 public final class Member {
-    private static final Duration STOP_PATIENCE = Duration.ofSeconds(30);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
     private static final int LAST_LINES = 80;
 
     private static final boolean ALL_FORKED = Boolean.getBoolean("acceptance.processes")
@@ -34,7 +34,7 @@ public final class Member {
             || System.getProperty("acceptance.java") != null;
 
     /// The interval of the leader's check for empty containers. ZooKeeper reads it only as a system property.
-    private static final String SWEEPS = "znode.container.checkIntervalMs";
+    private static final String CONTAINER_CHECK_INTERVAL = "znode.container.checkIntervalMs";
 
     private final int id;
     private final Path directory;
@@ -45,13 +45,13 @@ public final class Member {
     private final int electionPort = Ports.reserve();
     private final int adminPort = Ports.reserve();
     private String configuration = "";
-    private @Nullable String sweeps;
+    private @Nullable String containerCheckInterval;
     private final Map<String, String> environment = new HashMap<>();
     private final Map<String, String> properties = new HashMap<>();
     private Path dataDirectory;
     private @Nullable RunningServer server;
     private boolean forked = ALL_FORKED;
-    private boolean changedHands;
+    private boolean changedFlavor;
 
     /// @param host the address at which its peers reach it
     Member(int id, Path directory, Flavor flavor, String host) {
@@ -67,7 +67,7 @@ public final class Member {
     /// @param servers the `server.N` lines; empty for a standalone server
     void configure(List<String> servers, Map<String, String> settings) throws IOException {
         Files.createDirectories(directory);
-        sweeps = settings.get(SWEEPS);
+        containerCheckInterval = settings.get(CONTAINER_CHECK_INTERVAL);
         configuration = settings.entrySet().stream()
                         .map(setting -> setting.getKey() + "=" + setting.getValue() + "\n")
                         .sorted()
@@ -77,14 +77,14 @@ public final class Member {
                         ? "admin.serverPort=" + adminPort + "\n"
                         : "")
                 + servers.stream().map(line -> line + "\n").collect(Collectors.joining());
-        keepDataIn(directory.resolve("data"), directory.resolve("data"));
+        setDirectories(directory.resolve("data"), directory.resolve("data"));
     }
 
     /// Sets `dataDir` and `dataLogDir` for the next start. Existing files are not moved.
     ///
     /// @param data for snapshots and epochs
     /// @param log for the txn log
-    public void keepDataIn(Path data, Path log) throws IOException {
+    public void setDirectories(Path data, Path log) throws IOException {
         dataDirectory = data;
         Files.createDirectories(data);
         Files.writeString(data.resolve("myid"), id + "\n");
@@ -118,8 +118,8 @@ public final class Member {
     }
 
     /// Whether the server has ever been started as another flavor.
-    public boolean hasChangedHands() {
-        return changedHands;
+    public boolean hasChangedFlavor() {
+        return changedFlavor;
     }
 
     public int clientPort() {
@@ -162,7 +162,7 @@ public final class Member {
     /// Adds a line to `zoo.cfg` for the next start.
     public void configure(String line) throws IOException {
         configuration += line + "\n";
-        keepDataIn(dataDirectory, dataDirectory);
+        setDirectories(dataDirectory, dataDirectory);
     }
 
     /// Runs the server as a process from its next start on. Needed for signals, real crashes and the scripts.
@@ -183,7 +183,7 @@ public final class Member {
     }
 
     /// Sets an environment variable from the next start on, and so runs the server as a process.
-    public void give(String variable, String value) {
+    public void setEnvironment(String variable, String value) {
         environment.put(variable, value);
     }
 
@@ -193,7 +193,7 @@ public final class Member {
 
     public void start(Flavor flavor) {
         requireStopped();
-        changedHands |= flavor != this.flavor;
+        changedFlavor |= flavor != this.flavor;
         if (forked || !environment.isEmpty() || !flavor.canBeEmbedded()) {
             fork(flavor, flavor.command(config()));
         } else {
@@ -208,9 +208,9 @@ public final class Member {
     }
 
     /// Starts a process that cannot write longer files, as if its disk were full. The limit includes `server.log`.
-    public void startWithFilesOfAtMost(int kib) {
+    public void startWithFileSizeLimit(int kib) {
         requireStopped();
-        fork(flavor, flavor.command(config()).within("ulimit -f " + kib));
+        fork(flavor, flavor.command(config()).withLimits("ulimit -f " + kib));
     }
 
     private void requireStopped() {
@@ -221,8 +221,8 @@ public final class Member {
 
     private Map<String, String> propertiesFor(Flavor flavor) {
         var all = new HashMap<>(properties);
-        if (sweeps != null && flavor != Flavor.QUORATE) {
-            all.put(SWEEPS, sweeps);
+        if (containerCheckInterval != null && flavor != Flavor.QUORATE) {
+            all.put(CONTAINER_CHECK_INTERVAL, containerCheckInterval);
         }
         return all;
     }
@@ -236,7 +236,7 @@ public final class Member {
             Command _ = command.with(variable, value);
         });
         try {
-            server = new RunningServer.Forked(command.in(directory).startInto(log()));
+            server = new RunningServer.Forked(command.in(directory).startWithLog(log()));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot start " + this, e);
         }
@@ -250,7 +250,7 @@ public final class Member {
     public void stop() {
         if (server != null) {
             server.terminate();
-            awaitEnd(server);
+            awaitExit(server);
         }
     }
 
@@ -259,7 +259,7 @@ public final class Member {
     public void kill() {
         if (server != null) {
             server.kill();
-            awaitEnd(server);
+            awaitExit(server);
         }
     }
 
@@ -283,18 +283,18 @@ public final class Member {
     }
 
     /// Kills without waiting, so that several servers die at the same time; {@link #kill} must follow.
-    void shoot() {
+    void killWithoutWaiting() {
         if (server != null) {
             server.kill();
         }
     }
 
-    private void awaitEnd(RunningServer ending) {
+    private void awaitExit(RunningServer ending) {
         try {
-            if (!ending.awaitExit(STOP_PATIENCE)) {
+            if (!ending.awaitExit(STOP_TIMEOUT)) {
                 ending.kill();
                 throw new AssertionError(
-                        this + " did not stop within " + STOP_PATIENCE.toSeconds() + " s\n" + lastLines());
+                        this + " did not stop within " + STOP_TIMEOUT.toSeconds() + " s\n" + lastLines());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -311,7 +311,7 @@ public final class Member {
     }
 
     /// The lines of `server.log`, from all starts so far.
-    public List<String> said() throws IOException {
+    public List<String> logLines() throws IOException {
         return Files.exists(log())
                 ? Files.readString(log(), StandardCharsets.ISO_8859_1).lines().toList()
                 : List.of();
@@ -332,7 +332,7 @@ public final class Member {
     }
 
     /// Blocks until the HTTP admin server responds, which can be shortly after clients are served.
-    public void awaitPages() {
+    public void awaitAdminServer() {
         Eventually.holds(this + " answers HTTP requests", () -> {
             try {
                 return !page("/commands/ruok").isEmpty();
@@ -344,12 +344,12 @@ public final class Member {
 
     /// Recent tree digests by zxid. Quorate reports them by a four-letter word, ZooKeeper by its admin server.
     public Map<Long, Long> digests() throws IOException {
-        String told = flavor == Flavor.QUORATE ? ask("hash") : page("/commands/hash");
+        String response = flavor == Flavor.QUORATE ? ask("hash") : page("/commands/hash");
         Pattern one = flavor == Flavor.QUORATE
                 ? Pattern.compile("(?m)^(\\p{XDigit}+): (-?\\d+)$")
                 : Pattern.compile("\"zxid\" : (\\d+),\\s+\"digest\" : (-?\\d+),");
         int radix = flavor == Flavor.QUORATE ? 16 : 10;
-        return one.matcher(told)
+        return one.matcher(response)
                 .results()
                 .collect(Collectors.toMap(
                         match -> Long.parseLong(match.group(1), radix), match -> Long.parseLong(match.group(2))));
@@ -369,7 +369,7 @@ public final class Member {
 
     /// Blocks until the server serves clients.
     public Mode awaitServing() {
-        Optional<Mode> mode = awaitServingOrEnd();
+        Optional<Mode> mode = awaitServingOrExit();
         if (mode.isEmpty()) {
             throw new AssertionError(this + " exited with code " + exitCode() + "\n" + lastLines());
         }
@@ -377,7 +377,7 @@ public final class Member {
     }
 
     /// Blocks until the server serves clients or exits. Returns empty if it has exited.
-    public Optional<Mode> awaitServingOrEnd() {
+    public Optional<Mode> awaitServingOrExit() {
         return Eventually.yields(this + " serves", () -> {
             Optional<Mode> mode = mode();
             return mode.isPresent() || !alive() ? Optional.of(mode) : Optional.empty();
@@ -385,7 +385,7 @@ public final class Member {
     }
 
     /// Blocks until the server exits by itself, and returns the exit code.
-    public int awaitEnd() {
+    public int awaitExit() {
         Eventually.holds(this + " exits", () -> !alive());
         return exitCode();
     }
@@ -393,7 +393,7 @@ public final class Member {
     /// The end of `server.log`, for failure messages.
     public String lastLines() {
         try {
-            List<String> lines = said();
+            List<String> lines = logLines();
             return String.join("\n", lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()));
         } catch (IOException e) {
             return "(" + log() + " cannot be read)";

@@ -1,7 +1,7 @@
 package io.quorate.acceptance.harness;
 
 import io.quorate.harness.Command;
-import io.quorate.harness.Leash;
+import io.quorate.harness.ProcessReaper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -63,7 +63,7 @@ public final class Programs {
 
     /// Unpacks the library's sources and returns the compiler arguments for them.
     private static List<String> secureLibrary() {
-        Path sources = brought("c-library").resolve("node_modules/zookeeper/deps");
+        Path sources = installedPackages("c-library").resolve("node_modules/zookeeper/deps");
         require(
                 Command.of("tar", "-xzf", sources + "/zookeeper-client-c.tar.gz", "-C", sources.toString()),
                 "cannot unpack the sources of the C client",
@@ -129,7 +129,7 @@ public final class Programs {
     /// Like {@link #inNode}, with another main script.
     public static Command scriptInNode(String directory, String main, String... arguments) {
         requireInstalled(Command.of("node", "--version"), "Node.js is not installed", "nodejs");
-        Path home = brought(directory);
+        Path home = installedPackages(directory);
         try (DirectoryStream<Path> scripts = Files.newDirectoryStream(RESOURCES.resolve(directory), "*.js")) {
             for (Path script : scripts) {
                 Files.copy(script, home.resolve(script.getFileName()), StandardCopyOption.REPLACE_EXISTING);
@@ -141,17 +141,17 @@ public final class Programs {
     }
 
     /// Installs the npm packages of a resource directory, and returns their location.
-    private static Path brought(String directory) {
+    private static Path installedPackages(String directory) {
         Path home = Archive.TARGET.resolve(directory).toAbsolutePath();
         try {
-            bringPackages(RESOURCES.resolve(directory), home);
+            installPackages(RESOURCES.resolve(directory), home);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write into " + home, e);
         }
         return home;
     }
 
-    private static void bringPackages(Path wanted, Path home) throws IOException {
+    private static void installPackages(Path wanted, Path home) throws IOException {
         // A copy of the lock file marks a successful installation.
         Path brought = home.resolve("brought.json");
         Path lock = wanted.resolve("package-lock.json");
@@ -174,23 +174,23 @@ public final class Programs {
         Files.copy(lock, brought, StandardCopyOption.REPLACE_EXISTING);
     }
 
-    private static void requireInstalled(Command probe, String complaint, String packages) {
+    private static void requireInstalled(Command probe, String problem, String packages) {
         if (!INSTALLED.contains(probe.toString())) {
-            require(probe, complaint, packages);
+            require(probe, problem, packages);
             INSTALLED.add(probe.toString());
         }
     }
 
-    private static void require(Command command, String complaint, String packages) {
+    private static void require(Command command, String problem, String packages) {
         Command.Outcome outcome;
         try {
             outcome = command.in(Archive.TARGET).run();
         } catch (UncheckedIOException e) {
-            throw new AssertionError(complaint + "; install these Debian packages: " + packages, e);
+            throw new AssertionError(problem + "; install these Debian packages: " + packages, e);
         }
         if (outcome.exitCode() != 0) {
             throw new AssertionError(
-                    complaint + "; install these Debian packages: " + packages + "\n" + outcome.out() + outcome.err());
+                    problem + "; install these Debian packages: " + packages + "\n" + outcome.out() + outcome.err());
         }
     }
 
@@ -198,7 +198,7 @@ public final class Programs {
     private static Command run(List<String> words, String... arguments) {
         var all = new ArrayList<>(words);
         all.addAll(List.of(arguments));
-        all.add(Leash.MARK);
+        all.add(ProcessReaper.MARKER);
         return Command.of(all);
     }
 }

@@ -65,10 +65,10 @@ public final class RawSession implements AutoCloseable {
     }
 
     /// @param body the body of the reply; empty after an error
-    public record Answer(int error, BinaryInputArchive body) {}
+    public record Reply(int error, BinaryInputArchive body) {}
 
     /// Sends a request that client libraries may not support, and waits for the reply.
-    public Answer ask(int type, Body body) throws IOException {
+    public Reply ask(int type, Body body) throws IOException {
         var frame = new ByteArrayOutputStream();
         BinaryOutputArchive archive = BinaryOutputArchive.getArchive(frame);
         new RequestHeader(++xid, type).serialize(archive, "");
@@ -80,11 +80,11 @@ public final class RawSession implements AutoCloseable {
         if (reply.getXid() != xid) {
             throw new AssertionError("expected an answer to " + xid + ", got " + reply);
         }
-        return new Answer(reply.getErr(), in);
+        return new Reply(reply.getErr(), in);
     }
 
     /// Blocks until the server closes the connection (true) or sends data (false).
-    public boolean isOver() throws IOException {
+    public boolean isClosed() throws IOException {
         return in.read() == -1;
     }
 

@@ -27,7 +27,7 @@ public final class SharedEnsemble implements ParameterResolver {
 
     private static Ensemble started() {
         return new Ensemble(
-                        Stage.emptied(Archive.WORKSHOP.resolve("stage/shared")),
+                        Testbed.emptied(Archive.WORK_DIRECTORY.resolve("stage/shared")),
                         Collections.nCopies(3, Flavor.underTest()),
                         Map.of(),
                         false)

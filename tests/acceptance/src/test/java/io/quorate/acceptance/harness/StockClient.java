@@ -43,13 +43,13 @@ public final class StockClient implements AutoCloseable {
     }
 
     /// Calls one of the constructors of {@link ZooKeeper}.
-    private interface Opening {
+    private interface Factory {
         ZooKeeper open(Watcher watcher) throws IOException;
     }
 
-    private StockClient(Opening opening) {
+    private StockClient(Factory factory) {
         try {
-            zooKeeper = opening.open(events);
+            zooKeeper = factory.open(events);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot make a client", e);
         }
@@ -77,12 +77,12 @@ public final class StockClient implements AutoCloseable {
     }
 
     /// A client that needs a read-write server. Does not wait for the connection.
-    public static StockClient demanding(String connectString, int sessionTimeoutMillis) {
+    public static StockClient readWrite(String connectString, int sessionTimeoutMillis) {
         return new StockClient(watcher -> new ZooKeeper(connectString, sessionTimeoutMillis, watcher));
     }
 
     /// A client that also accepts a read-only server. Does not wait for the connection.
-    public static StockClient contentToRead(String connectString, int sessionTimeoutMillis) {
+    public static StockClient readOnlyAllowed(String connectString, int sessionTimeoutMillis) {
         return new StockClient(watcher -> new ZooKeeper(connectString, sessionTimeoutMillis, watcher, true));
     }
 

@@ -2,7 +2,7 @@ package io.quorate.acceptance.harness;
 
 import io.quorate.harness.Command;
 import io.quorate.harness.Eventually;
-import io.quorate.harness.Leash;
+import io.quorate.harness.ProcessReaper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -18,11 +18,11 @@ public final class Volume implements AutoCloseable {
 
     private static final int CHUNK_BYTES = 4096;
 
-    private final Process keeper;
+    private final Process holder;
     private final Path root;
 
-    private Volume(Process keeper, Path root) {
-        this.keeper = keeper;
+    private Volume(Process holder, Path root) {
+        this.holder = holder;
         this.root = root;
     }
 
@@ -30,21 +30,21 @@ public final class Volume implements AutoCloseable {
     public static @Nullable Volume mount(Path directory, int sizeKib) {
         try {
             Path seen = Files.createDirectories(directory).toAbsolutePath();
-            Process keeper = Command.of(
+            Process holder = Command.of(
                             "unshare",
                             "-m",
                             "bash",
                             "-c",
                             SCRIPT,
-                            Leash.MARK,
+                            ProcessReaper.MARKER,
                             seen.toString(),
                             Integer.toString(sizeKib))
-                    .startInto(seen.resolveSibling(seen.getFileName() + ".log"));
+                    .startWithLog(seen.resolveSibling(seen.getFileName() + ".log"));
             // The mount point as seen from outside the namespace.
-            Path root = Path.of("/proc/" + keeper.pid() + "/root" + seen);
+            Path root = Path.of("/proc/" + holder.pid() + "/root" + seen);
             Eventually.holds(
-                    "the mount succeeds or fails", () -> Files.exists(root.resolve("ready")) || !keeper.isAlive());
-            return keeper.isAlive() ? new Volume(keeper, root) : null;
+                    "the mount succeeds or fails", () -> Files.exists(root.resolve("ready")) || !holder.isAlive());
+            return holder.isAlive() ? new Volume(holder, root) : null;
         } catch (IOException e) {
             return null;
         }
@@ -81,6 +81,6 @@ public final class Volume implements AutoCloseable {
 
     @Override
     public void close() {
-        var _ = keeper.destroyForcibly();
+        var _ = holder.destroyForcibly();
     }
 }

@@ -20,15 +20,15 @@ import org.apache.zookeeper.data.Stat;
 
 /// A simple hand-written lock: the creator of an ephemeral znode holds it, and the others watch the znode. A single
 /// lost watch event would block it.
-final class EphemeralLock implements Occupation {
+final class EphemeralLock implements Application {
     private static final int CLIENTS = 2;
     private static final String LOCK = "/own-lock";
-    private static final int PATIENCE_SECONDS = 60;
+    private static final int TIMEOUT_SECONDS = 60;
 
     private final List<StockClient> clients = new ArrayList<>();
     private final List<Long> sessions = new ArrayList<>();
-    private final List<Shift> shifts = new ArrayList<>();
-    private final Alone alone = new Alone();
+    private final List<Worker> workers = new ArrayList<>();
+    private final CriticalSection criticalSection = new CriticalSection();
     private final Stalls stalls = new Stalls();
 
     EphemeralLock(Ensemble ensemble) {
@@ -36,7 +36,7 @@ final class EphemeralLock implements Occupation {
             StockClient client = StockClient.connect(ensemble.connectString(), Traffic.SESSION_MILLIS);
             clients.add(client);
             sessions.add(client.zk().getSessionId());
-            shifts.add(new Shift("own lock " + i, stalls, () -> turn(client)));
+            workers.add(new Worker("own lock " + i, stalls, () -> turn(client)));
         }
     }
 
@@ -44,7 +44,7 @@ final class EphemeralLock implements Occupation {
         while (!acquire(client)) {
             awaitRelease(client);
         }
-        alone.within(() -> {});
+        criticalSection.within(() -> {});
         release(client);
     }
 
@@ -68,7 +68,7 @@ final class EphemeralLock implements Occupation {
     /// Reads after a sync, when requests from lost connections have either been applied or never will be.
     private static boolean isMine(StockClient client) throws Exception {
         var mine = new boolean[1];
-        Shift.repeatedly(client, () -> {
+        Worker.retry(client, () -> {
             client.zk().sync(LOCK);
             Stat stat = client.zk().exists(LOCK, false);
             mine[0] = stat != null && stat.getEphemeralOwner() == client.zk().getSessionId();
@@ -78,7 +78,7 @@ final class EphemeralLock implements Occupation {
 
     private static void awaitRelease(StockClient client) throws Exception {
         var released = new CountDownLatch(1);
-        Shift.repeatedly(client, () -> {
+        Worker.retry(client, () -> {
             Stat stat = client.zk().exists(LOCK, event -> {
                 // After a reconnect, another client may already hold the lock. That is an event, too.
                 if (event.getType() != EventType.None) {
@@ -89,7 +89,7 @@ final class EphemeralLock implements Occupation {
                 released.countDown();
             }
         });
-        assertThat(released.await(PATIENCE_SECONDS, TimeUnit.SECONDS))
+        assertThat(released.await(TIMEOUT_SECONDS, TimeUnit.SECONDS))
                 .as("the watch for the end of %s fires", LOCK)
                 .isTrue();
     }
@@ -116,7 +116,7 @@ final class EphemeralLock implements Occupation {
 
     @Override
     public int done() {
-        return shifts.stream().mapToInt(Shift::done).sum();
+        return workers.stream().mapToInt(Worker::done).sum();
     }
 
     @Override
@@ -125,8 +125,8 @@ final class EphemeralLock implements Occupation {
     }
 
     @Override
-    public void failIfSurprised() {
-        shifts.forEach(Shift::failIfSurprised);
+    public void throwIfFailed() {
+        workers.forEach(Worker::throwIfFailed);
         for (StockClient client : clients) {
             assertThat(client.events().states()).doesNotContain(KeeperState.Expired);
         }
@@ -134,21 +134,21 @@ final class EphemeralLock implements Occupation {
 
     @Override
     public void pause() throws InterruptedException {
-        for (Shift shift : shifts) {
-            shift.pause();
+        for (Worker worker : workers) {
+            worker.pause();
         }
     }
 
     @Override
     public void verify(TreeImage image) {
-        failIfSurprised();
+        throwIfFailed();
         assertThat(clients).extracting(client -> client.zk().getSessionId()).isEqualTo(sessions);
         assertThat(image.znodes()).doesNotContainKey(LOCK);
     }
 
     @Override
     public void close() {
-        shifts.forEach(Shift::close);
+        workers.forEach(Worker::close);
         clients.forEach(StockClient::close);
     }
 }

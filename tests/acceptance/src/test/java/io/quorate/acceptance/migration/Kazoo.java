@@ -1,46 +1,46 @@
 package io.quorate.acceptance.migration;
 
 import io.quorate.acceptance.TreeImage;
-import io.quorate.acceptance.harness.Conversation;
 import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.InteractiveProcess;
 import io.quorate.acceptance.harness.Programs;
 import java.nio.file.Path;
 import java.time.Duration;
 
 /// Kazoo clients in one Python process: a writer, lock holders and a watcher. The process reports their progress.
 final class Kazoo implements AutoCloseable {
-    private final Conversation program;
+    private final InteractiveProcess program;
     private final Part writing = new Part("kazoo: writes", 1);
     private final Part locking = new Part("kazoo: a lock", 4);
     private boolean ended;
 
-    /// @param complaints the directory for the program's standard error
-    Kazoo(Ensemble ensemble, Path complaints) {
-        program = Conversation.with(
+    /// @param errorDirectory the directory for the program's standard error
+    Kazoo(Ensemble ensemble, Path errorDirectory) {
+        program = InteractiveProcess.with(
                 Programs.inPython(
                         "kazoo_traffic.py", ensemble.connectString(), Integer.toString(Traffic.SESSION_MILLIS)),
-                complaints);
-        String _ = heard();
-        ask();
+                errorDirectory);
+        String _ = readLine();
+        requestReport();
     }
 
-    Occupation writing() {
+    Application writing() {
         return writing;
     }
 
-    Occupation locking() {
+    Application locking() {
         return locking;
     }
 
-    private String heard() {
+    private String readLine() {
         return program.next().orElseThrow(() -> new AssertionError("the program in Python has ended"));
     }
 
-    private synchronized void ask() {
-        program.answer("report");
-        String[] words = heard().split(" ");
-        writing.hear(words);
-        locking.hear(words);
+    private synchronized void requestReport() {
+        program.send("report");
+        String[] words = readLine().split(" ");
+        writing.parseReport(words);
+        locking.parseReport(words);
     }
 
     /// Closes the sessions first. Otherwise they could expire while the test compares the servers.
@@ -48,14 +48,14 @@ final class Kazoo implements AutoCloseable {
     public void close() {
         if (!ended) {
             ended = true;
-            program.answer("end");
-            String _ = heard();
+            program.send("end");
+            String _ = readLine();
         }
         program.close();
     }
 
     /// One of the program's activities.
-    private final class Part implements Occupation {
+    private final class Part implements Application {
         private final String name;
         private final int place;
         private int done;
@@ -67,7 +67,7 @@ final class Kazoo implements AutoCloseable {
         }
 
         /// @param words a report: each activity's name, followed by its count and its longest stall
-        void hear(String[] words) {
+        void parseReport(String[] words) {
             done = Integer.parseInt(words[place]);
             longestMillis = Math.max(longestMillis, Long.parseLong(words[place + 1]));
         }
@@ -79,28 +79,28 @@ final class Kazoo implements AutoCloseable {
 
         @Override
         public int done() {
-            ask();
+            requestReport();
             return done;
         }
 
         @Override
         public Duration takeLongestStall() {
-            ask();
+            requestReport();
             long longest = longestMillis;
             longestMillis = 0;
             return Duration.ofMillis(longest);
         }
 
         @Override
-        public void failIfSurprised() {
-            ask();
+        public void throwIfFailed() {
+            requestReport();
         }
 
         @Override
         public void pause() {
             if (this == writing) {
-                program.answer("pause");
-                String _ = heard();
+                program.send("pause");
+                String _ = readLine();
             }
         }
 

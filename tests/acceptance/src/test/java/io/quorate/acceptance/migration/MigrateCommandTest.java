@@ -8,7 +8,7 @@ import io.quorate.acceptance.TreeImage;
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.Stage;
+import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Command.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,17 +23,17 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /// `quorate migrate` on three running ZooKeeper servers.
 final class MigrateCommandTest {
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
     private Ensemble threeOfApache() {
-        return stage.ensemble(List.of(APACHE, APACHE, APACHE), Map.of("snapCount", "1000"));
+        return testbed.ensemble(List.of(APACHE, APACHE, APACHE), Map.of("snapCount", "1000"));
     }
 
     private Outcome migrate(Object... arguments) {
         Object[] all = Stream.concat(Stream.of("migrate", "--settle", "1"), Stream.of(arguments))
                 .toArray();
         return Archive.script("quorate", all)
-                .in(stage.directory())
+                .in(testbed.directory())
                 .with("ZK_SERVER_HEAP", "192")
                 .with("JMXDISABLE", "true")
                 .run();
@@ -47,8 +47,8 @@ final class MigrateCommandTest {
     @Tag("long")
     void allServersAreReplacedAndComeBackWhileAClientGoesOn() throws Exception {
         Ensemble ensemble = threeOfApache().start();
-        var orders = stage.closing(new Orders(ensemble, stage.directory()));
-        Path plan = orders.plan(stage.directory().resolve("plan"));
+        var orders = testbed.closing(new PlanCommands(ensemble, testbed.directory()));
+        Path plan = orders.plan(testbed.directory().resolve("plan"));
         try (var writing = new Writing(ensemble)) {
             Member leader = ensemble.leader();
 
@@ -58,24 +58,24 @@ final class MigrateCommandTest {
             for (Member member : ensemble.members()) {
                 assertThat(isQuorate(member)).isTrue();
             }
-            writing.failIfSurprised();
+            writing.throwIfFailed();
             assertThat(migrate(plan).succeeded()).endsWith("There is nothing to do.\n");
 
             assertThat(migrate(plan, "--back", "--yes").succeeded())
                     .endsWith("Done: all 3 servers are Apache ZooKeeper.\n");
-            writing.failIfSurprised();
+            writing.throwIfFailed();
             writing.pause();
-            TreeImage image = Agreement.amongRunning(ensemble);
+            TreeImage image = Agreement.assertSameTrees(ensemble);
             writing.verify(image);
         }
         assertThat(Path.of(plan + ".state")).doesNotExist();
     }
 
     @Test
-    void itStopsAtTheFirstDoubtAndGoesBack() throws Exception {
+    void itStopsWhenAServerDoesNotStartAndRollsBack() throws Exception {
         Ensemble ensemble = threeOfApache().start();
-        var orders = stage.closing(new Orders(ensemble, stage.directory()));
-        Path plan = orders.plan(stage.directory().resolve("plan"));
+        var orders = testbed.closing(new PlanCommands(ensemble, testbed.directory()));
+        Path plan = orders.plan(testbed.directory().resolve("plan"));
         assertThat(migrate(plan, "--check").succeeded())
                 .doesNotContain("Nobody has looked")
                 .endsWith("Ready.\n");
@@ -110,8 +110,8 @@ final class MigrateCommandTest {
     @Test
     void nothingIsTouchedIfAConfigurationIsNotSupported() throws Exception {
         Ensemble ensemble = threeOfApache().start();
-        var orders = stage.closing(new Orders(ensemble, stage.directory()));
-        Path plan = orders.plan(stage.directory().resolve("plan"));
+        var orders = testbed.closing(new PlanCommands(ensemble, testbed.directory()));
+        Path plan = orders.plan(testbed.directory().resolve("plan"));
         Path config = ensemble.member(2).config();
         Files.writeString(config, Files.readString(config) + "sslQuorum=true\n");
         Outcome refused = migrate(plan, "--yes");
@@ -126,8 +126,8 @@ final class MigrateCommandTest {
     @Test
     void nothingIsTouchedWhileAServerIsAway() throws Exception {
         Ensemble ensemble = threeOfApache().start();
-        var orders = stage.closing(new Orders(ensemble, stage.directory()));
-        Path plan = orders.plan(stage.directory().resolve("plan"));
+        var orders = testbed.closing(new PlanCommands(ensemble, testbed.directory()));
+        Path plan = orders.plan(testbed.directory().resolve("plan"));
         ensemble.followers().getFirst().stop();
         Outcome refused = migrate(plan, "--yes");
         assertThat(refused.exitCode()).isEqualTo(1);
@@ -150,7 +150,7 @@ final class MigrateCommandTest {
         } finally {
             for (Member member : ensemble.members()) {
                 Outcome _ = Archive.script("zkServer.sh", "stop", member.config())
-                        .in(stage.directory())
+                        .in(testbed.directory())
                         .run();
             }
         }

@@ -9,7 +9,7 @@ import io.quorate.acceptance.TreeImage;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.Stage;
+import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Mode;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +32,7 @@ final class RollingMigrationTest {
             Path.of(System.getProperty("acceptance.directory", "target")).resolve("rolling-migration.txt");
 
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
     /// In which order servers are replaced.
     private interface Order {
@@ -40,7 +40,7 @@ final class RollingMigrationTest {
     }
 
     @Test
-    void applicationsKeepAllTheyHaveWhileTheirServersChangeHands() throws Exception {
+    void clientsLoseNothingInARollingMigration() throws Exception {
         // The leader comes last, as operators do it.
         migrate(
                 ensemble -> {
@@ -54,7 +54,7 @@ final class RollingMigrationTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     @Tag("long")
-    void norDoesItMatterInWhichOrderAndHowOften(long seed) throws Exception {
+    void clientsLoseNothingInRepeatedMigrationsInAnyOrder(long seed) throws Exception {
         var random = new Random(seed);
         migrate(
                 ensemble -> {
@@ -67,36 +67,36 @@ final class RollingMigrationTest {
 
     private void migrate(Order order, int times) throws Exception {
         // A small snapCount, so that snapshots are taken during the migration.
-        Ensemble ensemble = stage.ensemble(List.of(APACHE, APACHE, APACHE), Map.of("snapCount", "700"))
+        Ensemble ensemble = testbed.ensemble(List.of(APACHE, APACHE, APACHE), Map.of("snapCount", "700"))
                 .start();
-        var board = new Board(ensemble);
-        var traffic = stage.closing(new Traffic(ensemble, stage.directory()));
+        var board = new ProgressDisplay(ensemble);
+        var traffic = testbed.closing(new Traffic(ensemble, testbed.directory()));
         traffic.awaitProgress();
         var _ = traffic.takeLongestStalls();
         for (int i = 0; i < times; i++) {
-            replaceAll(order.of(ensemble), APACHE, new Going(ensemble, traffic, board, "Apache restarted"));
-            replaceAll(order.of(ensemble), QUORATE, new Going(ensemble, traffic, board, "to Quorate"));
-            replaceAll(order.of(ensemble), APACHE, new Going(ensemble, traffic, board, "back to Apache"));
+            replaceAll(order.of(ensemble), APACHE, new Phase(ensemble, traffic, board, "Apache restarted"));
+            replaceAll(order.of(ensemble), QUORATE, new Phase(ensemble, traffic, board, "to Quorate"));
+            replaceAll(order.of(ensemble), APACHE, new Phase(ensemble, traffic, board, "back to Apache"));
         }
         traffic.pause();
-        TreeImage image = Agreement.amongRunning(ensemble);
+        TreeImage image = Agreement.assertSameTrees(ensemble);
         traffic.verify(image);
         board.show(traffic.done() + " times a client succeeded: nothing is lost, no session, no lock, no news");
         Files.write(REPORT, board.table());
         traffic.close();
-        TreeImage last = Agreement.amongRunning(ensemble);
+        TreeImage last = Agreement.assertSameTrees(ensemble);
         ensemble.stop();
-        Agreement.ofFiles(ensemble, last);
+        Agreement.assertFilesMatch(ensemble, last);
     }
 
     /// One pass over all servers.
-    private record Going(Ensemble ensemble, Traffic traffic, Board board, String phase) {
+    private record Phase(Ensemble ensemble, Traffic traffic, ProgressDisplay board, String phase) {
         void show(String now) {
             board.show(phase + ": " + now);
         }
     }
 
-    private static void replaceAll(List<Member> order, Flavor flavor, Going going) {
+    private static void replaceAll(List<Member> order, Flavor flavor, Phase going) {
         for (Member member : order) {
             replace(member, flavor, going);
         }
@@ -106,7 +106,7 @@ final class RollingMigrationTest {
                         .hasValueSatisfying(mode -> assertThat(mode).isIn(Mode.LEADER, Mode.FOLLOWER)));
     }
 
-    private static void replace(Member member, Flavor flavor, Going going) {
+    private static void replace(Member member, Flavor flavor, Phase going) {
         going.show("server " + member.id() + " stops");
         member.stop();
         going.board.replaced(member, flavor);

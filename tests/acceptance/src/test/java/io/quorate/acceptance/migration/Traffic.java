@@ -24,58 +24,58 @@ final class Traffic implements AutoCloseable {
     private static final String EPHEMERAL = "/idle-but-there";
     private static final int PROGRESS = 10;
 
-    private final List<Occupation> occupations = new ArrayList<>();
+    private final List<Application> applications = new ArrayList<>();
     private final StockClient idle;
     private final long idleSession;
 
-    /// @param complaints the directory for the standard error of child processes
-    Traffic(Ensemble ensemble, Path complaints) throws Exception {
+    /// @param errorDirectory the directory for the standard error of child processes
+    Traffic(Ensemble ensemble, Path errorDirectory) throws Exception {
         // An idle session.
         idle = StockClient.connect(ensemble.connectString(), SESSION_MILLIS);
         idleSession = idle.zk().getSessionId();
         String _ = idle.zk().create(EPHEMERAL, new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
-        occupations.add(new Writing(ensemble));
-        occupations.add(new EphemeralLock(ensemble));
-        occupations.add(new Watching(ensemble));
-        occupations.add(new CuratorsLock(ensemble));
-        Kazoo kazoo = new Kazoo(ensemble, complaints);
-        occupations.add(kazoo.writing());
-        occupations.add(kazoo.locking());
+        applications.add(new Writing(ensemble));
+        applications.add(new EphemeralLock(ensemble));
+        applications.add(new Watching(ensemble));
+        applications.add(new CuratorLock(ensemble));
+        Kazoo kazoo = new Kazoo(ensemble, errorDirectory);
+        applications.add(kazoo.writing());
+        applications.add(kazoo.locking());
     }
 
     /// Blocks until every application has made progress.
     void awaitProgress() {
-        Map<Occupation, Integer> goals = new LinkedHashMap<>();
-        occupations.forEach(occupation -> goals.put(occupation, occupation.done() + PROGRESS));
-        goals.forEach((occupation, goal) -> {
-            Eventually.holds("progress of " + occupation.name(), () -> {
-                occupation.failIfSurprised();
-                return occupation.done() >= goal;
+        Map<Application, Integer> goals = new LinkedHashMap<>();
+        applications.forEach(application -> goals.put(application, application.done() + PROGRESS));
+        goals.forEach((application, goal) -> {
+            Eventually.holds("progress of " + application.name(), () -> {
+                application.throwIfFailed();
+                return application.done() >= goal;
             });
         });
     }
 
     int done() {
-        return occupations.stream().mapToInt(Occupation::done).sum();
+        return applications.stream().mapToInt(Application::done).sum();
     }
 
     /// The longest stall of each application since the previous call.
     Map<String, Duration> takeLongestStalls() {
         Map<String, Duration> stalls = new LinkedHashMap<>();
-        occupations.forEach(occupation -> stalls.put(occupation.name(), occupation.takeLongestStall()));
+        applications.forEach(application -> stalls.put(application.name(), application.takeLongestStall()));
         return stalls;
     }
 
     void pause() throws Exception {
-        for (Occupation occupation : occupations) {
-            occupation.pause();
+        for (Application application : applications) {
+            application.pause();
         }
     }
 
     /// Asserts that no application has lost anything. Call {@link #pause} first.
     void verify(TreeImage image) throws Exception {
-        for (Occupation occupation : occupations) {
-            occupation.verify(image);
+        for (Application application : applications) {
+            application.verify(image);
         }
         assertThat(idle.events().states()).doesNotContain(KeeperState.Expired);
         assertThat(image.at(EPHEMERAL).stat().getEphemeralOwner()).isEqualTo(idleSession);
@@ -84,8 +84,8 @@ final class Traffic implements AutoCloseable {
     /// Ends all sessions.
     @Override
     public void close() {
-        for (Occupation occupation : occupations) {
-            occupation.close();
+        for (Application application : applications) {
+            application.close();
         }
         idle.close();
     }

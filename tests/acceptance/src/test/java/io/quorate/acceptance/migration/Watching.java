@@ -19,19 +19,19 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.data.Stat;
 
 /// One client writes, and another watches with one-shot watches and a persistent watch.
-final class Watching implements Occupation {
+final class Watching implements Application {
     private static final String ROOT = "/watched";
     private static final String VALUE = ROOT + "/value";
     private static final String LIST = ROOT + "/list";
-    private static final int PATIENCE_SECONDS = 60;
+    private static final int TIMEOUT_SECONDS = 60;
 
     private final StockClient changer;
     private final StockClient watcher;
     private final long watchingSession;
     private final Stalls stalls = new Stalls();
-    private final Lasting lasting;
-    private final Shift changing;
-    private final Shift hearing;
+    private final PersistentWatch persistentWatch;
+    private final Worker changing;
+    private final Worker hearing;
     private volatile int versionSeen;
     private volatile boolean quiet;
 
@@ -42,13 +42,13 @@ final class Watching implements Occupation {
         for (String path : List.of(ROOT, VALUE, LIST)) {
             String _ = changer.zk().create(path, new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         }
-        lasting = new Lasting(watcher, LIST);
-        changing = new Shift("changes", new Stalls(), this::change);
-        hearing = new Shift("watches", stalls, this::hear);
+        persistentWatch = new PersistentWatch(watcher, LIST);
+        changing = new Worker("changes", new Stalls(), this::change);
+        hearing = new Worker("watches", stalls, this::watchOnce);
     }
 
     private void change() throws Exception {
-        Shift.repeatedly(changer, () -> {
+        Worker.retry(changer, () -> {
             Stat _ = changer.zk().setData(VALUE, new byte[0], -1);
         });
         try {
@@ -60,9 +60,9 @@ final class Watching implements Occupation {
     }
 
     /// Sets a watch and waits until it fires, which it must while the writer runs.
-    private void hear() throws Exception {
+    private void watchOnce() throws Exception {
         var fired = new CountDownLatch(1);
-        Shift.repeatedly(watcher, () -> {
+        Worker.retry(watcher, () -> {
             Stat stat = watcher.zk().exists(VALUE, event -> {
                 if (event.getType() == EventType.NodeDataChanged) {
                     fired.countDown();
@@ -71,7 +71,7 @@ final class Watching implements Occupation {
             versionSeen = stat.getVersion();
         });
         if (!quiet) {
-            assertThat(fired.await(PATIENCE_SECONDS, TimeUnit.SECONDS))
+            assertThat(fired.await(TIMEOUT_SECONDS, TimeUnit.SECONDS))
                     .as("the watch on %s fires", VALUE)
                     .isTrue();
         }
@@ -93,10 +93,10 @@ final class Watching implements Occupation {
     }
 
     @Override
-    public void failIfSurprised() {
-        changing.failIfSurprised();
-        hearing.failIfSurprised();
-        lasting.failIfSurprised();
+    public void throwIfFailed() {
+        changing.throwIfFailed();
+        hearing.throwIfFailed();
+        persistentWatch.throwIfFailed();
         for (StockClient client : List.of(changer, watcher)) {
             assertThat(client.events().states()).doesNotContain(KeeperState.Expired);
         }
@@ -107,20 +107,20 @@ final class Watching implements Occupation {
         changing.pause();
         quiet = true;
         // Once the watcher is connected, one last change releases the pending one-shot watch.
-        Shift.repeatedly(watcher, () -> watcher.zk().exists(LIST, false));
+        Worker.retry(watcher, () -> watcher.zk().exists(LIST, false));
         change();
         hearing.pause();
     }
 
     @Override
     public void verify(TreeImage image) {
-        failIfSurprised();
+        throwIfFailed();
         assertThat(watcher.zk().getSessionId()).isEqualTo(watchingSession);
         Eventually.holds("the watcher sees the last change", () -> {
-            hear();
+            watchOnce();
             return versionSeen == image.at(VALUE).stat().getVersion();
         });
-        lasting.verify(image.below(LIST).size());
+        persistentWatch.verify(image.below(LIST).size());
     }
 
     @Override

@@ -6,13 +6,13 @@ import io.quorate.acceptance.harness.Ensemble;
 import java.time.Duration;
 
 /// Writes sequential znodes, compare-and-set counters and ephemeral znodes.
-final class Writing implements Occupation {
+final class Writing implements Application {
     private static final int CLIENTS = 2;
 
     private final Workload workload;
 
     Writing(Ensemble ensemble) throws Exception {
-        workload = new Workload(ensemble, CLIENTS, new Workload.Habits(Traffic.SESSION_MILLIS, Duration.ofMillis(15)));
+        workload = new Workload(ensemble, CLIENTS, new Workload.Pace(Traffic.SESSION_MILLIS, Duration.ofMillis(15)));
     }
 
     @Override
@@ -31,8 +31,8 @@ final class Writing implements Occupation {
     }
 
     @Override
-    public void failIfSurprised() {
-        workload.failIfSurprised();
+    public void throwIfFailed() {
+        workload.throwIfFailed();
     }
 
     @Override

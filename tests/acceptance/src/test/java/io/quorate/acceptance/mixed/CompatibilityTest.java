@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
-import io.quorate.acceptance.harness.Stage;
+import io.quorate.acceptance.harness.Testbed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,14 +37,14 @@ final class CompatibilityTest {
     private static final int AT_ONCE = 2;
 
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
-    private final Page page = new Page(Stream.of(
-                    Clients.FEATURES.stream().map(Feature::name),
-                    Changes.FEATURES.stream().map(Feature::name),
+    private final CompatibilityPage page = new CompatibilityPage(Stream.of(
+                    ClientFeatures.FEATURES.stream().map(Feature::name),
+                    Failovers.FEATURES.stream().map(Feature::name),
                     Arrays.stream(Membership.values()).map(Membership::title),
-                    Synchronisation.SITUATIONS.stream(),
-                    Passage.ALL.stream().map(Passage::name))
+                    Synchronization.SITUATIONS.stream(),
+                    DirectoryHandover.ALL.stream().map(DirectoryHandover::name))
             .flatMap(names -> names)
             .toList());
 
@@ -53,27 +53,27 @@ final class CompatibilityTest {
 
     /// The tests read data files with ZooKeeper's classes in this JVM.
     @BeforeAll
-    static void letApacheKnowTtls() {
-        ExtendedTypes.known(true);
+    static void enableExtendedTypes() {
+        ExtendedTypes.setEnabled(true);
     }
 
     @AfterAll
     static void restore() {
-        ExtendedTypes.known(false);
+        ExtendedTypes.setEnabled(false);
     }
 
     @ParameterizedTest
     @EnumSource(names = {"LEADING", "FOLLOWING"})
     void ensemblesOfBothDoWhatThePageSays(Column column) throws Exception {
-        takeAll(List.of(together(column), synchronisation(column)));
+        runAll(List.of(together(column), synchronization(column)));
         assertThatThePageIsRight();
     }
 
     @Test
     void directoriesAreReadAsThePageSays() throws Exception {
         // Of the older releases only the oldest: each needs five processes.
-        takeAll(Passage.ALL.stream()
-                .filter(passage -> passage.other() == Flavor.APACHE || passage.other() == Flavor.APACHE_3_4)
+        runAll(DirectoryHandover.ALL.stream()
+                .filter(handover -> handover.other() == Flavor.APACHE || handover.other() == Flavor.APACHE_3_4)
                 .map(this::directory)
                 .toList());
         assertThatThePageIsRight();
@@ -83,9 +83,9 @@ final class CompatibilityTest {
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "TO_APACHE")
     @Tag("long")
     void thePageSaysWhatIsSeen(Column column) throws Exception {
-        takeAll(
+        runAll(
                 column == Column.FROM_APACHE
-                        ? Passage.ALL.stream().map(this::directory).toList()
+                        ? DirectoryHandover.ALL.stream().map(this::directory).toList()
                         : ensembles(column));
         if (Boolean.getBoolean("compatibility.write")) {
             Files.writeString(PAGE, page.text(Files.readString(PAGE)));
@@ -102,9 +102,9 @@ final class CompatibilityTest {
     }
 
     private List<Step> ensembles(Column column) throws Exception {
-        var trials = new ArrayList<>(List.of(together(column), synchronisation(column)));
+        var trials = new ArrayList<>(List.of(together(column), synchronization(column)));
         for (Membership membership : column.isOlder() ? Membership.WITH_EACH_RELEASE : Set.of(Membership.values())) {
-            Ensemble ensemble = membership.ensemble(stage, column.three());
+            Ensemble ensemble = membership.ensemble(testbed, column.three());
             trials.add(() -> step(membership.title(), column, () -> membership.check(ensemble.startLedBy(3))));
         }
         return trials;
@@ -119,44 +119,45 @@ final class CompatibilityTest {
     // ---- the steps: ensembles are created at once and started when the step runs
 
     private Step together(Column column) {
-        Ensemble ensemble = stage.ensemble(column.three(), Clients.SETTINGS);
+        Ensemble ensemble = testbed.ensemble(column.three(), ClientFeatures.SETTINGS);
         return () -> {
             ensemble.startLedBy(3);
-            judge(column, Clients.FEATURES, Feature.tryTogether(Clients.FEATURES, ensemble));
-            List<Feature> changes = Changes.of(column.three());
-            judge(column, changes, Feature.tryInOrder(changes, ensemble));
+            recordOutcome(
+                    column, ClientFeatures.FEATURES, Feature.checkConcurrently(ClientFeatures.FEATURES, ensemble));
+            List<Feature> changes = Failovers.of(column.three());
+            recordOutcome(column, changes, Feature.checkInOrder(changes, ensemble));
             ensemble.stop();
         };
     }
 
-    private Step synchronisation(Column column) {
+    private Step synchronization(Column column) {
         // Server 3 has the learner's flavor.
-        Ensemble ensemble =
-                stage.ensemble(List.of(column.leader(), column.leader(), column.followers()), Synchronisation.SETTINGS);
+        Ensemble ensemble = testbed.ensemble(
+                List.of(column.leader(), column.leader(), column.followers()), Synchronization.SETTINGS);
         return () -> {
             Map<String, String> kinds =
-                    Synchronisation.kinds(ensemble.asProcesses().startLedBy(3));
-            kinds.forEach((situation, kind) -> page.seen(situation, column, kind));
+                    Synchronization.kinds(ensemble.asProcesses().startLedBy(3));
+            kinds.forEach((situation, kind) -> page.recordResult(situation, column, kind));
         };
     }
 
-    private Step directory(Passage passage) {
-        Ensemble alone = stage.ensemble(List.of(passage.other()), passage.settings());
-        if (passage.name().equals(Passage.AFTER_CRASH)) {
+    private Step directory(DirectoryHandover handover) {
+        Ensemble alone = testbed.ensemble(List.of(handover.other()), handover.settings());
+        if (handover.name().equals(DirectoryHandover.AFTER_CRASH)) {
             alone.asProcesses();
         }
         return () -> {
-            step(passage.name(), Column.FROM_APACHE, () -> passage.from(alone));
-            step(passage.name(), Column.TO_APACHE, () -> passage.back(alone));
+            step(handover.name(), Column.FROM_APACHE, () -> handover.from(alone));
+            step(handover.name(), Column.TO_APACHE, () -> handover.back(alone));
             alone.stop();
         };
     }
 
-    private static void takeAll(List<Step> steps) throws Exception {
+    private static void runAll(List<Step> steps) throws Exception {
         try (var threads = Executors.newFixedThreadPool(AT_ONCE)) {
             List<Future<Step>> taken = steps.stream()
                     .map(step -> threads.submit(() -> {
-                        step.take();
+                        step.run();
                         return step;
                     }))
                     .toList();
@@ -166,29 +167,29 @@ final class CompatibilityTest {
         }
     }
 
-    private void judge(Column column, List<Feature> features, Map<String, Throwable> failed) {
+    private void recordOutcome(Column column, List<Feature> features, Map<String, Throwable> failed) {
         for (Feature feature : features) {
-            judge(feature.name(), column, failed.get(feature.name()));
+            recordOutcome(feature.name(), column, failed.get(feature.name()));
         }
     }
 
-    private synchronized void judge(String name, Column column, @Nullable Throwable failure) {
-        page.seen(name, column, failure == null ? Page.FINE : Page.FAILED);
+    private synchronized void recordOutcome(String name, Column column, @Nullable Throwable failure) {
+        page.recordResult(name, column, failure == null ? CompatibilityPage.PASSED : CompatibilityPage.FAILED);
         if (failure != null) {
             failures.put(name + ", " + column.title(), failure);
         }
     }
 
     private interface Step {
-        void take() throws Exception;
+        void run() throws Exception;
     }
 
     private void step(String name, Column column, Step step) {
         try {
-            step.take();
-            judge(name, column, null);
+            step.run();
+            recordOutcome(name, column, null);
         } catch (Exception | AssertionError e) {
-            judge(name, column, e);
+            recordOutcome(name, column, e);
         }
     }
 }

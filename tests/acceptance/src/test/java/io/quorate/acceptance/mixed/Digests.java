@@ -26,7 +26,7 @@ final class Digests {
     private static final int TURNS = 12;
 
     /// The writes through three servers pass at least this many recorded zxids.
-    private static final int TOLD = 2;
+    private static final int MIN_RECORDED = 2;
 
     private Digests() {}
 
@@ -53,31 +53,31 @@ final class Digests {
         for (Member member : ensemble.members()) {
             try (StockClient client = StockClient.connect(member)) {
                 String root = write(client.zk());
-                Eventually.holds("the TTL znodes are gone", () -> isTidy(client.zk(), root));
+                Eventually.holds("the TTL znodes are gone", () -> ttlZnodesAreGone(client.zk(), root));
             }
         }
         long since = before;
         Eventually.passes("all servers report the same digests", () -> {
             Map<Long, TreeSet<Long>> byZxid = new TreeMap<>();
-            Map<Member, Long> told = new HashMap<>();
+            Map<Member, Long> recorded = new HashMap<>();
             for (Member member : ensemble.members()) {
                 member.digests().forEach((zxid, digest) -> {
                     byZxid.computeIfAbsent(zxid, _ -> new TreeSet<>()).add(digest);
-                    told.merge(member, zxid > since ? 1L : 0L, Long::sum);
+                    recorded.merge(member, zxid > since ? 1L : 0L, Long::sum);
                 });
             }
             assertThat(byZxid)
                     .as("digests by zxid")
                     .allSatisfy((_, digests) -> assertThat(digests).hasSize(1));
-            assertThat(told).hasSize(ensemble.members().size());
-            assertThat(new TreeSet<>(told.values())).hasSize(1).allMatch(times -> times >= TOLD);
+            assertThat(recorded).hasSize(ensemble.members().size());
+            assertThat(new TreeSet<>(recorded.values())).hasSize(1).allMatch(times -> times >= MIN_RECORDED);
         });
     }
 
     private static String write(ZooKeeper zk) throws Exception {
-        String root = Clients.create(zk, "/digests-", CreateMode.PERSISTENT_SEQUENTIAL);
+        String root = ClientFeatures.create(zk, "/digests-", CreateMode.PERSISTENT_SEQUENTIAL);
         for (int i = 0; i < TURNS; i++) {
-            String path = Clients.create(zk, root + "/n-", CreateMode.PERSISTENT_SEQUENTIAL);
+            String path = ClientFeatures.create(zk, root + "/n-", CreateMode.PERSISTENT_SEQUENTIAL);
             Stat _ = zk.setData(path, new byte[i], 0);
             var _ = zk.multi(List.of(
                     Op.create(path + "/m", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT),
@@ -86,7 +86,7 @@ final class Digests {
             // A failed multi is a txn, too.
             assertThatThrownBy(() -> zk.multi(List.of(Op.delete(path + "/m", 0), Op.check(path, 7))))
                     .isInstanceOf(KeeperException.BadVersionException.class);
-            Clients.create(zk, path + "/e", CreateMode.EPHEMERAL);
+            ClientFeatures.create(zk, path + "/e", CreateMode.EPHEMERAL);
             String _ = zk.create(
                     path + "/brief", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_WITH_TTL, new Stat(), 200);
             zk.delete(path + "/m", 0);
@@ -95,7 +95,7 @@ final class Digests {
         return root;
     }
 
-    private static boolean isTidy(ZooKeeper zk, String root) throws Exception {
+    private static boolean ttlZnodesAreGone(ZooKeeper zk, String root) throws Exception {
         for (String child : zk.getChildren(root, false)) {
             if (zk.exists(root + "/" + child + "/brief", false) != null) {
                 return false;

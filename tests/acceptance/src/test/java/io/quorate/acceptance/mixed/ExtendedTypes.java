@@ -6,8 +6,8 @@ final class ExtendedTypes {
 
     private ExtendedTypes() {}
 
-    static void known(boolean known) {
-        if (known) {
+    static void setEnabled(boolean setEnabled) {
+        if (setEnabled) {
             System.setProperty(PROPERTY, "true");
         } else {
             System.clearProperty(PROPERTY);

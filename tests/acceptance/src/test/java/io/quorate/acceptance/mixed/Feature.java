@@ -21,7 +21,8 @@ record Feature(String name, Check check) {
     }
 
     /// Checks independent features concurrently, and returns the failures by name.
-    static Map<String, Throwable> tryTogether(List<Feature> features, Ensemble ensemble) throws InterruptedException {
+    static Map<String, Throwable> checkConcurrently(List<Feature> features, Ensemble ensemble)
+            throws InterruptedException {
         Map<String, Throwable> failures = new LinkedHashMap<>();
         try (var threads = Executors.newFixedThreadPool(AT_ONCE)) {
             Map<String, Future<?>> trials = new LinkedHashMap<>();
@@ -41,7 +42,7 @@ record Feature(String name, Check check) {
     }
 
     /// Checks features one by one, and returns the failures by name.
-    static Map<String, Throwable> tryInOrder(List<Feature> features, Ensemble ensemble) {
+    static Map<String, Throwable> checkInOrder(List<Feature> features, Ensemble ensemble) {
         Map<String, Throwable> failures = new LinkedHashMap<>();
         for (Feature feature : features) {
             try {

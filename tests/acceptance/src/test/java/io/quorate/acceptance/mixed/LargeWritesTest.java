@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.Stage;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import java.util.List;
 import java.util.Map;
@@ -25,10 +25,10 @@ final class LargeWritesTest {
     private static final int LARGE = 3 << 20;
 
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
     private Ensemble byFile(Flavor... flavors) {
-        return stage.ensemble(List.of(flavors), Map.of("jute.maxbuffer", "4194304"));
+        return testbed.ensemble(List.of(flavors), Map.of("jute.maxbuffer", "4194304"));
     }
 
     private static void write(Member member, String path, int bytes) throws Exception {
@@ -58,25 +58,25 @@ final class LargeWritesTest {
     }
 
     @Test
-    void whatAnApacheServerCannotReadIsRefused() throws Exception {
+    void aWriteTooLargeForAZooKeeperFollowerIsRejected() throws Exception {
         assertRefusesLarge(byFile(APACHE, QUORATE, QUORATE).startLedBy(2));
     }
 
     @Test
-    void norIsItSentToAnApacheLeader() throws Exception {
+    void aWriteTooLargeForAZooKeeperLeaderIsRejected() throws Exception {
         assertRefusesLarge(byFile(QUORATE, APACHE, QUORATE).startLedBy(2));
     }
 
     @Test
-    void withTheOptionOnAllOfThemItIsTaken() throws Exception {
-        Ensemble ensemble = stage.ensemble(List.of(APACHE, QUORATE, QUORATE), Map.of());
+    void aLargeWriteIsAcceptedIfAllServersHaveTheProperty() throws Exception {
+        Ensemble ensemble = testbed.ensemble(List.of(APACHE, QUORATE, QUORATE), Map.of());
         ensemble.members().forEach(member -> member.setProperty("jute.maxbuffer", "4194304"));
         write(ensemble.startLedBy(2).member(3), "/large", LARGE);
         assertAllHave(ensemble, "/large");
     }
 
     @Test
-    void ourServersTakeItWhileOneIsAway() throws Exception {
+    void aLargeWriteIsAcceptedWhileAQuorateServerIsDown() throws Exception {
         Ensemble ensemble = byFile(QUORATE, QUORATE, QUORATE).start();
         ensemble.member(1).stop();
         write(ensemble.leader(), "/first", LARGE);

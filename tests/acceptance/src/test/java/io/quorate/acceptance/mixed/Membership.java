@@ -8,8 +8,8 @@ import io.quorate.acceptance.TreeImage;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.Stage;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Testbed;
 import io.quorate.acceptance.secure.QuorumSasl;
 import io.quorate.acceptance.secure.QuorumTls;
 import io.quorate.harness.Eventually;
@@ -30,10 +30,10 @@ import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 enum Membership {
     OBSERVERS("observers") {
         @Override
-        Ensemble ensemble(Stage stage, List<Flavor> three) {
+        Ensemble ensemble(Testbed testbed, List<Flavor> three) {
             var flavors = new ArrayList<>(three);
             flavors.add(three.getFirst());
-            return stage.ensemble(new Ensemble.Plan(flavors, flavors.size(), Set.of(4)), Map.of());
+            return testbed.ensemble(new Ensemble.Plan(flavors, flavors.size(), Set.of(4)), Map.of());
         }
 
         @Override
@@ -43,11 +43,11 @@ enum Membership {
     },
     OBSERVER_MASTERS("observers that follow followers") {
         @Override
-        Ensemble ensemble(Stage stage, List<Flavor> three) {
+        Ensemble ensemble(Testbed testbed, List<Flavor> three) {
             var flavors = new ArrayList<>(three);
             // In a mixed ensemble, the observer's flavor differs from that of the followers.
             flavors.add(three.getLast());
-            return stage.ensemble(
+            return testbed.ensemble(
                     new Ensemble.Plan(flavors, flavors.size(), Set.of(4)),
                     Map.of("observerMasterPort", Integer.toString(Ports.reserve(List.of(0)))));
         }
@@ -60,9 +60,10 @@ enum Membership {
     },
     WEIGHTS("groups and weights") {
         @Override
-        Ensemble ensemble(Stage stage, List<Flavor> three) {
+        Ensemble ensemble(Testbed testbed, List<Flavor> three) {
             // The third server is a majority by itself.
-            return stage.ensemble(three, Map.of("group.1", "1:2:3", "weight.1", "1", "weight.2", "1", "weight.3", "3"));
+            return testbed.ensemble(
+                    three, Map.of("group.1", "1:2:3", "weight.1", "1", "weight.2", "1", "weight.3", "3"));
         }
 
         @Override
@@ -72,8 +73,8 @@ enum Membership {
     },
     RECONFIG("servers leave and join by `reconfig`") {
         @Override
-        Ensemble ensemble(Stage stage, List<Flavor> three) throws Exception {
-            return stage.ensemble(
+        Ensemble ensemble(Testbed testbed, List<Flavor> three) throws Exception {
+            return testbed.ensemble(
                     three,
                     Map.of(
                             "extendedTypesEnabled",
@@ -97,8 +98,8 @@ enum Membership {
     },
     REPLACEMENT("servers are replaced one by one, and back") {
         @Override
-        Ensemble ensemble(Stage stage, List<Flavor> three) {
-            return stage.ensemble(three, Map.of("snapCount", "50"));
+        Ensemble ensemble(Testbed testbed, List<Flavor> three) {
+            return testbed.ensemble(three, Map.of("snapCount", "50"));
         }
 
         @Override
@@ -108,8 +109,8 @@ enum Membership {
     },
     TLS("TLS between servers") {
         @Override
-        Ensemble ensemble(Stage stage, List<Flavor> three) throws Exception {
-            return QuorumTls.equip(stage.ensemble(three, Map.of("sslQuorum", "true")));
+        Ensemble ensemble(Testbed testbed, List<Flavor> three) throws Exception {
+            return QuorumTls.configure(testbed.ensemble(three, Map.of("sslQuorum", "true")));
         }
 
         @Override
@@ -119,8 +120,8 @@ enum Membership {
     },
     SASL("SASL between servers") {
         @Override
-        Ensemble ensemble(Stage stage, List<Flavor> three) throws Exception {
-            return QuorumSasl.equip(stage.ensemble(three, QuorumSasl.REQUIRED));
+        Ensemble ensemble(Testbed testbed, List<Flavor> three) throws Exception {
+            return QuorumSasl.configure(testbed.ensemble(three, QuorumSasl.REQUIRED));
         }
 
         @Override
@@ -145,7 +146,7 @@ enum Membership {
     }
 
     /// Creates the ensemble without starting it. Server 3 will lead.
-    abstract Ensemble ensemble(Stage stage, List<Flavor> three) throws Exception;
+    abstract Ensemble ensemble(Testbed testbed, List<Flavor> three) throws Exception;
 
     abstract void check(Ensemble ensemble) throws Exception;
 
@@ -156,9 +157,9 @@ enum Membership {
                 StockClient other = StockClient.connect(ensemble.member(1))) {
             var events = new StockClient.Events();
             assertThat(client.zk().exists("/seen-by-the-observer", events)).isNull();
-            Clients.create(other.zk(), "/seen-by-the-observer", CreateMode.PERSISTENT);
+            ClientFeatures.create(other.zk(), "/seen-by-the-observer", CreateMode.PERSISTENT);
             Eventually.holds("its watch fires", () -> events.ofZnodes().size() == 1);
-            Clients.create(client.zk(), "/by-the-observer", CreateMode.EPHEMERAL);
+            ClientFeatures.create(client.zk(), "/by-the-observer", CreateMode.EPHEMERAL);
             other.zk().sync("/");
             assertThat(other.zk().exists("/by-the-observer", false).getEphemeralOwner())
                     .isEqualTo(client.zk().getSessionId());
@@ -168,7 +169,7 @@ enum Membership {
             ensemble.member(1).start();
             ensemble.awaitServing();
             try (StockClient writer = StockClient.connect(ensemble.member(2))) {
-                Clients.create(writer.zk(), "/without-the-observer", CreateMode.PERSISTENT);
+                ClientFeatures.create(writer.zk(), "/without-the-observer", CreateMode.PERSISTENT);
             }
             observer.start();
             ensemble.awaitServing();
@@ -181,7 +182,7 @@ enum Membership {
         ensemble.member(1).kill();
         ensemble.member(2).kill();
         try (StockClient client = StockClient.connect(ensemble.member(3))) {
-            Clients.create(client.zk(), "/heavy", CreateMode.PERSISTENT);
+            ClientFeatures.create(client.zk(), "/heavy", CreateMode.PERSISTENT);
         }
         ensemble.start();
         ensemble.member(3).kill();
@@ -200,7 +201,7 @@ enum Membership {
         Flavor leader = first.getLast();
         Flavor follower = first.getFirst();
         try (StockClient client = StockClient.connect(ensemble.connectString(), 60_000)) {
-            String kept = Clients.create(client.zk(), "/kept", CreateMode.EPHEMERAL);
+            String kept = ClientFeatures.create(client.zk(), "/kept", CreateMode.EPHEMERAL);
             for (List<Flavor> next : List.of(List.of(leader, leader, follower), first)) {
                 for (Member member : ensemble.members()) {
                     member.stop();
@@ -209,7 +210,7 @@ enum Membership {
                     Eventually.passes("clients write", () -> {
                         client.awaitConnected();
                         for (int i = 0; i < 20; i++) {
-                            Clients.create(client.zk(), "/written-", CreateMode.PERSISTENT_SEQUENTIAL);
+                            ClientFeatures.create(client.zk(), "/written-", CreateMode.PERSISTENT_SEQUENTIAL);
                         }
                     });
                     assertThat(client.zk().exists(kept, false).getEphemeralOwner())
@@ -222,8 +223,8 @@ enum Membership {
 
     /// Makes servers of each flavor connect to one another, for elections and as followers.
     private static void trust(Ensemble ensemble) throws Exception {
-        Clients.exchange(ensemble);
-        Changes.killLeaders(ensemble);
+        ClientFeatures.exchange(ensemble);
+        Failovers.killLeaders(ensemble);
         agree(ensemble);
     }
 
@@ -234,7 +235,7 @@ enum Membership {
         } finally {
             admin.close();
         }
-        if (ensemble.members().stream().map(Member::flavor).allMatch(Flavor::tellsDigests)) {
+        if (ensemble.members().stream().map(Member::flavor).allMatch(Flavor::reportsDigests)) {
             Digests.agreeAfterLoad(ensemble);
         }
         agree(ensemble);
@@ -244,17 +245,17 @@ enum Membership {
         Member leaving = ensemble.member(1);
         try (StockClient client = StockClient.connect(ensemble.members().subList(1, 3))) {
             admin.addAuthInfo("digest", OPERATOR.getBytes(UTF_8));
-            Clients.create(client.zk(), "/with-three", CreateMode.PERSISTENT);
+            ClientFeatures.create(client.zk(), "/with-three", CreateMode.PERSISTENT);
             byte[] _ = admin.reconfigure(null, "1", null, -1, new Stat());
             assertThat(servers(client.zk())).isEqualTo(2);
-            Clients.create(client.zk(), "/with-two", CreateMode.PERSISTENT);
+            ClientFeatures.create(client.zk(), "/with-two", CreateMode.PERSISTENT);
             // Succeeds once the server is synchronized as a non-voting follower.
             Eventually.passes("it may join", () -> {
                 byte[] _ = admin.reconfigure(leaving.specification("participant"), null, null, -1, new Stat());
             });
             assertThat(servers(client.zk())).isEqualTo(3);
             Eventually.holds("it has a vote", () -> leaving.mode().equals(Optional.of(Mode.FOLLOWER)));
-            Clients.create(client.zk(), "/with-three-again", CreateMode.PERSISTENT);
+            ClientFeatures.create(client.zk(), "/with-three-again", CreateMode.PERSISTENT);
         }
     }
 
@@ -267,8 +268,8 @@ enum Membership {
     }
 
     private static void agree(Ensemble ensemble) throws Exception {
-        TreeImage image = Agreement.amongRunning(ensemble);
+        TreeImage image = Agreement.assertSameTrees(ensemble);
         ensemble.stop();
-        Agreement.ofFiles(ensemble, image);
+        Agreement.assertFilesMatch(ensemble, image);
     }
 }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
-import io.quorate.acceptance.harness.Stage;
+import io.quorate.acceptance.harness.Testbed;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -17,24 +17,24 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /// Mixed ensembles that `docs/compatibility.md` has no column for, with either flavor as leader.
 final class MixedEnsembleTest {
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
     /// The tests read data files with ZooKeeper's classes in this JVM.
     @BeforeAll
-    static void letApacheKnowTtls() {
-        ExtendedTypes.known(true);
+    static void enableExtendedTypes() {
+        ExtendedTypes.setEnabled(true);
     }
 
     @AfterAll
     static void restore() {
-        ExtendedTypes.known(false);
+        ExtendedTypes.setEnabled(false);
     }
 
     /// @param leader the largest id of a majority
     private void everythingWorks(int leader, List<Flavor> flavors) throws Exception {
-        Ensemble ensemble = stage.ensemble(flavors, Clients.SETTINGS).startLedBy(leader);
-        assertThat(Feature.tryTogether(Clients.FEATURES, ensemble)).isEmpty();
-        assertThat(Feature.tryInOrder(Changes.of(flavors), ensemble)).isEmpty();
+        Ensemble ensemble = testbed.ensemble(flavors, ClientFeatures.SETTINGS).startLedBy(leader);
+        assertThat(Feature.checkConcurrently(ClientFeatures.FEATURES, ensemble)).isEmpty();
+        assertThat(Feature.checkInOrder(Failovers.of(flavors), ensemble)).isEmpty();
     }
 
     @Test

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.Stage;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import java.time.Duration;
 import java.util.List;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /// limits apply only while no data arrives.
 final class SlowLinksTest {
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
     /// Both limits together are 4 s.
     private static final Map<String, String> SETTINGS =
@@ -37,7 +37,7 @@ final class SlowLinksTest {
     /// @param breaks whether its link breaks once, in the middle of the snapshot
     /// @return the leader
     private Member joins(List<Flavor> flavors, boolean breaks) throws Exception {
-        Ensemble ensemble = stage.cabled(new Ensemble.Plan(flavors, flavors.size(), Set.of()), SETTINGS);
+        Ensemble ensemble = testbed.proxiedEnsemble(new Ensemble.Plan(flavors, flavors.size(), Set.of()), SETTINGS);
         Member leader = ensemble.member(2);
         Member joining = ensemble.member(3);
         ensemble.member(1).start();
@@ -51,17 +51,17 @@ final class SlowLinksTest {
             }
         }
 
-        ensemble.cables().throttle(leader, joining, BYTES_PER_SECOND);
+        ensemble.proxies().throttle(leader, joining, BYTES_PER_SECOND);
         joining.start();
         if (breaks) {
             Eventually.holds(
                     "the snapshot has begun",
-                    () -> String.join("", joining.said()).contains("synchronization - snap"));
+                    () -> String.join("", joining.logLines()).contains("synchronization - snap"));
             Eventually.stays(
                     "it takes a while",
                     Duration.ofSeconds(1),
                     () -> joining.mode().isEmpty());
-            ensemble.cables().tear(leader, joining);
+            ensemble.proxies().resetMidMessage(leader, joining);
         }
         ensemble.awaitServing();
 
@@ -74,7 +74,7 @@ final class SlowLinksTest {
 
     @Test
     void quorateResumesASnapshotThatBreaksOff() throws Exception {
-        assertThat(joins(List.of(QUORATE, QUORATE, QUORATE), true).said())
+        assertThat(joins(List.of(QUORATE, QUORATE, QUORATE), true).logLines())
                 .anyMatch(line -> line.contains("resumed after"));
     }
 

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.Stage;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Testbed;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,7 +27,7 @@ final class AuditTest {
     private static final byte[] DATA = {1};
 
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
     /// A request that may fail.
     private interface Attempt {
@@ -44,7 +44,7 @@ final class AuditTest {
 
     /// A process: the audit file and the entry for the shutdown belong to the whole JVM.
     private Member audited(Flavor flavor, Map<String, String> settings) {
-        return stage.ensemble(List.of(flavor), settings).asProcesses().start().member(1);
+        return testbed.ensemble(List.of(flavor), settings).asProcesses().start().member(1);
     }
 
     private static void work(ZooKeeper client) throws Exception {
@@ -64,7 +64,7 @@ final class AuditTest {
     }
 
     /// The audit entries, without timestamps and session ids, and with identities in a fixed order.
-    private static List<String> told(Path log) throws IOException {
+    private static List<String> entries(Path log) throws IOException {
         return Files.readString(log)
                 .lines()
                 .filter(line -> line.contains("operation="))
@@ -80,7 +80,7 @@ final class AuditTest {
     }
 
     @Test
-    void itTellsWhatApachesTells() throws Exception {
+    void entriesMatchZooKeepers() throws Exception {
         Member apache = audited(APACHE, Map.of("audit.enable", "true"));
         Member ours = audited(QUORATE, Map.of("audit.enable", "true"));
         for (Member member : List.of(apache, ours)) {
@@ -89,11 +89,11 @@ final class AuditTest {
             }
             member.stop();
         }
-        assertThat(told(auditFile(ours))).isEqualTo(told(apache.log()));
+        assertThat(entries(auditFile(ours))).isEqualTo(entries(apache.log()));
     }
 
     @Test
-    void itTellsOfReadsToWhoWantsToKnow() throws Exception {
+    void readsAreLoggedIfConfigured() throws Exception {
         Member ours = audited(QUORATE, Map.of("audit.enable", "true", "audit.reads", "true"));
         try (StockClient client = StockClient.connect(ours)) {
             work(client.zk());

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Programs;
-import io.quorate.acceptance.harness.Stage;
+import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Command;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Ports;
@@ -44,7 +44,7 @@ final class ConsoleTest {
     private static final String TOKEN = "secret-of-this-test";
 
     @RegisterExtension
-    static final Stage stage = new Stage();
+    static final Testbed testbed = new Testbed();
 
     private static Process up;
     private static int port;
@@ -54,21 +54,21 @@ final class ConsoleTest {
         port = Ports.reserve(Stream.of(0, 1, 2)
                 .flatMap(server -> Stream.of(server, server + 700, server + 1700, server + ADMIN_PORTS))
                 .toList());
-        Path log = stage.directory().resolve("up.log");
-        Path token = Files.writeString(stage.directory().resolve("token"), TOKEN);
-        up = Flavor.marked(Command.of(
+        Path log = testbed.directory().resolve("up.log");
+        Path token = Files.writeString(testbed.directory().resolve("token"), TOKEN);
+        up = Flavor.withTestJvmFlags(Command.of(
                         Archive.unpackedOnce().resolve("bin/quorate").toString(),
                         "up",
                         "--data",
-                        stage.directory().resolve("data").toString(),
+                        testbed.directory().resolve("data").toString(),
                         "--port",
                         Integer.toString(port)))
                 .with(
                         "JDK_JAVA_OPTIONS",
                         "-Dzookeeper.console.changes=true -Dreadonlymode.enabled=true -Dzookeeper.admin.tokenPath="
                                 + token)
-                .in(stage.directory())
-                .startInto(log);
+                .in(testbed.directory())
+                .startWithLog(log);
         Eventually.holds("the ensemble serves", () -> Files.readString(log).contains("Clients are served."));
     }
 
@@ -84,15 +84,16 @@ final class ConsoleTest {
 
     /// A failure leaves a screenshot here. With -Dconsole.pictures=DIR, every page does.
     private Path pictures() throws Exception {
-        return Files.createDirectories(Path.of(System.getProperty("console.pictures", stage.directory() + "/pictures"))
-                .toAbsolutePath());
+        return Files.createDirectories(
+                Path.of(System.getProperty("console.pictures", testbed.directory() + "/pictures"))
+                        .toAbsolutePath());
     }
 
     /// Runs last, as the tour kills two servers.
     @Test
     @Order(Integer.MAX_VALUE)
     void peopleSeeTheEnsembleAndWorkOnItsZnodes() throws Exception {
-        ZooKeeper zk = stage.closing(new ZooKeeper("127.0.0.1:" + port, 20_000, _ -> {}));
+        ZooKeeper zk = testbed.closing(new ZooKeeper("127.0.0.1:" + port, 20_000, _ -> {}));
         Id alice = new Id("digest", DigestAuthenticationProvider.generateDigest("alice:wonder"));
         create(zk, "/app", "", ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         create(zk, "/app/config", "{\"port\":80}", ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
@@ -136,7 +137,7 @@ final class ConsoleTest {
     /// Another site that is open in a browser on this machine can send requests. It must not read or change
     /// anything.
     @Test
-    void otherPeoplesPagesGetNothing() throws Exception {
+    void crossSiteRequestsAreRejected() throws Exception {
         try (HttpClient client = HttpClient.newHttpClient()) {
             URI znode = URI.create(url() + "/console/api/znode?path=/zookeeper");
             HttpRequest change = HttpRequest.newBuilder(znode)

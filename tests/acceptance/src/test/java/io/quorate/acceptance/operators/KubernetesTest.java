@@ -73,7 +73,7 @@ final class KubernetesTest {
     }
 
     @Test
-    void whatKubernetesDoesNotKnowIsNotTaken() throws IOException {
+    void unknownFieldsAndWrongTypesAreRejected() throws IOException {
         String text = Files.readString(FOLDER.resolve("servers.yaml"));
         assertThatThrownBy(() -> Manifests.parse(text.replace("replicas:", "replicas_:")))
                 .hasMessageContaining("replicas_");

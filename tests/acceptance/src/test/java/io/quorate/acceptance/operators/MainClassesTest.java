@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Programs;
-import io.quorate.acceptance.harness.Stage;
+import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Command;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.FourLetterWord;
@@ -23,13 +23,13 @@ final class MainClassesTest {
             Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
     @RegisterExtension
-    static final Stage stage = new Stage();
+    static final Testbed testbed = new Testbed();
 
     private static Path home;
 
     @BeforeAll
     static void unpack() {
-        home = Archive.unpackInto(stage.directory().resolve("in a folder"));
+        home = Archive.unpackInto(testbed.directory().resolve("in a folder"));
     }
 
     private static String ours() {
@@ -40,7 +40,7 @@ final class MainClassesTest {
         var words =
                 new ArrayList<>(List.of(JAVA, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", classPath, main));
         words.addAll(List.of(arguments));
-        return Command.of(words).in(stage.directory()).run();
+        return Command.of(words).in(testbed.directory()).run();
     }
 
     @Test
@@ -51,8 +51,8 @@ final class MainClassesTest {
                 .with("ZOOKEEPER_VERSION", "3.9.6")
                 .with("ZOOKEEPER_CLASSPATH", ours())
                 .with("ZOOKEEPER_PORT_OFFSET", Integer.toString(Ports.reserve(distances)))
-                .with("TMPDIR", stage.directory().toString())
-                .in(stage.directory())
+                .with("TMPDIR", testbed.directory().toString())
+                .in(testbed.directory())
                 .run();
         assertThat(outcome.err()).contains("Ran 1 test").endsWith("OK\n");
     }
@@ -69,8 +69,8 @@ final class MainClassesTest {
     @Test
     void toolsFindWhatAServerKeeps() throws Exception {
         String port = Integer.toString(Ports.reserve());
-        Path data = stage.directory().resolve("data");
-        Process server = Flavor.marked(Command.of(
+        Path data = testbed.directory().resolve("data");
+        Process server = Flavor.withTestJvmFlags(Command.of(
                         "bash",
                         "-c",
                         "exec \"$0\" $SERVER_JVMFLAGS -Dzookeeper.admin.enableServer=false -cp \"$@\"",
@@ -79,7 +79,7 @@ final class MainClassesTest {
                         "org.apache.zookeeper.server.ZooKeeperServerMain",
                         port,
                         data.toString()))
-                .startInto(stage.directory().resolve("server.log"));
+                .startWithLog(testbed.directory().resolve("server.log"));
         try {
             Eventually.holds(
                     "it serves",
@@ -115,9 +115,10 @@ final class MainClassesTest {
     /// `jps` and `pgrep -f QuorumPeerMain` look at the same words.
     @Test
     void theScriptsStartServersByZooKeepersName() {
-        Path config = stage.directory().resolve("zoo.cfg");
-        assertThat(Flavor.marked(Command.of(home.resolve("bin/zkServer.sh").toString(), "print-cmd", config.toString()))
-                        .in(stage.directory())
+        Path config = testbed.directory().resolve("zoo.cfg");
+        assertThat(Flavor.withTestJvmFlags(
+                                Command.of(home.resolve("bin/zkServer.sh").toString(), "print-cmd", config.toString()))
+                        .in(testbed.directory())
                         .run()
                         .succeeded())
                 .contains(" org.apache.zookeeper.server.quorum.QuorumPeerMain " + config + " ");

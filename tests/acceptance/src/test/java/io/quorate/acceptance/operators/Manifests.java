@@ -28,7 +28,7 @@ final class Manifests {
             "policy/v1 PodDisruptionBudget", PodDisruptionBudget.class);
 
     static final ObjectMapper YAML = YAMLMapper.builder()
-            .annotationIntrospector(new NothingElse())
+            .annotationIntrospector(new RejectUnknownFields())
             .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
             .withCoercionConfig(
                     LogicalType.Textual,
@@ -38,7 +38,7 @@ final class Manifests {
             .build();
 
     /// Otherwise the model accepts unknown fields.
-    private static final class NothingElse extends JacksonAnnotationIntrospector {
+    private static final class RejectUnknownFields extends JacksonAnnotationIntrospector {
         private static final long serialVersionUID = 1L;
 
         @Override

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Flavor;
-import io.quorate.acceptance.harness.Stage;
+import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Command;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.FourLetterWord;
@@ -20,15 +20,15 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /// Installs and starts the packages that `quorate dist` makes from the archive.
 final class PackagesTest {
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
     private Path packaged(String kind) throws IOException {
         Path built = Path.of(System.getProperty("acceptance.archive", ""));
-        Path archive = Files.copy(built, stage.directory().resolve(built.getFileName()));
+        Path archive = Files.copy(built, testbed.directory().resolve(built.getFileName()));
         return Path.of(Command.of(Path.of("../../dist/packages").toRealPath().toString(), kind, archive.toString())
                 // The jars are compressed already, and xz would take most of the time.
                 .with("DPKG_DEB_COMPRESSOR_TYPE", "none")
-                .in(stage.directory())
+                .in(testbed.directory())
                 .run()
                 .succeeded()
                 .strip());
@@ -37,20 +37,21 @@ final class PackagesTest {
     /// Starts a server without `JAVA_HOME`.
     private void assertServes(Path scripts, Path configuration) throws Exception {
         int port = Ports.reserve();
-        Path data = Files.createDirectories(stage.directory().resolve("data"));
+        Path data = Files.createDirectories(testbed.directory().resolve("data"));
         Files.write(
                 configuration.resolve("zoo.cfg"),
                 List.of("clientPort=" + port, "dataDir=" + data, "admin.enableServer=false"));
-        Process server = Flavor.marked(Command.of(scripts.resolve("zkServer.sh").toString(), "start-foreground"))
+        Process server = Flavor.withTestJvmFlags(
+                        Command.of(scripts.resolve("zkServer.sh").toString(), "start-foreground"))
                 .with("ZOOCFGDIR", configuration.toString())
                 .with("ZOO_LOG_DIR", data.toString())
                 .with("JAVA_HOME", "")
                 .with("ZOO_LOG_FORMAT", "json")
-                .in(stage.directory())
-                .startInto(stage.directory().resolve("server.log"));
+                .in(testbed.directory())
+                .startWithLog(testbed.directory().resolve("server.log"));
         try {
             Eventually.holds("it serves", () -> FourLetterWord.ask(port, "srvr").contains("Mode: standalone"));
-            assertThat(stage.directory().resolve("server.log"))
+            assertThat(testbed.directory().resolve("server.log"))
                     .content()
                     .containsPattern("(?m)^\\{.*\"myid\":\"0\".*Reading configuration from");
         } finally {
@@ -64,13 +65,13 @@ final class PackagesTest {
     void anArchiveMayBringItsOwnJava() throws Exception {
         Path archive = packaged("java");
         String _ = Command.of("tar", "-xzf", archive.toString())
-                .in(stage.directory())
+                .in(testbed.directory())
                 .run()
                 .succeeded();
-        Path home = stage.directory().resolve(archive.getFileName().toString().replaceFirst("-with-java.*", ""));
+        Path home = testbed.directory().resolve(archive.getFileName().toString().replaceFirst("-with-java.*", ""));
         assertThat(Command.of(home.resolve("bin/zkServer.sh").toString(), "print-cmd")
                         .with("JAVA_HOME", "")
-                        .in(stage.directory())
+                        .in(testbed.directory())
                         .run()
                         .succeeded())
                 .contains(home + "/runtime/bin/java");
@@ -79,7 +80,7 @@ final class PackagesTest {
 
     @Test
     void theDebianPackageBringsAService() throws Exception {
-        Path root = stage.directory().resolve("root");
+        Path root = testbed.directory().resolve("root");
         for (String directory : List.of("info", "updates", "triggers", "parts", "alternatives")) {
             Files.createDirectories(root.resolve("var/lib/dpkg").resolve(directory));
         }
@@ -94,7 +95,7 @@ final class PackagesTest {
                         "--force-script-chrootless",
                         "--install",
                         packaged("deb").toString())
-                .in(stage.directory())
+                .in(testbed.directory())
                 .run()
                 .succeeded();
         assertThat(root.resolve("usr/lib/systemd/system/quorate.service")).exists();
@@ -113,14 +114,15 @@ final class PackagesTest {
     /// Follows docs/installation.md, in a folder with blanks and a hyphen in its name.
     @Test
     void theServiceRunsAnArchiveFromAnyFolder() throws Exception {
-        Path home = Archive.unpackInto(stage.directory().resolve("a folder - of mine"));
+        Path home = Archive.unpackInto(testbed.directory().resolve("a folder - of mine"));
         String unit = Files.readString(Path.of("../../dist/packaging/quorate.service"))
                 .replace("/usr/share/quorate", home.toString())
                 .replace("/etc/quorate", home.resolve("conf").toString())
                 .replace("/var/log/quorate", home.resolve("logs").toString());
         // A shell treats blanks, quotes and variables as systemd does.
         String start = "export " + setting(unit, "Environment") + "; exec " + setting(unit, "ExecStart");
-        Command service = Flavor.marked(Command.of("bash", "-c", start)).in(stage.directory());
+        Command service =
+                Flavor.withTestJvmFlags(Command.of("bash", "-c", start)).in(testbed.directory());
         assertThat(service.run().exitCode())
                 .as("there is no configuration yet")
                 .isEqualTo(Integer.parseInt(setting(unit, "RestartPreventExitStatus")));
@@ -129,7 +131,7 @@ final class PackagesTest {
         Files.writeString(
                 home.resolve("conf/zoo.cfg"),
                 "clientPort=" + port + "\ndataDir=" + home.resolve("data") + "\nadmin.enableServer=false\n");
-        Process server = service.startInto(stage.directory().resolve("server.log"));
+        Process server = service.startWithLog(testbed.directory().resolve("server.log"));
         try {
             Eventually.holds("it serves", () -> FourLetterWord.ask(port, "srvr").contains("Mode: standalone"));
         } finally {

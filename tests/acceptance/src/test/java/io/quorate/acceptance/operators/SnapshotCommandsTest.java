@@ -9,8 +9,8 @@ import io.quorate.acceptance.TreeImage;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.Stage;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -48,10 +48,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class SnapshotCommandsTest {
     private static final Map<String, String> SETTINGS =
             Map.of("admin.enableServer", "true", "admin.rateLimiterIntervalInMS", "0");
-    private static final String SOMEBODY = "digest alice:wonder";
+    private static final String ALICE = "digest alice:wonder";
 
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
     private final HttpClient http = HttpClient.newHttpClient();
 
@@ -65,8 +65,8 @@ final class SnapshotCommandsTest {
         for (int i = 0; i < more.length; i += 2) {
             settings.put(more[i], more[i + 1]);
         }
-        Member member = stage.ensemble(List.of(flavor), settings).start().member(1);
-        member.awaitPages();
+        Member member = testbed.ensemble(List.of(flavor), settings).start().member(1);
+        member.awaitAdminServer();
         return member;
     }
 
@@ -84,7 +84,7 @@ final class SnapshotCommandsTest {
     }
 
     private byte[] snapshot(Member member) throws Exception {
-        HttpResponse<byte[]> answer = snapshot(member, SOMEBODY);
+        HttpResponse<byte[]> answer = snapshot(member, ALICE);
         assertThat(answer.statusCode()).as(text(answer)).isEqualTo(200);
         assertThat(answer.headers().firstValue("snapshot_size")).contains(Integer.toString(answer.body().length));
         assertThat(answer.headers().firstValue("last_zxid").orElseThrow()).startsWith("0x");
@@ -92,7 +92,7 @@ final class SnapshotCommandsTest {
     }
 
     private HttpResponse<byte[]> restore(Member member, byte[] snapshot) throws Exception {
-        return send(member, "restore", SOMEBODY, HttpRequest.newBuilder().POST(BodyPublishers.ofByteArray(snapshot)));
+        return send(member, "restore", ALICE, HttpRequest.newBuilder().POST(BodyPublishers.ofByteArray(snapshot)));
     }
 
     private static String text(HttpResponse<byte[]> answer) {
@@ -123,10 +123,10 @@ final class SnapshotCommandsTest {
             snapshot = snapshot(source);
         }
         // Quorate is killed below.
-        Member target = stage.ensemble(List.of(to), SETTINGS).member(1);
+        Member target = testbed.ensemble(List.of(to), SETTINGS).member(1);
         (to == QUORATE ? target.asProcess() : target).start();
         target.awaitServing();
-        target.awaitPages();
+        target.awaitAdminServer();
         HttpResponse<byte[]> answer = restore(target, snapshot);
         assertThat(answer.statusCode()).as(text(answer)).isEqualTo(200);
         assertThat(text(answer)).contains("\"last_zxid\" : ", "\"command\" : \"restore\"", "\"error\" : null");
@@ -176,7 +176,7 @@ final class SnapshotCommandsTest {
     }
 
     @Test
-    void whatIsDamagedIsRefusedAndChangesNothing() throws Exception {
+    void aDamagedSnapshotIsRejectedAndChangesNothing() throws Exception {
         Member server = alone(QUORATE);
         byte[] snapshot;
         try (StockClient client = StockClient.connect(server)) {
@@ -209,7 +209,7 @@ final class SnapshotCommandsTest {
     }
 
     @Test
-    void onlyWhoMayDoEverythingWithTheRootIsServed() throws Exception {
+    void commandsNeedAllPermissionsOnTheRoot() throws Exception {
         Member server = alone(QUORATE);
         assertThat(snapshot(server, "").statusCode()).isEqualTo(401);
         assertThat(text(snapshot(server, ""))).contains("Auth info is missing for the command");
@@ -256,22 +256,22 @@ final class SnapshotCommandsTest {
     void bothAreLimitedAndCanBeSwitchedOff() throws Exception {
         Member limited = alone(QUORATE, "admin.rateLimiterIntervalInMS", "300000");
         byte[] snapshot = snapshot(limited);
-        assertThat(snapshot(limited, SOMEBODY).statusCode()).isEqualTo(429);
+        assertThat(snapshot(limited, ALICE).statusCode()).isEqualTo(429);
         assertThat(restore(limited, snapshot).statusCode()).isEqualTo(200);
         assertThat(restore(limited, snapshot).statusCode()).isEqualTo(429);
         assertThat(limited.page("/commands/monitor"))
                 .contains("\"snapshot_rate_limited_count\" : 1", "\"restore_rate_limited_count\" : 1");
 
         Member off = alone(QUORATE, "admin.snapshot.enabled", "false", "admin.restore.enabled", "false");
-        assertThat(snapshot(off, SOMEBODY).statusCode()).isEqualTo(503);
+        assertThat(snapshot(off, ALICE).statusCode()).isEqualTo(503);
         assertThat(restore(off, snapshot).statusCode()).isEqualTo(503);
     }
 
     @Test
-    void anEnsembleIsRestoredThroughItsLeaderByWhoInsists() throws Exception {
+    void anEnsembleIsRestoredThroughItsLeaderWithForce() throws Exception {
         Ensemble ensemble =
-                stage.ensemble(Collections.nCopies(3, QUORATE), SETTINGS).start();
-        ensemble.members().forEach(Member::awaitPages);
+                testbed.ensemble(Collections.nCopies(3, QUORATE), SETTINGS).start();
+        ensemble.members().forEach(Member::awaitAdminServer);
         byte[] snapshot;
         try (StockClient client = StockClient.connect(ensemble)) {
             create(client.zk(), "/kept", CreateMode.PERSISTENT);
@@ -283,13 +283,13 @@ final class SnapshotCommandsTest {
         HttpResponse<byte[]> byFollower = send(
                 ensemble.followers().getFirst(),
                 "restore?force=true",
-                SOMEBODY,
+                ALICE,
                 HttpRequest.newBuilder().POST(body));
         assertThat(text(byFollower)).contains("only an active leader");
         HttpResponse<byte[]> byLeader = send(
                 ensemble.leader(),
                 "restore?force=true",
-                SOMEBODY,
+                ALICE,
                 HttpRequest.newBuilder().POST(body));
         assertThat(byLeader.statusCode()).as(text(byLeader)).isEqualTo(200);
         ensemble.awaitServing();

@@ -19,17 +19,17 @@ final class CreateModes {
 
     private CreateModes() {}
 
-    static List<Row> rows(Pair pair) throws Exception {
+    static List<Row> rows(ServerPair pair) throws Exception {
         List<Callable<Row>> rows = new ArrayList<>();
         for (CreateMode mode : CreateMode.values()) {
-            rows.add(() -> pair.row(mode.name(), String.valueOf(mode.toFlag()), server -> fate(server, mode)));
+            rows.add(() -> pair.row(mode.name(), String.valueOf(mode.toFlag()), server -> lifetime(server, mode)));
         }
-        return Pair.inParallel(rows);
+        return ServerPair.inParallel(rows);
     }
 
     /// Creates two znodes, one with a child unless it is ephemeral, and closes their session. Then deletes the
     /// child. Any automatic deletion is complete once a later container and a later TTL znode are gone.
-    private static String fate(Member server, CreateMode mode) throws Exception {
+    private static String lifetime(Member server, CreateMode mode) throws Exception {
         String root = "/mode-" + mode.name().toLowerCase(Locale.ROOT);
         try (StockClient observer = StockClient.connect(server)) {
             ZooKeeper zk = observer.zk();
@@ -43,7 +43,7 @@ final class CreateModes {
                 }
                 unused = create(owner.zk(), root + "/unused", mode);
             } catch (KeeperException e) {
-                return Desk.error(e.code().intValue());
+                return RawClient.error(e.code().intValue());
             }
             String number = unused.equals(root + "/unused") ? "" : ", with a number";
             if (!isThere(zk, used)) {

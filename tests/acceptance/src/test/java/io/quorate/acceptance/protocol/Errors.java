@@ -20,29 +20,29 @@ import org.apache.zookeeper.OpResult;
 
 /// Provokes each error code that ZooKeeper's client knows.
 final class Errors {
-    private static final Acl NOBODYS = new Acl(Acl.ALL, new Identity("digest", "nobody:hash"));
+    private static final Acl OTHER_USER = new Acl(Acl.ALL, new Identity("digest", "nobody:hash"));
 
     private Errors() {}
 
     /// @param enforcingAuth servers that require authentication
-    static List<Row> rows(Pair pair, Pair enforcingAuth, Left left) throws Exception {
+    static List<Row> rows(ServerPair pair, ServerPair enforcingAuth, EnsembleRows left) throws Exception {
         Map<Code, List<Request>> trials = trials();
         List<Row> rows = new ArrayList<>();
         for (Code code : Code.values()) {
             String number = String.valueOf(code.intValue());
             List<Request> trial = trials.get(code);
             if (code == Code.SESSIONCLOSEDREQUIRESASLAUTH) {
-                rows.add(enforcingAuth.row(code.name(), number, Pair.asking(exists())));
+                rows.add(enforcingAuth.row(code.name(), number, ServerPair.asking(exists())));
             } else if (code == Code.RUNTIMEINCONSISTENCY) {
-                rows.add(pair.row(code.name(), number, Errors::behindAFailure));
+                rows.add(pair.row(code.name(), number, Errors::errorAfterFailedOperation));
             } else if (code == Code.EPHEMERALONLOCALSESSION) {
                 rows.add(left.onLocalSession());
             } else if (code == Code.NOTREADONLY) {
-                rows.add(left.survivors().row(code.name(), number, Left::writes));
+                rows.add(left.survivors().row(code.name(), number, EnsembleRows::writes));
             } else if (trial == null) {
-                rows.add(new Row(code.name(), number, Row.NOT_TRIED, knownHere(code), ""));
+                rows.add(new Row(code.name(), number, Row.NOT_TRIED, untriedCell(code), ""));
             } else {
-                rows.add(pair.row(code.name(), number, Pair.asking(trial)));
+                rows.add(pair.row(code.name(), number, ServerPair.asking(trial)));
             }
         }
         return rows;
@@ -53,17 +53,17 @@ final class Errors {
     }
 
     /// The error of the last operation of a multi whose first operation fails.
-    private static String behindAFailure(Member server) throws Exception {
+    private static String errorAfterFailedOperation(Member server) throws Exception {
         try (StockClient client = StockClient.connect(server)) {
             List<OpResult> results = client.zk().multi(List.of(Op.check("/none", 0), Op.check("/", -1)));
             return "done: " + results;
         } catch (KeeperException e) {
-            return Desk.error(((OpResult.ErrorResult) e.getResults().getLast()).getErr());
+            return RawClient.error(((OpResult.ErrorResult) e.getResults().getLast()).getErr());
         }
     }
 
     /// The cell for a code that is not provoked: whether Quorate defines it.
-    private static String knownHere(Code code) {
+    private static String untriedCell(Code code) {
         for (ErrorCode ours : ErrorCode.values()) {
             if (ours.code() == code.intValue()) {
                 return Row.NOT_TRIED + " (it has this code)";
@@ -89,7 +89,7 @@ final class Errors {
         trials.put(
                 Code.NOAUTH,
                 List.of(
-                        new Request.Create(OpCode.CREATE, root + "/nobodys", null, List.of(NOBODYS), 0, 0),
+                        new Request.Create(OpCode.CREATE, root + "/nobodys", null, List.of(OTHER_USER), 0, 0),
                         new Request.Watchable(OpCode.GET_DATA, root + "/nobodys", false)));
         trials.put(
                 Code.NOCHILDRENFOREPHEMERALS,

@@ -21,7 +21,7 @@ final class Operations {
 
     private Operations() {}
 
-    static List<Row> rows(Pair pair) throws Exception {
+    static List<Row> rows(ServerPair pair) throws Exception {
         List<Row> rows = new ArrayList<>();
         for (Map.Entry<Integer, String> named : names().entrySet()) {
             OpCode op = OpCode.of(named.getKey());
@@ -34,7 +34,7 @@ final class Operations {
         return new Row(named.getValue(), String.valueOf(named.getKey()), Row.NOT_TRIED, Row.NOT_TRIED, "");
     }
 
-    private static Row row(OpCode op, String name, Pair pair) throws Exception {
+    private static Row row(OpCode op, String name, ServerPair pair) throws Exception {
         String root = "/op-" + op.name().toLowerCase(Locale.ROOT);
         Request asked = request(op, root);
         if (asked == null) {
@@ -42,7 +42,9 @@ final class Operations {
         }
         Request watching = new Request.Watchable(OpCode.GET_DATA, root + "/c", true);
         return pair.row(
-                name, String.valueOf(op.code()), Pair.asking(creation(root), creation(root + "/c"), watching, asked));
+                name,
+                String.valueOf(op.code()),
+                ServerPair.asking(creation(root), creation(root + "/c"), watching, asked));
     }
 
     /// Apache's name where it has one.

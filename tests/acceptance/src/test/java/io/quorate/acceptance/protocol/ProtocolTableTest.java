@@ -3,7 +3,7 @@ package io.quorate.acceptance.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Flavor;
-import io.quorate.acceptance.harness.Stage;
+import io.quorate.acceptance.harness.Testbed;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,9 +36,9 @@ final class ProtocolTableTest {
             "blue");
 
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
-    private Pair pair() throws Exception {
+    private ServerPair pair() throws Exception {
         Map<String, String> providers = Schemes.providers();
         Map<String, String> apaches = new HashMap<>(SETTINGS);
         providers.forEach((scheme, type) -> apaches.put("authProvider." + scheme, type));
@@ -49,25 +49,25 @@ final class ProtocolTableTest {
         return pair(apaches, ours);
     }
 
-    private Pair enforcingAuth() {
+    private ServerPair enforcingAuth() {
         Map<String, String> settings = Map.of("enforce.auth.enabled", "true", "enforce.auth.schemes", "digest");
         return pair(settings, settings);
     }
 
-    private Pair pair(Map<String, String> apaches, Map<String, String> ours) {
-        return new Pair(
-                stage.ensemble(List.of(Flavor.APACHE), apaches).start().member(1),
-                stage.ensemble(List.of(Flavor.QUORATE), ours).start().member(1));
+    private ServerPair pair(Map<String, String> apaches, Map<String, String> ours) {
+        return new ServerPair(
+                testbed.ensemble(List.of(Flavor.APACHE), apaches).start().member(1),
+                testbed.ensemble(List.of(Flavor.QUORATE), ours).start().member(1));
     }
 
     @Test
-    void thePageSaysWhatIsSeen() throws Exception {
-        Map<String, List<Row>> tables = tables(pair(), enforcingAuth(), Left.of(stage));
+    void thePageMatchesBothServers() throws Exception {
+        Map<String, List<Row>> tables = tables(pair(), enforcingAuth(), EnsembleRows.of(testbed));
         String page = Page.of(tables);
         if (Boolean.getBoolean("protocol.write")) {
             Files.writeString(PAGE, page);
         }
-        assertThat(apart(Files.readString(PAGE), page))
+        assertThat(differingLines(Files.readString(PAGE), page))
                 .as("lines that are not what is seen; -Dprotocol.write=true writes the page")
                 .isEmpty();
         assertThat(unexplained(tables))
@@ -82,7 +82,7 @@ final class ProtocolTableTest {
     }
 
     /// The differing lines: `-` for the file, `+` for the observed behavior.
-    private static List<String> apart(String written, String seen) {
+    private static List<String> differingLines(String written, String seen) {
         List<String> lines = new ArrayList<>();
         written.lines()
                 .filter(line -> seen.lines().noneMatch(line::equals))
@@ -95,7 +95,8 @@ final class ProtocolTableTest {
         return lines;
     }
 
-    private static Map<String, List<Row>> tables(Pair pair, Pair enforcingAuth, Left left) throws Exception {
+    private static Map<String, List<Row>> tables(ServerPair pair, ServerPair enforcingAuth, EnsembleRows left)
+            throws Exception {
         Map<String, List<Row>> tables = new LinkedHashMap<>();
         tables.put(Page.OPERATIONS, Operations.rows(pair));
         tables.put(Page.CREATE_MODES, CreateModes.rows(pair));

@@ -21,47 +21,47 @@ final class Schemes {
     private static final String PACKAGE = "org/apache/zookeeper/server/auth/";
 
     /// A valid ACL id and valid credentials of a scheme.
-    private record Words(String id, String credentials) {}
+    private record Sample(String id, String credentials) {}
 
-    private static final Map<String, Words> WORDS = new LinkedHashMap<>();
+    private static final Map<String, Sample> WORDS = new LinkedHashMap<>();
 
     static {
-        WORDS.put("world", new Words("anyone", ""));
-        WORDS.put("auth", new Words("", ""));
-        WORDS.put("super", new Words("", ""));
-        WORDS.put("ip", new Words("127.0.0.0/8", ""));
-        WORDS.put("digest", new Words("user:hash", "user:password"));
-        WORDS.put("ensemble", new Words("blue", "blue"));
-        WORDS.put("sasl", new Words("user", "user"));
-        WORDS.put("x509", new Words("CN=user", "CN=user"));
-        WORDS.put("key", new Words("1", "1"));
+        WORDS.put("world", new Sample("anyone", ""));
+        WORDS.put("auth", new Sample("", ""));
+        WORDS.put("super", new Sample("", ""));
+        WORDS.put("ip", new Sample("127.0.0.0/8", ""));
+        WORDS.put("digest", new Sample("user:hash", "user:password"));
+        WORDS.put("ensemble", new Sample("blue", "blue"));
+        WORDS.put("sasl", new Sample("user", "user"));
+        WORDS.put("x509", new Sample("CN=user", "CN=user"));
+        WORDS.put("key", new Sample("1", "1"));
     }
 
     private Schemes() {}
 
-    static List<Row> inAcls(Pair pair) throws Exception {
+    static List<Row> inAcls(ServerPair pair) throws Exception {
         List<Row> rows = new ArrayList<>();
         for (String scheme : names()) {
             Acl entry = new Acl(Acl.ALL, new Identity(scheme, words(scheme).id()));
             // The scheme `auth` needs an authenticated session.
             Request proof = new Request.Auth(0, "digest", "user:password".getBytes(UTF_8));
             Request create = new Request.Create(OpCode.CREATE, "/scheme-" + scheme, new byte[0], List.of(entry), 0, 0);
-            rows.add(pair.row(scheme, "", Pair.asking(proof, create)));
+            rows.add(pair.row(scheme, "", ServerPair.asking(proof, create)));
         }
         return rows;
     }
 
-    static List<Row> inPackets(Pair pair) throws Exception {
+    static List<Row> inPackets(ServerPair pair) throws Exception {
         List<Row> rows = new ArrayList<>();
         for (String scheme : names()) {
             byte[] credentials = words(scheme).credentials().getBytes(UTF_8);
-            rows.add(pair.row(scheme, "", Pair.asking(new Request.Auth(0, scheme, credentials))));
+            rows.add(pair.row(scheme, "", ServerPair.asking(new Request.Auth(0, scheme, credentials))));
         }
         return rows;
     }
 
-    private static Words words(String scheme) {
-        Words words = WORDS.get(scheme);
+    private static Sample words(String scheme) {
+        Sample words = WORDS.get(scheme);
         if (words == null) {
             throw new AssertionError("Apache has a scheme '" + scheme + "' that has no words here");
         }
@@ -88,7 +88,7 @@ final class Schemes {
                     continue;
                 }
                 Class<?> type = Class.forName(name.replace('/', '.').substring(0, name.length() - ".class".length()));
-                if (isMadeByName(type)) {
+                if (isInstantiable(type)) {
                     var made = (AuthenticationProvider) type.getConstructor().newInstance();
                     providers.put(made.getScheme(), type.getName());
                 }
@@ -97,7 +97,7 @@ final class Schemes {
         return providers;
     }
 
-    private static boolean isMadeByName(Class<?> type) {
+    private static boolean isInstantiable(Class<?> type) {
         return AuthenticationProvider.class.isAssignableFrom(type)
                 && !java.lang.reflect.Modifier.isAbstract(type.getModifiers())
                 && List.of(type.getConstructors()).stream().anyMatch(made -> made.getParameterCount() == 0);

@@ -15,14 +15,14 @@ import org.apache.zookeeper.Watcher.Event.KeeperState;
 final class States {
     private States() {}
 
-    static List<Row> rows(Pair pair, Left left) throws Exception {
-        Map<KeeperState, Pair.Trial> trials = trials();
+    static List<Row> rows(ServerPair pair, EnsembleRows left) throws Exception {
+        Map<KeeperState, ServerPair.Trial> trials = trials();
         List<Row> rows = new ArrayList<>();
         for (KeeperState state : KeeperState.values()) {
-            Pair.Trial trial = trials.get(state);
+            ServerPair.Trial trial = trials.get(state);
             String number = String.valueOf(state.getIntValue());
             if (state == KeeperState.ConnectedReadOnly) {
-                rows.add(left.survivors().row(state.name(), number, Left::reads));
+                rows.add(left.survivors().row(state.name(), number, EnsembleRows::reads));
                 continue;
             }
             rows.add(
@@ -33,8 +33,8 @@ final class States {
         return rows;
     }
 
-    private static Map<KeeperState, Pair.Trial> trials() {
-        Map<KeeperState, Pair.Trial> trials = new EnumMap<>(KeeperState.class);
+    private static Map<KeeperState, ServerPair.Trial> trials() {
+        Map<KeeperState, ServerPair.Trial> trials = new EnumMap<>(KeeperState.class);
         trials.put(KeeperState.SyncConnected, server -> {
             try (StockClient client = StockClient.connect(server)) {
                 return seen(client, KeeperState.SyncConnected);
@@ -85,6 +85,6 @@ final class States {
 
     private static String seen(StockClient client, KeeperState state) {
         Eventually.holds(state + " is told", () -> client.events().states().contains(state));
-        return Desk.FINE;
+        return RawClient.SUCCESS;
     }
 }

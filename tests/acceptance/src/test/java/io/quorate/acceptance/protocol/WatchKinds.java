@@ -27,7 +27,7 @@ import org.apache.zookeeper.ZooKeeper;
 /// Finds out for each kind of watch which events it reports and how it is removed.
 final class WatchKinds {
     /// Sets a watch.
-    private interface Way {
+    private interface WatchSetter {
         void leave(ZooKeeper zk, String path, Watcher watcher) throws Exception;
     }
 
@@ -36,8 +36,8 @@ final class WatchKinds {
 
     private WatchKinds() {}
 
-    private static Map<String, Way> ways() {
-        Map<String, Way> ways = new LinkedHashMap<>();
+    private static Map<String, WatchSetter> ways() {
+        Map<String, WatchSetter> ways = new LinkedHashMap<>();
         ways.put(ABSENT, (zk, path, watcher) -> zk.exists(path, watcher));
         ways.put("exists", (zk, path, watcher) -> zk.exists(path, watcher));
         ways.put("getData", (zk, path, watcher) -> zk.getData(path, watcher, null));
@@ -50,13 +50,13 @@ final class WatchKinds {
 
     /// The events of one watcher while a child is created, changed and deleted, and the znode is changed twice,
     /// deleted and created again.
-    static List<Row> rows(Pair pair) throws Exception {
+    static List<Row> rows(ServerPair pair) throws Exception {
         List<Callable<Row>> rows = new ArrayList<>();
-        for (Map.Entry<String, Way> way : ways().entrySet()) {
+        for (Map.Entry<String, WatchSetter> way : ways().entrySet()) {
             rows.add(() -> pair.row(
-                    way.getKey(), number(way.getKey()), server -> heard(server, way.getKey(), way.getValue())));
+                    way.getKey(), number(way.getKey()), server -> events(server, way.getKey(), way.getValue())));
         }
-        return Pair.inParallel(rows);
+        return ServerPair.inParallel(rows);
     }
 
     private static String number(String name) {
@@ -68,7 +68,7 @@ final class WatchKinds {
         return "";
     }
 
-    private static String heard(Member server, String name, Way way) throws Exception {
+    private static String events(Member server, String name, WatchSetter way) throws Exception {
         String root = "/watch-" + name.toLowerCase(Locale.ROOT).replace(' ', '-');
         try (StockClient watching = StockClient.connect(server);
                 StockClient acting = StockClient.connect(server)) {
@@ -93,14 +93,14 @@ final class WatchKinds {
             set(zk, root);
             zk.delete(root, -1);
             create(zk, root);
-            awaitToldTill(watching.zk());
+            awaitEvents(watching.zk());
             return String.join(", ", events);
         }
     }
 
     /// Waits for all earlier events. The client's event thread delivers callbacks and events in order; a
     /// synchronous call would bypass that thread.
-    private static void awaitToldTill(ZooKeeper zk) throws InterruptedException {
+    private static void awaitEvents(ZooKeeper zk) throws InterruptedException {
         CountDownLatch answered = new CountDownLatch(1);
         zk.exists("/", false, (_, _, _, _) -> answered.countDown(), null);
         assertThat(answered.await(20, TimeUnit.SECONDS)).as("an answer").isTrue();
@@ -122,18 +122,18 @@ final class WatchKinds {
     // ---- removal
 
     /// The kinds of watches that each watcher type removes.
-    static List<Row> removals(Pair pair) throws Exception {
+    static List<Row> removals(ServerPair pair) throws Exception {
         List<Callable<Row>> rows = new ArrayList<>();
         for (WatcherType type : WatcherType.values()) {
-            rows.add(
-                    () -> pair.row(type.name(), String.valueOf(type.getIntValue()), server -> takenBack(server, type)));
+            rows.add(() ->
+                    pair.row(type.name(), String.valueOf(type.getIntValue()), server -> removedKinds(server, type)));
         }
-        return Pair.inParallel(rows);
+        return ServerPair.inParallel(rows);
     }
 
-    private static String takenBack(Member server, WatcherType type) throws Exception {
+    private static String removedKinds(Member server, WatcherType type) throws Exception {
         List<String> taken = new ArrayList<>();
-        for (Map.Entry<String, Way> way : ways().entrySet()) {
+        for (Map.Entry<String, WatchSetter> way : ways().entrySet()) {
             String path = "/taken-" + type.name().toLowerCase(Locale.ROOT) + "-"
                     + way.getKey().toLowerCase(Locale.ROOT).replace(' ', '-');
             try (StockClient client = StockClient.connect(server)) {

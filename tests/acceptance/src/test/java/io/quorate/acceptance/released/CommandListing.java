@@ -20,7 +20,7 @@ import java.util.function.UnaryOperator;
 /// @param home the unpacked build
 /// @param directory of a standalone server that runs, with its `zoo.cfg`; commands start there
 /// @param prepare sets the options of the JVMs
-record CommandListing(Path home, Path directory, int clientPort, Questions questions, UnaryOperator<Command> prepare) {
+record CommandListing(Path home, Path directory, int clientPort, Queries queries, UnaryOperator<Command> prepare) {
     /// The data of a znode that the shell reads between two commands, to separate their output.
     private static final String MARK = "the-next-command-follows";
 
@@ -28,7 +28,7 @@ record CommandListing(Path home, Path directory, int clientPort, Questions quest
     SortedSet<String> ofInvocations(String file) throws IOException {
         SortedSet<String> lines = new TreeSet<>();
         try (SampleSession session = new SampleSession(clientPort)) {
-            for (String invocation : questions.in(file)) {
+            for (String invocation : queries.in(file)) {
                 Outcome outcome = bash(session.fillIn(invocation)).run();
                 lines.add(invocation + " => " + outcome.exitCode());
                 if (invocation.contains("json") || invocation.contains("test-server")) {
@@ -41,14 +41,14 @@ record CommandListing(Path home, Path directory, int clientPort, Questions quest
 
     /// One shell runs all of its commands, with `--output json`.
     SortedSet<String> ofShell() throws IOException {
-        List<String> commands = questions.in("shell");
+        List<String> commands = queries.in("shell");
         String output;
         try (SampleSession session = new SampleSession(clientPort)) {
             List<String> typed = new ArrayList<>(List.of("create $ROOT-mark " + MARK));
             commands.forEach(command -> typed.addAll(List.of("get $ROOT-mark", command)));
             typed.add("get $ROOT-mark");
             output = bash("quorate shell --output json --server $SERVER 2>&1")
-                    .typing(typed.stream().map(session::fillIn).toArray(String[]::new))
+                    .withInput(typed.stream().map(session::fillIn).toArray(String[]::new))
                     .run()
                     .out();
         }

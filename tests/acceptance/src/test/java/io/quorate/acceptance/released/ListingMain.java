@@ -30,16 +30,16 @@ final class ListingMain {
             return new TreeSet<>(
                     JsonFields.of(words.get(1), new String(System.in.readAllBytes(), StandardCharsets.UTF_8)));
         }
-        Questions questions = new Questions(Path.of(words.get(1)), words.get(2));
+        Queries queries = new Queries(Path.of(words.get(1)), words.get(2));
         int clientPort = Integer.parseInt(words.get(3));
         if (kind.equals("server")) {
-            return new ServerListing(clientPort, Integer.parseInt(words.get(4)), questions).ask();
+            return new ServerListing(clientPort, Integer.parseInt(words.get(4)), queries).ask();
         }
         var commands = new CommandListing(
                 Path.of(words.get(4)),
                 Path.of(words.get(5)),
                 clientPort,
-                questions,
+                queries,
                 command -> command.with("SERVER_JVMFLAGS", "-XX:TieredStopAtLevel=1"));
         if (kind.equals("exits")) {
             return commands.ofInvocations("exits");

@@ -114,7 +114,7 @@ final class ListingsTest {
             assertThat(release.lines("files.txt"))
                     .filteredOn(file -> file.startsWith("bin/zk") && !file.equals("bin/zkEnv.sh"))
                     .allMatch(script -> run.contains(script.substring("bin/".length())));
-            List<String> typed = Release.QUESTIONS.in("shell").stream()
+            List<String> typed = Release.QUERIES.in("shell").stream()
                     .map(line -> line.split(" ", 2)[0])
                     .toList();
             assertThat(release.options("shell"))
@@ -126,7 +126,7 @@ final class ListingsTest {
     /// So the next release is recorded with all of them.
     @Test
     void everyRouteThatTheConsolesPagesUseIsRequested() throws IOException {
-        Path pages = Release.QUESTIONS.folder().resolve("../../../../../cli/console/src/main/resources/console");
+        Path pages = Release.QUERIES.folder().resolve("../../../../../cli/console/src/main/resources/console");
         List<MatchResult> routes = new ArrayList<>();
         try (Stream<Path> files = Files.walk(pages)) {
             for (Path script :
@@ -138,7 +138,7 @@ final class ListingsTest {
             }
         }
 
-        assertThat(Release.QUESTIONS.in("requests"))
+        assertThat(Release.QUERIES.in("requests"))
                 .map(request -> request.replaceFirst("^(\\w+ [^? ]*).*", "$1"))
                 .containsAll(routes.stream()
                         .map(route ->

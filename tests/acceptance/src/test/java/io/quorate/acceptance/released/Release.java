@@ -27,13 +27,13 @@ record Release(Path folder) {
     private static final String CONFLICTS = "conflicts.txt";
 
     /// The requests and commands for this build.
-    static final Questions QUESTIONS = new Questions(FOLDERS.resolve("program"), Questions.TODAY);
+    static final Queries QUERIES = new Queries(FOLDERS.resolve("program"), Queries.TODAY);
 
     static List<Release> all() {
         try (Stream<Path> folders = Files.list(FOLDERS)) {
             return folders.filter(folder -> Files.exists(folder.resolve(PROGRAM)))
                     .map(Release::new)
-                    .sorted(Comparator.comparing(Release::toString, Questions::compare))
+                    .sorted(Comparator.comparing(Release::toString, Queries::compare))
                     .toList();
         } catch (IOException e) {
             throw new UncheckedIOException("cannot look into " + FOLDERS, e);
@@ -94,7 +94,7 @@ record Release(Path folder) {
                 String.join(":", jars) + moreJars,
                 main));
         words.addAll(List.of(arguments));
-        return Flavor.marked(Command.of(words));
+        return Flavor.withTestJvmFlags(Command.of(words));
     }
 
     List<String> lines(String name) throws IOException {
@@ -102,7 +102,7 @@ record Release(Path folder) {
     }
 
     /// The lines of `server.txt` for a server of this role.
-    List<String> told(String mode) throws IOException {
+    List<String> reportedNames(String mode) throws IOException {
         String letter = mode.substring(0, 1).toUpperCase(Locale.ROOT);
         return lines("server.txt").stream()
                 .map(line -> line.split(" ", 2))

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Flavor;
-import io.quorate.acceptance.harness.Stage;
+import io.quorate.acceptance.harness.Testbed;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -22,21 +22,25 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /// releases.
 final class ReleasedCommandTest {
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
     private ReleasedServer start() throws IOException {
         Release newest = Release.all().getLast();
-        Path directory = newest.unpack("alone.tar.gz", stage.directory().resolve("alone"));
+        Path directory = newest.unpack("alone.tar.gz", testbed.directory().resolve("alone"));
         Path _ = newest.unpack("backup.tar.gz", directory.resolve("backup"));
         ReleasedServer server =
-                stage.closing(ReleasedServer.start(List.of(directory)).getFirst());
+                testbed.closing(ReleasedServer.start(List.of(directory)).getFirst());
         assertThat(server.awaitMode()).isEqualTo("standalone");
         return server;
     }
 
     private static CommandListing commands(ReleasedServer server) {
         return new CommandListing(
-                Archive.unpackedOnce(), server.directory(), server.clientPort(), Release.QUESTIONS, Flavor::marked);
+                Archive.unpackedOnce(),
+                server.directory(),
+                server.clientPort(),
+                Release.QUERIES,
+                Flavor::withTestJvmFlags);
     }
 
     @Test

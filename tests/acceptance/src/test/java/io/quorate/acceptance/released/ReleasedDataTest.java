@@ -2,8 +2,8 @@ package io.quorate.acceptance.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.harness.Stage;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import java.io.IOException;
 import java.net.URI;
@@ -27,44 +27,44 @@ final class ReleasedDataTest {
     private static final String RELEASES = "io.quorate.acceptance.released.Release#all";
 
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
     private ReleasedServer start(Path directory) throws IOException {
-        return stage.closing(ReleasedServer.start(List.of(directory)).getFirst());
+        return testbed.closing(ReleasedServer.start(List.of(directory)).getFirst());
     }
 
     private void expectZnodes(String file, Release release, ReleasedServer server) throws IOException {
         String znodes = release.program("Znodes", server.address())
-                .in(stage.directory())
+                .in(testbed.directory())
                 .run()
                 .succeeded();
-        release.expect(file, znodes, stage.directory());
+        release.expect(file, znodes, testbed.directory());
     }
 
     /// Metrics, routes and JSON fields. Some appear only once the server is connected to the others.
     private static void expectNames(Release release, ReleasedServer server) {
-        var listing = new ServerListing(server.clientPort(), server.adminPort(), Release.QUESTIONS);
+        var listing = new ServerListing(server.clientPort(), server.adminPort(), Release.QUERIES);
         Eventually.passes(
                 server + " tells all that " + release + " did",
-                () -> release.expectKept(release.told(server.awaitMode()), listing.ask()));
+                () -> release.expectKept(release.reportedNames(server.awaitMode()), listing.ask()));
     }
 
     @ParameterizedTest
     @MethodSource(RELEASES)
-    void aServerAloneGoesOn(Release release) throws Exception {
+    void aStandaloneServerOpensReleasedData(Release release) throws Exception {
         ReleasedServer server =
-                start(release.unpack("alone.tar.gz", stage.directory().resolve("alone")));
+                start(release.unpack("alone.tar.gz", testbed.directory().resolve("alone")));
         assertThat(server.awaitMode()).isEqualTo("standalone");
         expectZnodes("alone.txt", release, server);
 
-        goOnWithTheSession("alone.session", release, server);
+        resumeSession("alone.session", release, server);
         importWhatWasExported(release, server);
         askTheShellForItsOptions(release, server);
         expectNames(release, server);
     }
 
     /// A session survives the upgrade of its server.
-    private static void goOnWithTheSession(String file, Release release, ReleasedServer server) throws Exception {
+    private static void resumeSession(String file, Release release, ReleasedServer server) throws Exception {
         String[] session = release.text(file).strip().split(" ", 2);
         long id = Long.parseLong(session[0].substring(2), 16);
         List<String> ephemerals;
@@ -87,8 +87,8 @@ final class ReleasedDataTest {
 
     private String shell(String main, ReleasedServer server, List<String> lines) throws IOException {
         return Release.today("io.quorate.shell." + main, "--server", server.address(), "--wait-for-connection")
-                .in(stage.directory())
-                .typing(lines.toArray(String[]::new))
+                .in(testbed.directory())
+                .withInput(lines.toArray(String[]::new))
                 .run()
                 .succeeded();
     }
@@ -121,41 +121,41 @@ final class ReleasedDataTest {
         }
         String said = shell("ShellMain", server, lines);
         for (String form : List.of("json", "yaml")) {
-            Path again = stage.directory().resolve("again." + form);
+            Path again = testbed.directory().resolve("again." + form);
             assertThat(again).as(said).exists();
-            release.expect("app." + form, Files.readString(again).replace("/" + form, "/app"), stage.directory());
+            release.expect("app." + form, Files.readString(again).replace("/" + form, "/app"), testbed.directory());
         }
     }
 
     @ParameterizedTest
     @MethodSource(RELEASES)
-    void anEnsembleGoesOn(Release release) throws Exception {
-        Path directory = release.unpack("ensemble.tar.gz", stage.directory().resolve("ensemble"));
+    void anEnsembleOpensReleasedData(Release release) throws Exception {
+        Path directory = release.unpack("ensemble.tar.gz", testbed.directory().resolve("ensemble"));
         List<ReleasedServer> servers = ReleasedServer.start(
                 Stream.of("1", "2", "3").map(directory::resolve).toList());
-        servers.forEach(stage::closing);
+        servers.forEach(testbed::closing);
         for (ReleasedServer server : servers) {
             assertThat(server.awaitMode()).isIn("leader", "follower");
         }
         // The last server must catch up with the others.
         expectZnodes("ensemble.txt", release, servers.getLast());
-        goOnWithTheSession("ensemble.session", release, servers.getLast());
+        resumeSession("ensemble.session", release, servers.getLast());
         servers.forEach(server -> expectNames(release, server));
     }
 
     @ParameterizedTest
     @MethodSource(RELEASES)
     void backupsAndSnapshotsAreRestored(Release release) throws Exception {
-        Path backup = release.unpack("backup.tar.gz", stage.directory().resolve("backup"));
-        Path restored = release.unpack("alone.tar.gz", stage.directory().resolve("restored"));
-        Stage.remove(restored.resolve("data"));
+        Path backup = release.unpack("backup.tar.gz", testbed.directory().resolve("backup"));
+        Path restored = release.unpack("alone.tar.gz", testbed.directory().resolve("restored"));
+        Testbed.remove(restored.resolve("data"));
         String _ = Release.today(
                         "io.quorate.runtime.QuorateMain",
                         "restore",
                         backup.toString(),
                         "--to",
                         restored.resolve("data").toString())
-                .in(stage.directory())
+                .in(testbed.directory())
                 .run()
                 .succeeded();
         ReleasedServer server = start(restored);

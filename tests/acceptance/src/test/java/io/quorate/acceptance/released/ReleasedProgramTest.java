@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Flavor;
-import io.quorate.acceptance.harness.Stage;
+import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Command;
 import io.quorate.harness.Command.Outcome;
 import java.io.IOException;
@@ -28,15 +28,15 @@ final class ReleasedProgramTest {
     private static final Map<List<String>, String> HELP = new ConcurrentHashMap<>();
 
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
     @ParameterizedTest
     @MethodSource(RELEASES)
     void compiledProgramsRun(Release release) throws IOException {
-        Path report = stage.directory().resolve("report");
+        Path report = testbed.directory().resolve("report");
         Outcome outcome = release.program(
                         "Application", release.file("application.cfg").toString(), report.toString())
-                .in(stage.directory())
+                .in(testbed.directory())
                 .run();
         assertThat(outcome.exitCode()).as(outcome.toString()).isZero();
         assertThat(report).hasSameTextualContentAs(release.file("application.txt"));
@@ -47,10 +47,10 @@ final class ReleasedProgramTest {
     void settingsMeanTheSame(Release release) throws IOException {
         String settings = release.program(
                         "Settings", release.file("settings.txt").toString())
-                .in(stage.directory())
+                .in(testbed.directory())
                 .run()
                 .succeeded();
-        release.expect("settings.txt", settings, stage.directory());
+        release.expect("settings.txt", settings, testbed.directory());
     }
 
     @ParameterizedTest
@@ -85,7 +85,7 @@ final class ReleasedProgramTest {
         try (var found = Files.newDirectoryStream(Archive.unpackedOnce().resolve("lib"), "core-*.jar")) {
             jar = found.iterator().next();
         }
-        Path source = Release.QUESTIONS.folder().resolve("WatchwordScheme.java");
+        Path source = Release.QUERIES.folder().resolve("WatchwordScheme.java");
 
         assertThat(ToolProvider.getSystemJavaCompiler()
                         .run(
@@ -95,7 +95,7 @@ final class ReleasedProgramTest {
                                 "-proc:none",
                                 "-nowarn",
                                 "-d",
-                                stage.directory().toString(),
+                                testbed.directory().toString(),
                                 "-cp",
                                 jar.toString(),
                                 source.toString()))
@@ -114,9 +114,9 @@ final class ReleasedProgramTest {
 
     private Outcome quorate(String... words) {
         String command = Archive.unpackedOnce().resolve("bin/quorate").toString();
-        return Flavor.marked(Command.of(
+        return Flavor.withTestJvmFlags(Command.of(
                         Stream.concat(Stream.of(command), Stream.of(words)).toList()))
-                .in(stage.directory())
+                .in(testbed.directory())
                 .run();
     }
 }

@@ -48,7 +48,7 @@ record ReleasedServer(Path directory, int clientPort, int adminPort, Process pro
         adapt(directory, ports);
         Process process = Release.today("io.quorate.runtime.ServerMain", "zoo.cfg")
                 .in(directory)
-                .startInto(directory.resolve("server.log"));
+                .startWithLog(directory.resolve("server.log"));
         return new ReleasedServer(directory, port("3181" + number, ports), port("3180" + number, ports), process);
     }
 

@@ -36,13 +36,13 @@ final class ServerListing {
 
     private final int clientPort;
     private final int adminPort;
-    private final Questions questions;
+    private final Queries queries;
     private final SortedSet<String> lines = new TreeSet<>();
 
-    ServerListing(int clientPort, int adminPort, Questions questions) {
+    ServerListing(int clientPort, int adminPort, Queries queries) {
         this.clientPort = clientPort;
         this.adminPort = adminPort;
-        this.questions = questions;
+        this.queries = queries;
     }
 
     /// Sends all requests, and returns the names found by this and earlier calls. Writes below `/sample`.
@@ -56,7 +56,7 @@ final class ServerListing {
             }
             words();
             metrics(send(http, "GET /metrics").body());
-            List<String> requests = questions.in("requests");
+            List<String> requests = queries.in("requests");
             for (String command : COMMAND.matcher(send(http, "GET /commands").body())
                     .results()
                     .map(MatchResult::group)

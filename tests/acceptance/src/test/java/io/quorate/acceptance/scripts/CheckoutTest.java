@@ -2,7 +2,7 @@ package io.quorate.acceptance.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.harness.Stage;
+import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Command;
 import io.quorate.harness.Command.Outcome;
 import java.io.IOException;
@@ -21,26 +21,26 @@ final class CheckoutTest {
             .normalize();
 
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
     private Path checkout(String name) throws IOException {
-        Path root = Files.createDirectories(stage.directory().resolve(name));
+        Path root = Files.createDirectories(testbed.directory().resolve(name));
         Files.createDirectories(root.resolve("dist/src/main/bin"));
         for (String file :
                 List.of("quorate", "dist/build.sh", "dist/src/main/bin/java.sh", "dist/src/main/bin/quorate")) {
             Files.copy(SOURCES.resolve(file), root.resolve(file));
         }
         Files.createFile(root.resolve("pom.xml"));
-        Files.createDirectories(stage.directory().resolve("java/bin"));
-        script(stage.directory().resolve("java/bin/mvn"), """
+        Files.createDirectories(testbed.directory().resolve("java/bin"));
+        script(testbed.directory().resolve("java/bin/mvn"), """
                 mkdir -p dist/target/quorate-0.1.0/lib
                 cp -Rp dist/src/main/bin dist/target/quorate-0.1.0
                 echo "$RANDOM" >dist/target/quorate-0.1.0/lib/server.jar
                 tar -czf dist/target/quorate-0.1.0.tar.gz -C dist/target quorate-0.1.0
                 """);
-        Files.writeString(stage.directory().resolve("java/release"), "JAVA_VERSION=\"25.0.1\"\n");
-        script(stage.directory().resolve("java/bin/javac"), "");
-        script(stage.directory().resolve("java/bin/java"), """
+        Files.writeString(testbed.directory().resolve("java/release"), "JAVA_VERSION=\"25.0.1\"\n");
+        script(testbed.directory().resolve("java/bin/javac"), "");
+        script(testbed.directory().resolve("java/bin/java"), """
                 for word in "$@"; do
                   case $word in -XX:AOTCacheOutput=*) : >"${word#*=}" ;; esac
                 done
@@ -56,9 +56,9 @@ final class CheckoutTest {
 
     private Outcome quorate(Path root, String verb) {
         return Command.of(root.resolve("quorate").toString(), verb)
-                .with("JAVA_HOME", stage.directory().resolve("java").toString())
-                .with("PATH", stage.directory().resolve("java/bin") + ":" + System.getenv("PATH"))
-                .in(stage.directory())
+                .with("JAVA_HOME", testbed.directory().resolve("java").toString())
+                .with("PATH", testbed.directory().resolve("java/bin") + ":" + System.getenv("PATH"))
+                .in(testbed.directory())
                 .run();
     }
 

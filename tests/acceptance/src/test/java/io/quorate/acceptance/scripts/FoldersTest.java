@@ -3,7 +3,7 @@ package io.quorate.acceptance.scripts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Flavor;
-import io.quorate.acceptance.harness.Stage;
+import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Command;
 import io.quorate.harness.Ports;
 import java.io.IOException;
@@ -48,15 +48,15 @@ final class FoldersTest {
             """;
 
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
     @Test
     void allScriptsWorkInAFolderOfAnyName() throws IOException {
         var archive = Path.of(System.getProperty("acceptance.archive", ""));
-        String said = Flavor.marked(Command.of("bash", "-c", ALL_SCRIPTS))
+        String said = Flavor.withTestJvmFlags(Command.of("bash", "-c", ALL_SCRIPTS))
                 .with("ARCHIVE", archive.toAbsolutePath().toString())
                 .with("PORTS", Integer.toString(Ports.reserve(List.of(0, 1, 2))))
-                .in(stage.directory())
+                .in(testbed.directory())
                 .run()
                 .succeeded();
         assertThat(said)

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Flavor;
-import io.quorate.acceptance.harness.Stage;
+import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Command;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.FourLetterWord;
@@ -26,7 +26,7 @@ final class OldestJavaTest {
     private static final Path INSTALLED = Path.of("/usr/lib/jvm");
 
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
     private String home = "";
 
@@ -63,16 +63,18 @@ final class OldestJavaTest {
         String path = Archive.unpackedOnce().resolve("bin").resolve(name).toString();
         List<String> words =
                 Stream.concat(Stream.of(path), Stream.of(arguments)).toList();
-        return Flavor.marked(Command.of(words)).with("JAVA_HOME", home).in(stage.directory());
+        return Flavor.withTestJvmFlags(Command.of(words))
+                .with("JAVA_HOME", home)
+                .in(testbed.directory());
     }
 
     @Test
     void aServerServesTheShell() throws Exception {
         int port = Ports.reserve();
-        Path log = stage.directory().resolve("server.log");
-        Process server = script("quorate", "server", Integer.toString(port), stage.directory() + "/data")
+        Path log = testbed.directory().resolve("server.log");
+        Process server = script("quorate", "server", Integer.toString(port), testbed.directory() + "/data")
                 .with("JVMFLAGS", "-Dzookeeper.4lw.commands.whitelist=srvr,envi -Dzookeeper.admin.enableServer=false")
-                .startInto(log);
+                .startWithLog(log);
         try {
             Eventually.holds("it serves", () -> FourLetterWord.ask(port, "srvr").contains("Mode: standalone"));
             assertThat(FourLetterWord.ask(port, "envi")).contains("\njava.version=" + RELEASE + ".");

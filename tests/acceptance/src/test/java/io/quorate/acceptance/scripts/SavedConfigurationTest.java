@@ -6,7 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Archive;
-import io.quorate.acceptance.harness.Stage;
+import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Command;
 import io.quorate.harness.Ports;
 import java.io.IOException;
@@ -24,17 +24,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// The scripts read `zoo.cfg` as the server does, however it was saved. No JVM is started.
 final class SavedConfigurationTest {
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
     private void save(String text, Charset charset) throws IOException {
-        Files.writeString(stage.directory().resolve("zoo.cfg"), text, charset);
+        Files.writeString(testbed.directory().resolve("zoo.cfg"), text, charset);
     }
 
     private Command.Outcome run(String script, String argument) {
         return Command.of(Archive.unpackedOnce().resolve("bin").resolve(script).toString(), argument)
-                .with("ZOOCFGDIR", stage.directory().toString())
-                .with("ZOO_LOG_DIR", stage.directory().toString())
-                .in(stage.directory())
+                .with("ZOOCFGDIR", testbed.directory().toString())
+                .with("ZOO_LOG_DIR", testbed.directory().toString())
+                .in(testbed.directory())
                 .run();
     }
 
@@ -77,7 +77,7 @@ final class SavedConfigurationTest {
                     .contains("zoo.cfg is saved as UTF-16, which the server cannot read: save it as UTF-8.");
             assertThat(outcome.out()).isEmpty();
         });
-        assertThat(stage.directory().resolve("d")).doesNotExist();
+        assertThat(testbed.directory().resolve("d")).doesNotExist();
     }
 
     @Test
@@ -91,7 +91,7 @@ final class SavedConfigurationTest {
     void statusFindsThePortInAFileThatJavaHasWritten() throws IOException {
         int port = Ports.reserve();
         save("dataDir=.\nserver.12=a\\:1\\:2;127.0.0.1\\:" + port + "\n", UTF_8);
-        Files.writeString(stage.directory().resolve("myid"), "\ufeff12\r\n", UTF_16LE);
+        Files.writeString(testbed.directory().resolve("myid"), "\ufeff12\r\n", UTF_16LE);
         assertThat(run("zkServer.sh", "status").out())
                 .contains("Client port found: " + port + ". Client address: 127.0.0.1.");
     }

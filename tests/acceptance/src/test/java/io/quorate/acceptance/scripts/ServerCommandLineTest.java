@@ -3,7 +3,7 @@ package io.quorate.acceptance.scripts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Archive;
-import io.quorate.acceptance.harness.Stage;
+import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Command;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,10 +15,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /// `quorate server` and `zkServer.sh` start a server in the same way. Java is a stand-in that prints its arguments.
 final class ServerCommandLineTest {
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
     private Path file(String name) {
-        return stage.directory().resolve(name);
+        return testbed.directory().resolve(name);
     }
 
     @BeforeEach
@@ -34,9 +34,9 @@ final class ServerCommandLineTest {
 
     private Command script(String name, String verb) {
         return Command.of(Archive.unpackedOnce().resolve("bin").resolve(name).toString(), verb, "./zoo.cfg")
-                .with("JAVA_HOME", stage.directory().toString())
-                .with("ZOOCFGDIR", stage.directory().toString())
-                .in(stage.directory());
+                .with("JAVA_HOME", testbed.directory().toString())
+                .with("ZOOCFGDIR", testbed.directory().toString())
+                .in(testbed.directory());
     }
 
     @Test

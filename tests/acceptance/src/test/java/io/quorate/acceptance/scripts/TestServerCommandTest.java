@@ -15,7 +15,7 @@ final class TestServerCommandTest {
     @Test
     void theExampleInPythonPasses() {
         Command.Outcome outcome = Command.of("/usr/bin/python3", inArchive("examples/test_session.py"))
-                .onJavaOfTests()
+                .onTestJdk()
                 .run();
 
         assertThat(outcome.err()).contains("Ran 1 test").endsWith("OK\n");
@@ -24,7 +24,7 @@ final class TestServerCommandTest {
     @Test
     void aMistakeIsReportedWhereTheConnectStringIsExpected() {
         Command.Outcome outcome = Command.of(inArchive("quorate"), "test-server", "--servers", "9")
-                .onJavaOfTests()
+                .onTestJdk()
                 .run();
 
         assertThat(outcome.exitCode()).isEqualTo(2);

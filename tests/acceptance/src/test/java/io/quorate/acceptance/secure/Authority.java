@@ -42,13 +42,13 @@ final class Authority {
                         .notAfter(Instant.now().minus(Duration.ofDays(1))));
     }
 
-    X509Bundle issue(String subject, UnaryOperator<CertificateBuilder> peculiarity) throws Exception {
+    X509Bundle issue(String subject, UnaryOperator<CertificateBuilder> customizer) throws Exception {
         CertificateBuilder usual = new CertificateBuilder()
                 .subject(subject)
                 .ecp256()
                 .addSanIpAddress("127.0.0.1")
                 .addSanDnsName("localhost");
-        return peculiarity.apply(usual).buildIssuedBy(root);
+        return customizer.apply(usual).buildIssuedBy(root);
     }
 
     /// Writes a trust store with this authority's certificate. The extension selects PEM, JKS or PKCS12.

@@ -10,8 +10,8 @@ import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.Programs;
-import io.quorate.acceptance.harness.Stage;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Command;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.FourLetterWord;
@@ -48,28 +48,28 @@ final class ClientTlsTest {
     private static final int SESSION_MILLIS = 20_000;
 
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
     private Authority authority;
     private Path directory;
     private int securePort;
 
     @BeforeEach
-    void foundAnAuthority() throws Exception {
+    void createAuthority() throws Exception {
         authority = new Authority("authority");
-        directory = stage.directory();
+        directory = testbed.directory();
         securePort = Ports.reserve();
         Path _ = authority.publish(directory.resolve("trusted.pem"));
         Path _ = Authority.write(authority.issue("CN=server"), directory.resolve("server.pem"));
     }
 
-    private Member serve(Map<String, String> peculiarities) {
+    private Member serve(Map<String, String> extraSettings) {
         Map<String, String> settings = new HashMap<>(Map.of(
                 "secureClientPort", Integer.toString(securePort),
                 "ssl.keyStore.location", directory.resolve("server.pem").toString(),
                 "ssl.trustStore.location", directory.resolve("trusted.pem").toString()));
-        settings.putAll(peculiarities);
-        return stage.ensemble(List.of(Flavor.QUORATE), settings).start().member(1);
+        settings.putAll(extraSettings);
+        return testbed.ensemble(List.of(Flavor.QUORATE), settings).start().member(1);
     }
 
     private ZooKeeper connect(X509Bundle owner) throws Exception {
@@ -86,13 +86,13 @@ final class ClientTlsTest {
         config.setProperty(
                 "zookeeper.ssl.trustStore.location",
                 directory.resolve("trusted.pem").toString());
-        ZooKeeper zk = stage.closing(new ZooKeeper("127.0.0.1:" + port, SESSION_MILLIS, _ -> {}, config));
+        ZooKeeper zk = testbed.closing(new ZooKeeper("127.0.0.1:" + port, SESSION_MILLIS, _ -> {}, config));
         Eventually.holds("connected", () -> zk.getState().isConnected());
         return zk;
     }
 
     @Test
-    void aCertificateSaysWhoAClientIs() throws Exception {
+    void aCertificateAuthenticatesAClient() throws Exception {
         Member _ = serve(Map.of("X509AuthenticationProvider.superUser", "CN=operator"));
         ZooKeeper alice = connect(authority.issue("CN=alice"));
         String _ = alice.create("/hers", "secret".getBytes(UTF_8), Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
@@ -106,11 +106,11 @@ final class ClientTlsTest {
     }
 
     @Test
-    void whoProvesNothingIsNotServed() throws Exception {
+    void aClientWithoutAValidCertificateIsRejected() throws Exception {
         Member server = serve(Map.of("4lw.commands.whitelist", "*"));
         Authority other = new Authority("somebody else");
 
-        assertThat(new Caller(authority.issue("CN=alice"), authority)
+        assertThat(new TlsClient(authority.issue("CN=alice"), authority)
                         .ask(securePort)
                         .text())
                 .isEqualTo("imok");
@@ -126,11 +126,11 @@ final class ClientTlsTest {
     }
 
     private void assertRefused(@Nullable X509Bundle own, int port) {
-        assertThatThrownBy(() -> new Caller(own, authority).ask(port)).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> new TlsClient(own, authority).ask(port)).isInstanceOf(IOException.class);
     }
 
     @Test
-    void whoseCertificateWasWithdrawnIsNotServed() throws Exception {
+    void aRevokedCertificateIsRejected() throws Exception {
         RevocationServer lists = RevocationServer.getInstance();
         lists.register(authority.root());
         X509Bundle good = authority.issue(
@@ -140,13 +140,13 @@ final class ClientTlsTest {
         lists.revoke(bad, Instant.now());
         Member _ = serve(Map.of("ssl.crl", "true"));
 
-        assertThat(new Caller(good, authority).ask(securePort).text()).isEqualTo("imok");
+        assertThat(new TlsClient(good, authority).ask(securePort).text()).isEqualTo("imok");
         assertRefused(bad);
     }
 
     /// Some authorities offer OCSP, others only publish revocation lists.
     @Test
-    void whoAsksServicesReadsTheListsOfOthers() throws Exception {
+    void ocspFallsBackToRevocationLists() throws Exception {
         RevocationServer lists = RevocationServer.getInstance();
         lists.register(authority.root());
         X509Bundle listed = authority.issue(
@@ -154,7 +154,7 @@ final class ClientTlsTest {
         X509Bundle withdrawn = authority.issue(
                 "CN=withdrawn", builder -> builder.addCrlDistributionPoint(lists.getCrlUri(authority.root())));
         lists.revoke(withdrawn, Instant.now());
-        try (StatusService service = new StatusService(authority)) {
+        try (OcspResponder service = new OcspResponder(authority)) {
             X509Bundle known = authority.issue("CN=known", service::namedIn);
             X509Bundle lost = authority.issue("CN=lost", service::namedIn);
             service.revoke(lost);
@@ -172,11 +172,13 @@ final class ClientTlsTest {
             for (int port : List.of(securePort, server.adminPort())) {
                 String question = port == securePort ? "ruok" : "GET /live HTTP/1.0\r\n\r\n";
                 for (X509Bundle good : List.of(listed, known)) {
-                    assertThat(new Caller(good, authority).say(question, port).text())
+                    assertThat(new TlsClient(good, authority)
+                                    .send(question, port)
+                                    .text())
                             .endsWith(port == securePort ? "imok" : "alive\n");
                 }
                 for (X509Bundle bad : List.of(withdrawn, lost)) {
-                    assertThatThrownBy(() -> new Caller(bad, authority).say(question, port))
+                    assertThatThrownBy(() -> new TlsClient(bad, authority).send(question, port))
                             .as("%s at port %s", bad.getCertificate().getSubjectX500Principal(), port)
                             .isInstanceOf(IOException.class);
                 }
@@ -185,7 +187,7 @@ final class ClientTlsTest {
     }
 
     @Test
-    void nobodyHasHandshakesWithoutEnd() throws Exception {
+    void renegotiationIsRejected() throws Exception {
         Map<String, String> settings = new HashMap<>(Map.of("secureClientPort", Integer.toString(securePort)));
         for (String prefix : List.of("ssl.", "ssl.quorum.")) {
             settings.put(
@@ -197,16 +199,16 @@ final class ClientTlsTest {
         }
         settings.putAll(Map.of("sslQuorum", "true", "admin.enableServer", "true", "admin.forceHttps", "true"));
         // A member of an ensemble, so that it has an election port.
-        Member server =
-                stage.ensemble(Collections.nCopies(3, Flavor.QUORATE), settings).member(1);
+        Member server = testbed.ensemble(Collections.nCopies(3, Flavor.QUORATE), settings)
+                .member(1);
         // The JDK reads its setting for renegotiation once, at the first handshake in the JVM.
         server.asProcess().start();
-        Caller caller = new Caller(authority.issue("CN=alice"), authority);
+        TlsClient tlsClient = new TlsClient(authority.issue("CN=alice"), authority);
 
         for (int port : List.of(securePort, server.electionPort(), server.adminPort())) {
             Eventually.passes(
                     "a second handshake at " + port + " is refused",
-                    () -> assertThatThrownBy(() -> caller.renegotiate(port))
+                    () -> assertThatThrownBy(() -> tlsClient.renegotiate(port))
                             .isInstanceOf(SSLException.class)
                             .hasMessageContaining("handshake_failure"));
         }
@@ -217,7 +219,7 @@ final class ClientTlsTest {
     @EnumSource(names = {"QUORATE", "APACHE"})
     void theLineOfAServerSaysWhereTlsClientsConnect(Flavor leader) throws Exception {
         Flavor follower = leader == Flavor.QUORATE ? Flavor.APACHE : Flavor.QUORATE;
-        Ensemble ensemble = stage.ensemble(
+        Ensemble ensemble = testbed.ensemble(
                 List.of(follower, leader),
                 Map.of(
                         "reconfigEnabled",
@@ -240,7 +242,7 @@ final class ClientTlsTest {
 
         List<Integer> next = List.of(Ports.reserve(), Ports.reserve());
         try (StockClient client = StockClient.connect(ensemble.member(1))) {
-            var admin = stage.closing(new ZooKeeperAdmin(ensemble.member(1).address(), SESSION_MILLIS, _ -> {}));
+            var admin = testbed.closing(new ZooKeeperAdmin(ensemble.member(1).address(), SESSION_MILLIS, _ -> {}));
             assertThat(admin.reconfigure(lines(ensemble, next, ","), null, null, -1, new Stat()))
                     .asString(UTF_8)
                     .startsWith(lines(ensemble, next, "\n"))
@@ -264,7 +266,7 @@ final class ClientTlsTest {
     void theUsualPortMayServeBothKinds() throws Exception {
         Member server = serve(Map.of("client.portUnification", "true"));
 
-        assertThat(new Caller(authority.issue("CN=alice"), authority)
+        assertThat(new TlsClient(authority.issue("CN=alice"), authority)
                         .ask(server.clientPort())
                         .text())
                 .isEqualTo("imok");
@@ -283,8 +285,8 @@ final class ClientTlsTest {
             clients.add(connect(authority.issue(name)));
         }
         List<Long> sessions = clients.stream().map(ZooKeeper::getSessionId).toList();
-        Caller caller = new Caller(authority.issue("CN=caller"), authority);
-        var before = caller.ask(securePort).certificate();
+        TlsClient tlsClient = new TlsClient(authority.issue("CN=caller"), authority);
+        var before = tlsClient.ask(securePort).certificate();
         String _ = clients.getFirst().create("/busy", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         AtomicBoolean renewed = new AtomicBoolean();
 
@@ -296,7 +298,7 @@ final class ClientTlsTest {
             try {
                 Eventually.holds(
                         "the new one is shown",
-                        () -> !caller.ask(securePort).certificate().equals(before));
+                        () -> !tlsClient.ask(securePort).certificate().equals(before));
                 assertRefused(authority.issueExpired("CN=dave"));
             } finally {
                 renewed.set(true);
@@ -332,8 +334,8 @@ final class ClientTlsTest {
 
         Eventually.passes(
                 "the pages are there",
-                () -> assertThat(new Caller(null, authority)
-                                .say("GET /live HTTP/1.0\r\n\r\n", server.adminPort())
+                () -> assertThat(new TlsClient(null, authority)
+                                .send("GET /live HTTP/1.0\r\n\r\n", server.adminPort())
                                 .text())
                         .contains(" 200 ")
                         .endsWith("alive\n"));

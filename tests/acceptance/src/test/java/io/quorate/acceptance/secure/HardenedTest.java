@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.Stage;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import java.net.ConnectException;
 import java.net.URI;
@@ -30,13 +30,13 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /// The effects of `hardened=true`.
 final class HardenedTest {
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
     private Member server;
 
     @BeforeEach
     void start() throws Exception {
-        server = stage.ensemble(
+        server = testbed.ensemble(
                         List.of(QUORATE),
                         Map.of(
                                 "hardened",
@@ -70,7 +70,7 @@ final class HardenedTest {
     }
 
     @Test
-    void thePagesAreForThoseWhoKnowTheToken() throws Exception {
+    void httpPagesNeedTheToken() throws Exception {
         // The admin port opens a moment after the client port.
         Eventually.holds(server + " shows its pages", () -> {
             try {

@@ -55,7 +55,7 @@ final class Kdc implements AutoCloseable {
         String _ = tool(directory, "/usr/sbin/kdb5_util", "create", "-s", "-P", "master")
                 .run()
                 .succeeded();
-        Process process = tool(directory, "/usr/sbin/krb5kdc", "-n").startInto(directory.resolve("kdc.log"));
+        Process process = tool(directory, "/usr/sbin/krb5kdc", "-n").startWithLog(directory.resolve("kdc.log"));
         Eventually.holds("the KDC listens", () -> {
             try (Socket _ = new Socket(InetAddress.getLoopbackAddress(), port)) {
                 return true;

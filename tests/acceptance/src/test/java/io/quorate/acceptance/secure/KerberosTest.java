@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.Stage;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Testbed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,21 +23,21 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /// Authenticates clients and servers with a real KDC.
 final class KerberosTest {
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
     private Ensemble ensemble(List<Flavor> flavors, Kdc kdc, Path jaas, Map<String, String> settings) {
-        Ensemble ensemble = stage.ensemble(flavors, settings);
+        Ensemble ensemble = testbed.ensemble(flavors, settings);
         for (Member member : ensemble.members()) {
-            member.give("JDK_JAVA_OPTIONS", "-Djava.security.auth.login.config=" + jaas + " " + kdc.option());
+            member.setEnvironment("JDK_JAVA_OPTIONS", "-Djava.security.auth.login.config=" + jaas + " " + kdc.option());
         }
         return ensemble;
     }
 
     @Test
-    void aTicketSaysWhoAClientIs() throws IOException {
-        Kdc kdc = stage.closing(Kdc.start(stage.directory().resolve("kdc")));
+    void aTicketAuthenticatesAClient() throws IOException {
+        Kdc kdc = testbed.closing(Kdc.start(testbed.directory().resolve("kdc")));
         Path jaas = Files.writeString(
-                stage.directory().resolve("jaas.conf"),
+                testbed.directory().resolve("jaas.conf"),
                 kdc.section("Server", "zookeeper/localhost")
                         + kdc.section("Alice", "alice")
                         + kdc.section("Worker", "worker/localhost"));
@@ -54,14 +54,14 @@ final class KerberosTest {
             Member member = ensemble.start().member(1);
             int port = member.clientPort();
             for (Flavor shell : List.of(QUORATE, APACHE)) {
-                assertThat(Persona.of(shell, jaas, "Alice")
+                assertThat(SaslShell.of(shell, jaas, "Alice")
                                 .with(kdc.option())
                                 .run("localhost:" + port, "whoami")
                                 .succeeded())
                         .describedAs("%s at %s", shell, server)
                         .contains("sasl: alice");
             }
-            assertThat(Persona.of(QUORATE, jaas, "Worker")
+            assertThat(SaslShell.of(QUORATE, jaas, "Worker")
                             .with(kdc.option())
                             .run("localhost:" + port, "whoami")
                             .succeeded())
@@ -87,10 +87,10 @@ final class KerberosTest {
 
     @Test
     void serversKnowOneAnotherByTheirTickets() throws Exception {
-        Kdc kdc = stage.closing(Kdc.start(stage.directory().resolve("kdc")));
+        Kdc kdc = testbed.closing(Kdc.start(testbed.directory().resolve("kdc")));
         String servers = kdc.section("QuorumServer", "zkquorum/127.0.0.1");
         Path jaas = Files.writeString(
-                stage.directory().resolve("jaas.conf"), servers + servers.replace("QuorumServer", "QuorumLearner"));
+                testbed.directory().resolve("jaas.conf"), servers + servers.replace("QuorumServer", "QuorumLearner"));
         Ensemble ensemble = ensemble(
                 List.of(QUORATE, APACHE, QUORATE),
                 kdc,

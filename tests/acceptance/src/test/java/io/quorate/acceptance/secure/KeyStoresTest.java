@@ -49,7 +49,7 @@ final class KeyStoresTest {
     private static Authority authority;
     private static X509Bundle own;
     private static X509Bundle ownRsa;
-    private static Caller caller;
+    private static TlsClient tlsClient;
 
     @TempDir
     private Path directory;
@@ -63,7 +63,7 @@ final class KeyStoresTest {
         authority = new Authority("authority");
         own = authority.issue("CN=server");
         ownRsa = authority.issue("CN=server", CertificateBuilder::rsa2048);
-        caller = new Caller(authority.issue("CN=client"), authority);
+        tlsClient = new TlsClient(authority.issue("CN=client"), authority);
     }
 
     @AfterEach
@@ -105,7 +105,7 @@ final class KeyStoresTest {
     }
 
     private void assertShows(X509Bundle owner) throws Exception {
-        assertThat(caller.ask(port)).isEqualTo(new Caller.Answer("imok", owner.getCertificate()));
+        assertThat(tlsClient.ask(port)).isEqualTo(new TlsClient.Answer("imok", owner.getCertificate()));
     }
 
     /// Key, certificate, intermediate, root, and an unrelated authority. The client knows only the root.
@@ -335,6 +335,6 @@ final class KeyStoresTest {
         Files.move(Files.write(directory.resolve("next"), pem(ownRsa)), file, StandardCopyOption.ATOMIC_MOVE);
         Files.write(pipe, new byte[0], StandardOpenOption.WRITE);
         Eventually.holds(
-                "the renewal is seen", () -> caller.ask(port).certificate().equals(ownRsa.getCertificate()));
+                "the renewal is seen", () -> tlsClient.ask(port).certificate().equals(ownRsa.getCertificate()));
     }
 }

@@ -8,8 +8,8 @@ import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.Stage;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Command;
 import io.quorate.harness.Eventually;
 import java.nio.file.Path;
@@ -26,13 +26,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// TLS between servers, also in mixed ensembles.
 final class PeerTlsTest {
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
     private Ensemble ensemble(List<Flavor> flavors, Map<String, String> settings) throws Exception {
-        return QuorumTls.equip(stage.ensemble(flavors, settings));
+        return QuorumTls.configure(testbed.ensemble(flavors, settings));
     }
 
-    private static void assertEachHears(Ensemble ensemble) throws Exception {
+    private static void assertWritesReachAll(Ensemble ensemble) throws Exception {
         for (Member writer : ensemble.members()) {
             String path = "/from-" + writer.id();
             try (StockClient client = StockClient.connect(writer)) {
@@ -52,15 +52,16 @@ final class PeerTlsTest {
         Flavor follower = leader == QUORATE ? APACHE : QUORATE;
         Map<String, String> settings = new HashMap<>(ownCertificateForConnecting());
         settings.put("sslQuorum", "true");
-        assertEachHears(ensemble(List.of(follower, leader, follower), settings).startLedBy(2));
+        assertWritesReachAll(
+                ensemble(List.of(follower, leader, follower), settings).startLedBy(2));
     }
 
     /// A client certificate from an authority that only the accepting side trusts.
     private Map<String, String> ownCertificateForConnecting() throws Exception {
         Authority authority = new Authority("authority of connecting servers");
-        Path trusted = authority.publish(stage.directory().resolve("trusted-clients.pem"));
-        Path keys =
-                Authority.write(authority.issue("CN=client"), stage.directory().resolve("client.p12"));
+        Path trusted = authority.publish(testbed.directory().resolve("trusted-clients.pem"));
+        Path keys = Authority.write(
+                authority.issue("CN=client"), testbed.directory().resolve("client.p12"));
         return Map.of(
                 "ssl.quorum.client.keyStore.location", keys.toString(),
                 "ssl.quorum.client.keyStore.password", Authority.PASSWORD,
@@ -69,7 +70,7 @@ final class PeerTlsTest {
 
     /// A rolling upgrade to TLS: first all servers accept it, then all use it, then all require it.
     @Test
-    void anEnsembleComesToTlsWithoutAStop() throws Exception {
+    void tlsIsEnabledByRollingRestarts() throws Exception {
         Ensemble ensemble = ensemble(List.of(QUORATE, QUORATE, QUORATE), Map.of("portUnification", "true"))
                 .start();
         for (String next : List.of("sslQuorum=true", "portUnification=false")) {
@@ -80,7 +81,7 @@ final class PeerTlsTest {
                 ensemble.awaitServing();
             }
         }
-        assertEachHears(ensemble);
+        assertWritesReachAll(ensemble);
     }
 
     @Test
@@ -89,10 +90,10 @@ final class PeerTlsTest {
                 .start();
 
         String quorate = Archive.unpackedOnce().resolve("bin/quorate").toString();
-        String backup = stage.directory().resolve("backup").toString();
+        String backup = testbed.directory().resolve("backup").toString();
         String config = ensemble.member(1).config().toString();
-        assertThat(Flavor.marked(Command.of(quorate, "backup", backup, "--config", config))
-                        .in(stage.directory())
+        assertThat(Flavor.withTestJvmFlags(Command.of(quorate, "backup", backup, "--config", config))
+                        .in(testbed.directory())
                         .run()
                         .succeeded())
                 .contains("Complete up to 0x");

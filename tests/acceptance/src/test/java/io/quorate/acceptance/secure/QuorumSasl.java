@@ -29,7 +29,7 @@ public final class QuorumSasl {
     private QuorumSasl() {}
 
     /// Configures servers that have not started yet.
-    public static Ensemble equip(Ensemble ensemble) throws IOException {
+    public static Ensemble configure(Ensemble ensemble) throws IOException {
         for (Member member : ensemble.members()) {
             Jaas.use(Files.writeString(member.directory().resolve("jaas.conf"), JAAS), member);
         }

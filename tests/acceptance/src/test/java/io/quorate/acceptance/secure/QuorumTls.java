@@ -14,7 +14,7 @@ public final class QuorumTls {
     private QuorumTls() {}
 
     /// Writes them for servers that have not started yet. The first three servers read files of different types.
-    public static Ensemble equip(Ensemble ensemble) throws Exception {
+    public static Ensemble configure(Ensemble ensemble) throws Exception {
         Authority authority = new Authority("authority");
         for (Member member : ensemble.members()) {
             String type = TYPES.get((member.id() - 1) % TYPES.size());

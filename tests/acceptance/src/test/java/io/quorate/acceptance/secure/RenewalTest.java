@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.pkitesting.X509Bundle;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.Stage;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Ports;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,15 +22,15 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /// Two servers with TLS on all ports. A renewal replaces the store, its password and the authority.
 final class RenewalTest {
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
     @Test
     void theFirstConnectionAfterARenewalGetsTheNewCertificateAtEachPort() throws Exception {
         Authority former = new Authority("former");
         X509Bundle first = former.issue("CN=first");
-        Path store = Files.write(stage.directory().resolve("all.p12"), Stores.binary("PKCS12", "", former, first));
-        Path password = Files.writeString(stage.directory().resolve("password"), "\n");
-        Ensemble ensemble = stage.ensemble(List.of(QUORATE, QUORATE), settings(store, password));
+        Path store = Files.write(testbed.directory().resolve("all.p12"), Stores.binary("PKCS12", "", former, first));
+        Path password = Files.writeString(testbed.directory().resolve("password"), "\n");
+        Ensemble ensemble = testbed.ensemble(List.of(QUORATE, QUORATE), settings(store, password));
         Member leader = ensemble.member(2);
         List<Integer> ports = openAllPorts(leader);
         ensemble.startLedBy(2);
@@ -40,7 +40,7 @@ final class RenewalTest {
         X509Bundle second = next.issue("CN=second");
         Files.write(store, Stores.binary("PKCS12", "sesame", next, second));
         assertEachShows(ports, former, first);
-        assertThat(leader.said())
+        assertThat(leader.logLines())
                 .anyMatch(line -> line.contains(store + " (PKCS12) cannot be used: it needs a password."));
 
         Files.writeString(password, "sesame\n");
@@ -88,7 +88,7 @@ final class RenewalTest {
 
     private static void assertEachShows(List<Integer> ports, Authority authority, X509Bundle owner) throws Exception {
         for (int port : ports) {
-            assertThat(new Caller(authority.issue("CN=client"), authority).certificateAt(port))
+            assertThat(new TlsClient(authority.issue("CN=client"), authority).certificateAt(port))
                     .as("port %d of %s", port, ports)
                     .isEqualTo(owner.getCertificate());
         }

@@ -8,8 +8,8 @@ import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.Programs;
-import io.quorate.acceptance.harness.Stage;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Command;
 import io.quorate.harness.Eventually;
 import java.io.IOException;
@@ -48,17 +48,17 @@ final class SaslTest {
             """;
 
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
     private Path jaas = Path.of("");
 
     @BeforeEach
     void writeSections() throws IOException {
-        jaas = Files.writeString(stage.directory().resolve("jaas.conf"), JAAS);
+        jaas = Files.writeString(testbed.directory().resolve("jaas.conf"), JAAS);
     }
 
     private Ensemble ensemble(List<Flavor> flavors, Map<String, String> settings) {
-        Ensemble ensemble = stage.ensemble(flavors, settings);
+        Ensemble ensemble = testbed.ensemble(flavors, settings);
         ensemble.members().forEach(member -> Jaas.use(jaas, member));
         return ensemble;
     }
@@ -75,35 +75,39 @@ final class SaslTest {
     /// Each shell with each server.
     @ParameterizedTest
     @EnumSource(names = {"QUORATE", "APACHE"})
-    void aPasswordThatStaysAtHomeSaysWhoAClientIs(Flavor server) {
+    void aPasswordAuthenticatesAClient(Flavor server) {
         String address = ensemble(List.of(server), forClients("superUser", "root"))
                 .start()
                 .connectString();
         for (Flavor shell : List.of(QUORATE, APACHE)) {
             String path = "/hers-" + shell;
-            Persona alice = Persona.of(shell, jaas, "Alice");
+            SaslShell alice = SaslShell.of(shell, jaas, "Alice");
             String _ = alice.run(address, "create", path, "secret", "sasl:alice:cdrwa")
                     .succeeded();
             assertThat(alice.run(address, "get", path).succeeded()).contains("secret");
-            assertThat(Persona.of(shell, jaas, "Root").run(address, "get", path).succeeded())
+            assertThat(SaslShell.of(shell, jaas, "Root")
+                            .run(address, "get", path)
+                            .succeeded())
                     .contains("secret");
-            assertThat(Persona.of(shell, jaas, "Bob").run(address, "get", path).err())
+            assertThat(SaslShell.of(shell, jaas, "Bob")
+                            .run(address, "get", path)
+                            .err())
                     .contains("Insufficient permission");
         }
     }
 
     @Test
-    void whoOnlyGuessesIsNotServed() {
+    void aWrongPasswordIsRejected() {
         String address = ensemble(List.of(QUORATE), forClients()).start().connectString();
         for (Flavor shell : List.of(QUORATE, APACHE)) {
-            Command.Outcome outcome = Persona.of(shell, jaas, "Mallory").run(address, "get", "/");
+            Command.Outcome outcome = SaslShell.of(shell, jaas, "Mallory").run(address, "get", "/");
             assertThat(outcome.exitCode()).describedAs(outcome.toString()).isNotZero();
             assertThat(outcome.out() + outcome.err()).containsIgnoringCase("auth");
         }
     }
 
     @Test
-    void kazooProvesItAsWell() {
+    void kazooAuthenticates() {
         String address = ensemble(List.of(QUORATE), forClients()).start().connectString();
 
         assertThat(Programs.inPython("kazoo_sasl.py", address, "alice", "wonder")
@@ -125,26 +129,26 @@ final class SaslTest {
     }
 
     private Command.Outcome inC(String address, String password) throws IOException {
-        Path file = Files.writeString(stage.directory().resolve("password"), password);
+        Path file = Files.writeString(testbed.directory().resolve("password"), password);
         return Programs.inSecureC("c_secure", "60", address, "sasl", "alice", file.toString())
                 .run();
     }
 
     /// For the time in which clients are migrated to SASL.
     @Test
-    void whoFailsMayGoOnAsAStrangerIfTheOperatorWantsThat() {
+    void aFailedClientContinuesAnonymouslyIfAllowed() {
         String address = ensemble(List.of(QUORATE), forClients("allowSaslFailedClients", "true"))
                 .start()
                 .connectString();
-        assertThat(Persona.of(QUORATE, jaas, "Mallory").run(address, "whoami").succeeded())
+        assertThat(SaslShell.of(QUORATE, jaas, "Mallory").run(address, "whoami").succeeded())
                 .doesNotContain("sasl");
     }
 
     @Test
-    void nobodyIsServedWithoutAProofIfTheOperatorWantsThat() throws Exception {
+    void anonymousClientsAreRejectedIfSaslIsRequired() throws Exception {
         Ensemble ensemble = ensemble(List.of(QUORATE), forClients("sessionRequireClientSASLAuth", "true"));
         String address = ensemble.start().connectString();
-        assertThat(Persona.of(QUORATE, jaas, "Alice").run(address, "whoami").succeeded())
+        assertThat(SaslShell.of(QUORATE, jaas, "Alice").run(address, "whoami").succeeded())
                 .contains("sasl: alice");
         try (StockClient stranger = StockClient.connect(ensemble.member(1))) {
             Eventually.holds("the stranger is turned away", () -> {
@@ -160,7 +164,7 @@ final class SaslTest {
     // ---- servers
 
     private Ensemble peers(List<Flavor> flavors, Map<String, String> settings) throws IOException {
-        return QuorumSasl.equip(stage.ensemble(flavors, settings));
+        return QuorumSasl.configure(testbed.ensemble(flavors, settings));
     }
 
     private static void assertWrites(Ensemble ensemble) throws Exception {
@@ -174,7 +178,7 @@ final class SaslTest {
 
     @ParameterizedTest
     @EnumSource(names = {"QUORATE", "APACHE"})
-    void serversProveThatTheyBelongTogether(Flavor leader) throws Exception {
+    void serversAuthenticateEachOther(Flavor leader) throws Exception {
         Flavor follower = leader == QUORATE ? APACHE : QUORATE;
         assertWrites(
                 peers(List.of(follower, leader, follower), QuorumSasl.REQUIRED).startLedBy(2));
@@ -195,12 +199,12 @@ final class SaslTest {
                 .start()
                 .connectString();
 
-        assertThat(Persona.of(QUORATE, jaas, "Client").run(address, "whoami").succeeded())
+        assertThat(SaslShell.of(QUORATE, jaas, "Client").run(address, "whoami").succeeded())
                 .contains("sasl: alice");
     }
 
     @Test
-    void aServerThatOnlyGuessesStaysAlone() throws Exception {
+    void aServerWithAWrongPasswordCannotJoin() throws Exception {
         Ensemble ensemble = peers(List.of(QUORATE, QUORATE, QUORATE), QuorumSasl.REQUIRED);
         ensemble.member(1).configure("quorum.auth.learner.saslLoginContext=Stranger");
         ensemble.member(2).start();
@@ -210,14 +214,14 @@ final class SaslTest {
         // The text is the JDK's.
         Eventually.holds(
                 "the leader rejects the password",
-                () -> ensemble.leader().said().stream().anyMatch(line -> line.contains("Mismatched response")));
+                () -> ensemble.leader().logLines().stream().anyMatch(line -> line.contains("Mismatched response")));
         assertThat(ensemble.member(1).mode()).isEmpty();
     }
 
     /// The rolling upgrade of ZooKeeper's guide: first all servers accept SASL, then all use it, then all require
     /// it.
     @Test
-    void anEnsembleComesToProofsWithoutAStop() throws Exception {
+    void saslIsEnabledByRollingRestarts() throws Exception {
         Ensemble ensemble = peers(List.of(QUORATE, QUORATE, QUORATE), Map.of()).start();
         for (String next : List.of(
                 "quorum.auth.enableSasl=true",

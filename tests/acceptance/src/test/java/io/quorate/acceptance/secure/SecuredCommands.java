@@ -75,7 +75,7 @@ final class SecuredCommands {
 
     void shell() {
         Outcome outcome = configured("quorate", "shell", "--server", servers, "--connect-timeout", "60s")
-                .typing("create /app secured", "create -e /app/mine", "who /app/mine", "get /app")
+                .withInput("create /app secured", "create -e /app/mine", "who /app/mine", "get /app")
                 .run();
         assertThat(outcome.succeeded()).contains("secured", "127.0.0.1:");
     }

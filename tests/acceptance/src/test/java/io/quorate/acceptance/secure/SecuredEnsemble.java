@@ -60,7 +60,7 @@ final class SecuredEnsemble implements AutoCloseable {
                     script("zkServer.sh", "start-foreground", config(server).toString())
                             .with("JVMFLAGS", "-Djava.security.auth.login.config=" + file("server.jaas"))
                             .with("ZK_SERVER_HEAP", "192")
-                            .startInto(file("server-" + server.id() + ".log")));
+                            .startWithLog(file("server-" + server.id() + ".log")));
         }
         for (Server server : servers) {
             Eventually.holds("server " + server.id() + " in " + directory + " is ready", () -> isReady(server));
@@ -201,7 +201,7 @@ final class SecuredEnsemble implements AutoCloseable {
         List<String> words = new ArrayList<>();
         words.add(Archive.unpackedOnce().resolve("bin").resolve(name).toString());
         words.addAll(List.of(arguments));
-        return Flavor.marked(Command.of(words))
+        return Flavor.withTestJvmFlags(Command.of(words))
                 .with("ZOO_LOG_DIR", file("logs").toString())
                 .with("JMXDISABLE", "true")
                 .in(directory);

@@ -7,7 +7,7 @@ import io.netty.pkitesting.CertificateBuilder;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.Stage;
+import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Command.Outcome;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Ports;
@@ -27,10 +27,11 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// says what to give.
 final class SecuredToolsTest {
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
     private SecuredEnsemble start(Protection protection) throws Exception {
-        return stage.closing(new SecuredEnsemble(stage.directory(), protection)).start();
+        return testbed.closing(new SecuredEnsemble(testbed.directory(), protection))
+                .start();
     }
 
     @Test
@@ -70,7 +71,7 @@ final class SecuredToolsTest {
     @EnumSource(names = {"QUORATE", "APACHE"})
     void statusNamesEachMismatchOfTls(Flavor flavor) throws Exception {
         // Not started: it has the authority, and runs the commands.
-        SecuredEnsemble tools = new SecuredEnsemble(stage.directory(), Protection.MUTUAL_TLS);
+        SecuredEnsemble tools = new SecuredEnsemble(testbed.directory(), Protection.MUTUAL_TLS);
         Authority other = new Authority("other");
         String trust = "trustStore.location=" + tools.authority().publish(tools.file("authority.pem"));
         String key = key(tools.authority(), tools.file("operator.pem"));
@@ -112,7 +113,7 @@ final class SecuredToolsTest {
                         .addSanIpAddress("127.0.0.1")
                         .buildIssuedBy(tools.authority().root()),
                 tools.file("server.pem"));
-        Ensemble alone = stage.ensemble(
+        Ensemble alone = testbed.ensemble(
                 List.of(flavor),
                 Map.of(
                         "serverCnxnFactory", "org.apache.zookeeper.server.NettyServerCnxnFactory",

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Flavor;
-import io.quorate.acceptance.harness.Stage;
+import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Command;
 import io.quorate.harness.Command.Outcome;
 import io.quorate.harness.Eventually;
@@ -18,19 +18,19 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /// `zkServer.sh status` where clients are served over TLS alone.
 final class StatusOverTlsTest {
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
     private Command zkServer(String verb) {
-        return Flavor.marked(Command.of(
+        return Flavor.withTestJvmFlags(Command.of(
                         Archive.unpackedOnce().resolve("bin/zkServer.sh").toString(), verb))
-                .with("ZOOCFGDIR", stage.directory().toString())
-                .with("ZOO_LOG_DIR", stage.directory().toString())
-                .in(stage.directory());
+                .with("ZOOCFGDIR", testbed.directory().toString())
+                .with("ZOO_LOG_DIR", testbed.directory().toString())
+                .in(testbed.directory());
     }
 
     @Test
     void aServerWithATlsPortAloneSaysItsMode() throws Exception {
-        Path directory = stage.directory();
+        Path directory = testbed.directory();
         var authority = new Authority("authority");
         Path trusted = authority.publish(directory.resolve("trusted.pem"));
         Path own = Authority.write(authority.issue("CN=server"), directory.resolve("server.pem"));
@@ -44,10 +44,10 @@ final class StatusOverTlsTest {
                         "ssl.keyStore.location=" + own,
                         "ssl.trustStore.location=" + trusted,
                         "admin.enableServer=false"));
-        Process server = zkServer("start-foreground").startInto(directory.resolve("server.log"));
+        Process server = zkServer("start-foreground").startWithLog(directory.resolve("server.log"));
         try {
-            var client = new Caller(authority.issue("CN=client"), authority);
-            Eventually.holds("it serves", () -> client.say("srvr", port).text().contains("Mode: "));
+            var client = new TlsClient(authority.issue("CN=client"), authority);
+            Eventually.holds("it serves", () -> client.send("srvr", port).text().contains("Mode: "));
             Command status = zkServer("status")
                     .with(
                             "CLIENT_JVMFLAGS",

@@ -25,18 +25,18 @@ final class CuratorUser implements AutoCloseable {
     /// Limits the load, so that restarting servers get CPU time.
     private static final int PAUSE_MILLIS = 10;
 
-    private final Tap tap;
+    private final RecordingProxy tap;
     private final CuratorFramework curator;
     private final CuratorCache cache;
     private final Thread thread = Thread.ofPlatform().name("curator").unstarted(this::run);
-    private volatile boolean enough;
-    private volatile @Nullable Throwable surprise;
+    private volatile boolean stopped;
+    private volatile @Nullable Throwable failure;
 
     // Written by the client's thread, and read after it has ended.
     private long counted;
     private long perhapsCounted;
 
-    CuratorUser(Tap tap) {
+    CuratorUser(RecordingProxy tap) {
         this.tap = tap;
         curator = CuratorFrameworkFactory.builder()
                 .connectString(tap.connectString())
@@ -57,7 +57,7 @@ final class CuratorUser implements AutoCloseable {
     private void run() {
         var counter = new DistributedAtomicLong(curator, COUNTER, new RetryOneTime(50));
         var lock = new InterProcessMutex(curator, ROOT + "/lock");
-        while (!enough) {
+        while (!stopped) {
             try {
                 Thread.sleep(PAUSE_MILLIS);
                 if (lock.acquire(1, TimeUnit.SECONDS)) {
@@ -72,7 +72,7 @@ final class CuratorUser implements AutoCloseable {
                 // A lock operation failed. The lock becomes available again either way.
                 failIfBroken();
             } catch (AssertionError e) {
-                surprise = e;
+                failure = e;
                 return;
             }
         }
@@ -94,16 +94,16 @@ final class CuratorUser implements AutoCloseable {
         tap.failIfFailed();
     }
 
-    void failIfSurprised() {
+    void throwIfFailed() {
         tap.failIfFailed();
-        Throwable unexpected = surprise;
+        Throwable unexpected = failure;
         if (unexpected != null) {
             throw new AssertionError("a Curator client failed", unexpected);
         }
     }
 
     void pause() throws InterruptedException {
-        enough = true;
+        stopped = true;
         thread.join();
     }
 
@@ -122,7 +122,7 @@ final class CuratorUser implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        enough = true;
+        stopped = true;
         thread.interrupt();
         try {
             thread.join();

@@ -1,6 +1,6 @@
 package io.quorate.acceptance.storm;
 
-import io.quorate.simulation.world.Timeline;
+import io.quorate.simulation.world.Scheduler;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class RealTime implements AutoCloseable {
     private static final long LONGEST_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    private final Timeline timeline = new Timeline();
+    private final Scheduler timeline = new Scheduler();
     private final LinkedBlockingQueue<Runnable> posted = new LinkedBlockingQueue<>();
     private final long beganNanos = System.nanoTime();
     private final Thread thread = Thread.ofPlatform().name("clients").unstarted(this::run);
@@ -19,7 +19,7 @@ final class RealTime implements AutoCloseable {
     private volatile @Nullable Throwable failure;
 
     /// Only to be used from within {@link #post}.
-    Timeline timeline() {
+    Scheduler timeline() {
         return timeline;
     }
 

@@ -12,18 +12,18 @@ import java.util.Iterator;
 
 /// Decodes the replies on one connection, which requires knowing their requests. Thread-safe.
 final class ReplyReader {
-    private record Asked(int xid, OpCode op) {}
+    private record PendingRequest(int xid, OpCode op) {}
 
-    private final ArrayDeque<Asked> outstanding = new ArrayDeque<>();
-    private boolean greeted;
+    private final ArrayDeque<PendingRequest> outstanding = new ArrayDeque<>();
+    private boolean handshakeRead;
 
     synchronized void asked(int xid, Request request) {
-        outstanding.add(new Asked(xid, request.op()));
+        outstanding.add(new PendingRequest(xid, request.op()));
     }
 
     synchronized ServerMessage read(byte[] frame) {
-        if (!greeted) {
-            greeted = true;
+        if (!handshakeRead) {
+            handshakeRead = true;
             return new ServerMessage.Handshake(ClientCodec.readConnectResponse(frame));
         }
         ReplyFrame reply = ClientCodec.readReply(frame);
@@ -32,8 +32,8 @@ final class ReplyReader {
         }
         // Takes the oldest request with this xid. The history checker verifies the order.
         OpCode op = OpCode.PING;
-        for (Iterator<Asked> it = outstanding.iterator(); it.hasNext(); ) {
-            Asked asked = it.next();
+        for (Iterator<PendingRequest> it = outstanding.iterator(); it.hasNext(); ) {
+            PendingRequest asked = it.next();
             if (asked.xid() == reply.xid()) {
                 op = asked.op();
                 it.remove();

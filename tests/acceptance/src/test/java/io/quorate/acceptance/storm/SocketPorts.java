@@ -6,7 +6,7 @@ import io.quorate.protocol.client.ClientCodec;
 import io.quorate.protocol.client.ConnectRequest;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.ServerMessage;
-import io.quorate.simulation.world.ClientPorts;
+import io.quorate.simulation.world.ClientNetwork;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -19,15 +19,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 
 /// Connects simulated clients with real servers.
-final class SocketPorts implements ClientPorts, AutoCloseable {
-    private static final int MOST_BYTES = 16 << 20;
+final class SocketPorts implements ClientNetwork, AutoCloseable {
+    private static final int MAX_FRAME_BYTES = 16 << 20;
 
     /// Marks the end of the queue. A real frame is never empty.
     private static final byte[] NO_MORE = {};
 
     private final Map<ServerId, Integer> ports;
     private final RealTime time;
-    private final Set<Conduit> open = ConcurrentHashMap.newKeySet();
+    private final Set<SocketConnection> open = ConcurrentHashMap.newKeySet();
 
     SocketPorts(Map<ServerId, Integer> ports, RealTime time) {
         this.ports = Map.copyOf(ports);
@@ -36,19 +36,19 @@ final class SocketPorts implements ClientPorts, AutoCloseable {
 
     @Override
     public Connection connect(int client, ServerId server, Listener listener) {
-        var conduit = new Conduit(java.util.Objects.requireNonNull(ports.get(server)), listener);
-        open.add(conduit);
-        Thread _ = Thread.ofVirtual().start(conduit::write);
-        return conduit;
+        var connection = new SocketConnection(java.util.Objects.requireNonNull(ports.get(server)), listener);
+        open.add(connection);
+        Thread _ = Thread.ofVirtual().start(connection::write);
+        return connection;
     }
 
     @Override
     public void close() {
-        open.forEach(Conduit::hangUp);
+        open.forEach(SocketConnection::closeSocket);
     }
 
     /// One connection. Its listener is called on the clients' thread, and never after the connection is closed.
-    private final class Conduit implements Connection {
+    private final class SocketConnection implements Connection {
         private final int port;
         private final Listener listener;
         private final Socket socket = new Socket();
@@ -58,7 +58,7 @@ final class SocketPorts implements ClientPorts, AutoCloseable {
         /// Accessed only on the clients' thread.
         private boolean over;
 
-        Conduit(int port, Listener listener) {
+        SocketConnection(int port, Listener listener) {
             this.port = port;
             this.listener = listener;
         }
@@ -81,10 +81,10 @@ final class SocketPorts implements ClientPorts, AutoCloseable {
         @Override
         public void close() {
             over = true;
-            hangUp();
+            closeSocket();
         }
 
-        private void hangUp() {
+        private void closeSocket() {
             open.remove(this);
             unsent.add(NO_MORE);
             try {
@@ -119,7 +119,7 @@ final class SocketPorts implements ClientPorts, AutoCloseable {
                     ServerMessage message = replies.read(frame(in));
                     time.post(() -> {
                         if (!over) {
-                            listener.heard(message);
+                            listener.onMessage(message);
                         }
                     });
                 }
@@ -131,15 +131,15 @@ final class SocketPorts implements ClientPorts, AutoCloseable {
         private void lost() {
             if (!over) {
                 over = true;
-                hangUp();
-                listener.lost();
+                closeSocket();
+                listener.onConnectionLost();
             }
         }
     }
 
     static byte[] frame(DataInputStream in) throws IOException {
         int length = in.readInt();
-        if (length < 0 || length > MOST_BYTES) {
+        if (length < 0 || length > MAX_FRAME_BYTES) {
             throw new AssertionError("a server sent a frame of " + length + " bytes");
         }
         byte[] frame = new byte[length];

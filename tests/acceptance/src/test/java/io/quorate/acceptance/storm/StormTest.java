@@ -6,12 +6,12 @@ import io.quorate.acceptance.ApacheReader;
 import io.quorate.acceptance.ApacheReader.Restored;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.Stage;
+import io.quorate.acceptance.harness.Testbed;
 import io.quorate.model.Zxid;
-import io.quorate.simulation.history.Histories;
+import io.quorate.simulation.history.HistoryChecker;
 import io.quorate.simulation.reference.Reference;
 import io.quorate.simulation.reference.State;
-import io.quorate.simulation.world.Chance;
+import io.quorate.simulation.world.RandomStreams;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +41,7 @@ final class StormTest {
             "extensionOperations", "true");
 
     @RegisterExtension
-    final Stage stage = new Stage();
+    final Testbed testbed = new Testbed();
 
     @Test
     void oneHistoryExplainsWhatClientsOfThreeServersAreToldInAStorm() throws Exception {
@@ -49,83 +49,86 @@ final class StormTest {
                 3,
                 1,
                 List.of(
-                        Trouble.THE_LEADER_IS_KILLED,
-                        Trouble.THE_LEADER_IS_CUT_OFF,
-                        Trouble.CONNECTIONS_BREAK_IN_THE_MIDDLE_OF_MESSAGES,
-                        Trouble.THE_LEADER_IS_FROZEN,
-                        Trouble.THE_LEADER_IS_MUTE,
-                        Trouble.CLIENTS_ARE_CUT_OFF_AND_COME_BACK,
-                        Trouble.ALL_ARE_KILLED));
+                        Fault.THE_LEADER_IS_KILLED,
+                        Fault.THE_LEADER_IS_CUT_OFF,
+                        Fault.CONNECTIONS_BREAK_IN_THE_MIDDLE_OF_MESSAGES,
+                        Fault.THE_LEADER_IS_FROZEN,
+                        Fault.THE_LEADER_CANNOT_SEND,
+                        Fault.CLIENTS_ARE_CUT_OFF_AND_COME_BACK,
+                        Fault.ALL_ARE_KILLED));
     }
 
     @Test
     @Tag("long")
     void oneHistoryExplainsWhatClientsOfThreeServersAreToldInALongStorm() throws Exception {
-        storm(3, 2, drawn(2, 60));
+        storm(3, 2, randomFaults(2, 60));
     }
 
     @Test
     @Tag("long")
     void oneHistoryExplainsWhatClientsOfFiveServersAreToldInALongStorm() throws Exception {
-        storm(5, 3, drawn(3, 40));
+        storm(5, 3, randomFaults(3, 40));
     }
 
     /// Rounds of all faults, each round in a random order.
-    private static List<Trouble> drawn(int seed, int count) {
-        RandomGenerator random = new Chance(seed).stream("troubles");
-        var troubles = new ArrayList<Trouble>();
-        while (troubles.size() < count) {
-            var round = new ArrayList<>(List.of(Trouble.values()));
+    private static List<Fault> randomFaults(int seed, int count) {
+        RandomGenerator random = new RandomStreams(seed).stream("troubles");
+        var faults = new ArrayList<Fault>();
+        while (faults.size() < count) {
+            var round = new ArrayList<>(List.of(Fault.values()));
             java.util.Collections.shuffle(round, java.util.Random.from(random));
-            troubles.addAll(round);
+            faults.addAll(round);
         }
-        return troubles.subList(0, count);
+        return faults.subList(0, count);
     }
 
-    private void storm(int servers, int seed, List<Trouble> troubles) throws Exception {
-        Ensemble ensemble = stage.cabled(servers, SETTINGS).asProcesses().start();
-        var chronicle = new Chronicle();
-        Crowd crowd = stage.closing(new Crowd(ensemble, CLIENTS, new Chance(seed)));
-        crowd.start();
-        crowd.awaitProgress();
-        for (Trouble trouble : troubles) {
-            trouble.strike(ensemble, crowd);
-            ensemble.cables().heal();
+    private void storm(int servers, int seed, List<Fault> faults) throws Exception {
+        Ensemble ensemble =
+                testbed.proxiedEnsemble(servers, SETTINGS).asProcesses().start();
+        var txns = new CommittedTxns();
+        StormClients clients = testbed.closing(new StormClients(ensemble, CLIENTS, new RandomStreams(seed)));
+        clients.start();
+        clients.awaitProgress();
+        for (Fault fault : faults) {
+            fault.inject(ensemble, clients);
+            ensemble.proxies().heal();
             ensemble.awaitServing();
-            crowd.awaitProgress();
-            chronicle.collect(ensemble.running());
+            clients.awaitProgress();
+            txns.collect(ensemble.running());
         }
-        crowd.pause();
-        crowd.verify(ensemble.leader());
-        crowd.close();
+        clients.pause();
+        clients.verify(ensemble.leader());
+        clients.close();
         ensemble.stop();
-        chronicle.collectAll(ensemble.members());
+        txns.collectAll(ensemble.members());
 
         var reference = new Reference();
-        Histories histories = chronicle.judge(crowd.notes().entries(), reference);
+        HistoryChecker histories = txns.verify(clients.notes().entries(), reference);
         for (Member member : ensemble.members()) {
-            holdsWhatItMust(member, reference);
+            assertMatchesReference(member, reference);
         }
         System.out.printf(
                 "%d servers, %d troubles: %d txns, %d answers and %d events judged; clients: %s%n",
                 servers,
-                troubles.size(),
-                chronicle.size(),
-                histories.answers(),
+                faults.size(),
+                txns.size(),
+                histories.replies(),
                 histories.notifications(),
-                crowd.tally().counts());
+                clients.tally().counts());
     }
 
     /// Reads the server's files with ZooKeeper's classes and compares them with the independent reference
     /// implementation. The servers may have stopped at different zxids.
-    private static void holdsWhatItMust(Member member, Reference reference) throws Exception {
+    private static void assertMatchesReference(Member member, Reference reference) throws Exception {
         Restored restored = ApacheReader.restore(member);
-        State due = reference.at(new Zxid(restored.zxid()));
+        State expected = reference.at(new Zxid(restored.zxid()));
         assertThat(restored.tree().getTreeDigest())
-                .as("digest of %s at %s", member, due)
-                .isEqualTo(due.digest());
-        Map<Long, Integer> sessions = due.sessions().entrySet().stream()
+                .as("digest of %s at %s", member, expected)
+                .isEqualTo(expected.digest());
+        Map<Long, Integer> sessions = expected.sessions().entrySet().stream()
                 .collect(Collectors.toMap(session -> session.getKey().value(), Map.Entry::getValue));
-        assertThat(restored.sessions()).as("sessions of %s at %s", member, due).isEqualTo(sessions);
+        assertThat(restored.sessions())
+                .as("sessions of %s at %s", member, expected)
+                .isEqualTo(sessions);
     }
 }

@@ -29,29 +29,29 @@ public class MemoryLoop {
     @Param({"2", "2000"})
     private int megabytes;
 
-    private int[] places = {};
-    private int here;
+    private int[] memory = {};
+    private int position;
 
     /// Links all cache lines into one random cycle (Sattolo, 1986).
     @Setup
     public void connect() {
         int lines = megabytes * (1 << 20) / Integer.BYTES / LINE_INTS;
-        places = new int[lines * LINE_INTS];
+        memory = new int[lines * LINE_INTS];
         for (int line = 0; line < lines; line++) {
-            places[line * LINE_INTS] = line * LINE_INTS;
+            memory[line * LINE_INTS] = line * LINE_INTS;
         }
         RandomGenerator random = RandomGenerator.of("L64X128MixRandom");
         for (int line = lines - 1; line > 0; line--) {
             int other = random.nextInt(line) * LINE_INTS;
-            int kept = places[line * LINE_INTS];
-            places[line * LINE_INTS] = places[other];
-            places[other] = kept;
+            int kept = memory[line * LINE_INTS];
+            memory[line * LINE_INTS] = memory[other];
+            memory[other] = kept;
         }
     }
 
     @Benchmark
     public int look() {
-        here = places[here];
-        return here;
+        position = memory[position];
+        return position;
     }
 }

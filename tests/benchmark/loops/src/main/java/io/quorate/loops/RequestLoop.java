@@ -18,10 +18,10 @@ import io.quorate.replica.Event;
 import io.quorate.replica.MembershipSettings;
 import io.quorate.replica.PeerLimits;
 import io.quorate.replica.Recovered;
-import io.quorate.replica.Replica;
 import io.quorate.replica.ServiceSettings;
 import io.quorate.replica.Settings;
 import io.quorate.replica.SnapshotLimits;
+import io.quorate.replica.roles.Replica;
 import io.quorate.tree.Tree;
 import io.quorate.zab.quorum.Configurations;
 import io.quorate.zab.quorum.EnsembleConfig;
@@ -57,12 +57,12 @@ public class RequestLoop {
     private final Replica replica = new Replica(
             settings(),
             Configurations.of(EnsembleConfig.standalone(SELF)),
-            new Recovered(Tree.fresh(), List.of(), 0, 0, true),
+            new Recovered(Tree.initial(), List.of(), 0, 0, true),
             1);
     private long nowNanos = 1;
     private Zxid logged = Zxid.ZERO;
-    private int asked;
-    private int answered;
+    private int requests;
+    private int replies;
 
     private static Settings settings() {
         return new Settings(
@@ -76,7 +76,7 @@ public class RequestLoop {
                 60_000,
                 SnapshotLimits.txns(Integer.MAX_VALUE),
                 500,
-                WriteContext.USUAL_MAX_TXN_BYTES,
+                WriteContext.DEFAULT_MAX_TXN_BYTES,
                 ServiceSettings.DEFAULT,
                 AuthSettings.DEFAULT,
                 new WriteSettings(true, true),
@@ -88,17 +88,17 @@ public class RequestLoop {
     @Setup
     public void begin() {
         replica.start(now(), effects);
-        settle();
+        runEffects();
         for (int i = 1; i <= CLIENTS; i++) {
             ConnectRequest handshake =
                     new ConnectRequest(0, Zxid.ZERO, 60_000, SessionId.NONE, new byte[16], true, false);
             step(new Event.ClientHandshake(new ConnectionId(i), handshake, "127.0.0.1"));
         }
-        settle();
+        runEffects();
         for (int i = 0; i < ZNODES; i++) {
-            ask(new Request.Create(OpCode.CREATE, path(i), new byte[100], List.copyOf(Acl.OPEN), 0, 0));
+            send(new Request.Create(OpCode.CREATE, path(i), new byte[100], List.copyOf(Acl.OPEN), 0, 0));
         }
-        settle();
+        runEffects();
         if (replica.tree().znodeCount() < ZNODES) {
             throw new IllegalStateException("the tree is incomplete: " + replica.tree());
         }
@@ -112,9 +112,9 @@ public class RequestLoop {
         return new Event.Tick(nowNanos, TimeUnit.NANOSECONDS.toMillis(nowNanos));
     }
 
-    private void ask(Request request) {
-        asked++;
-        step(new Event.ClientRequest(new ConnectionId(1 + asked % CLIENTS), asked, request));
+    private void send(Request request) {
+        requests++;
+        step(new Event.ClientRequest(new ConnectionId(1 + requests % CLIENTS), requests, request));
     }
 
     private void step(Event event) {
@@ -122,7 +122,7 @@ public class RequestLoop {
     }
 
     /// Executes effects until there are no more.
-    private void settle() {
+    private void runEffects() {
         List<Effect> all = effects.drain();
         while (!all.isEmpty()) {
             Zxid before = logged;
@@ -131,7 +131,7 @@ public class RequestLoop {
                     case Effect.Append(var txn) -> logged = txn.zxid();
                     case Effect.SaveEpochs(long accepted, long current) ->
                         step(new Event.EpochsSaved(accepted, current));
-                    case Effect.Say _ -> answered++;
+                    case Effect.SendToClient _ -> replies++;
                     default -> {
                         // The other effects do not matter here.
                     }
@@ -150,10 +150,10 @@ public class RequestLoop {
         nowNanos += 100_000;
         step(now());
         for (int i = 0; i < BATCH; i++) {
-            ask(new Request.Watchable(OpCode.GET_DATA, path(asked), false));
+            send(new Request.Watchable(OpCode.GET_DATA, path(requests), false));
         }
-        settle();
-        return answered;
+        runEffects();
+        return replies;
     }
 
     @Benchmark
@@ -162,9 +162,9 @@ public class RequestLoop {
         nowNanos += 100_000;
         step(now());
         for (int i = 0; i < BATCH; i++) {
-            ask(new Request.SetData(path(asked), new byte[100], -1));
+            send(new Request.SetData(path(requests), new byte[100], -1));
         }
-        settle();
-        return answered;
+        runEffects();
+        return replies;
     }
 }

@@ -39,7 +39,7 @@ public class TreeLoop {
     private int znodes;
 
     private final String[] paths = new String[PATHS];
-    private Tree tree = Tree.fresh();
+    private Tree tree = Tree.initial();
     private long zxid;
     private int next;
 

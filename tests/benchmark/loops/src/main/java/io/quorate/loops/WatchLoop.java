@@ -23,7 +23,7 @@ public class WatchLoop {
     private static final int WATCHERS = 10_000;
 
     private final Watches watches = new Watches(1);
-    private long told;
+    private long notified;
 
     public WatchLoop() {
         for (int watcher = 0; watcher < WATCHERS; watcher++) {
@@ -34,22 +34,22 @@ public class WatchLoop {
     /// One change and ten thousand watchers.
     @Benchmark
     public long tellAll() {
-        watches.dataChanged("/watched", (watcher, type, path) -> told += watcher);
-        return told;
+        watches.fireDataChanged("/watched", (watcher, type, path) -> notified += watcher);
+        return notified;
     }
 
     /// A change without watchers, as for most writes.
     @Benchmark
     public long tellNobody() {
-        watches.dataChanged("/not/watched", (watcher, type, path) -> told += watcher);
-        return told;
+        watches.fireDataChanged("/not/watched", (watcher, type, path) -> notified += watcher);
+        return notified;
     }
 
     /// Two calls: setting a one-time watch, and firing it.
     @Benchmark
     public long watchOnce() {
         watches.add(1, "/once", Watches.Kind.DATA);
-        watches.dataChanged("/once", (watcher, type, path) -> told += watcher);
-        return told;
+        watches.fireDataChanged("/once", (watcher, type, path) -> notified += watcher);
+        return notified;
     }
 }

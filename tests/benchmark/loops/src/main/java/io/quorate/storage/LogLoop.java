@@ -6,6 +6,7 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnCodec;
 import io.quorate.protocol.txn.TxnHeader;
+import io.quorate.storage.directory.StorageSettings;
 import io.quorate.storage.log.TxnLog;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -69,7 +70,7 @@ public class LogLoop {
     public Zxid append() throws IOException {
         for (int i = 0; i < BATCH; i++) {
             zxid++;
-            log.append(TxnCodec.seal(
+            log.append(TxnCodec.toLogged(
                     new TxnHeader(new SessionId(1), 1, new Zxid(zxid), zxid),
                     new Txn.SetData(OpCode.SET_DATA, "/some/path/of/thirty/characters", new byte[100], 1),
                     null));

@@ -41,7 +41,7 @@ public class CountLoop {
 
     @Benchmark
     public void answer() {
-        traffic.answered(OpCode.GET_DATA, latencyNanos);
+        traffic.onReply(OpCode.GET_DATA, latencyNanos);
         traffic.reads().count(requests[next & (PATHS - 1)], answer);
         latencyNanos = (latencyNanos + 7_919) % TimeUnit.MILLISECONDS.toNanos(2);
         next++;

@@ -26,9 +26,9 @@ public final class Ensemble {
     /// The servers are idle if they write nothing and use at most a tenth of a CPU for this long.
     private static final long IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
-    private final Candidate candidate;
-    private final Stage stage;
-    private final Children children;
+    private final ServerUnderTest candidate;
+    private final EnsembleSpec spec;
+    private final ServerProcesses serverProcesses;
     private final EnsembleLayout layout;
     private final List<Server> servers;
 
@@ -38,20 +38,20 @@ public final class Ensemble {
         }
     }
 
-    private Ensemble(Candidate candidate, Stage stage, Children children) throws IOException {
+    private Ensemble(ServerUnderTest candidate, EnsembleSpec spec, ServerProcesses serverProcesses) throws IOException {
         this.candidate = candidate;
-        this.stage = stage;
-        this.children = children;
-        layout = new EnsembleLayout(candidate, stage, children);
+        this.spec = spec;
+        this.serverProcesses = serverProcesses;
+        layout = new EnsembleLayout(candidate, spec, serverProcesses);
         servers = layout.servers;
     }
 
     /// Starts the processes and waits until they serve. Retries with other ports, because another program may take a
     /// port before its server binds it.
-    public static Ensemble start(Candidate candidate, Stage stage, Children children)
+    public static Ensemble start(ServerUnderTest candidate, EnsembleSpec spec, ServerProcesses serverProcesses)
             throws IOException, EnsembleFailure {
         for (int attempt = 1; ; attempt++) {
-            Ensemble ensemble = prepare(candidate, stage, children);
+            Ensemble ensemble = prepare(candidate, spec, serverProcesses);
             ensemble.launch();
             try {
                 ensemble.roles();
@@ -66,29 +66,30 @@ public final class Ensemble {
     }
 
     /// Configures new servers without starting them.
-    public static Ensemble prepare(Candidate candidate, Stage stage, Children children) throws IOException {
-        return new Ensemble(candidate, stage, children);
+    public static Ensemble prepare(ServerUnderTest candidate, EnsembleSpec spec, ServerProcesses serverProcesses)
+            throws IOException {
+        return new Ensemble(candidate, spec, serverProcesses);
     }
 
     /// Starts each stopped server on its existing data. Does not wait.
     public void launch() throws IOException {
-        List<String> jvmOptions = stage.isFarApart() ? List.of(FarNetwork.HOSTS_OPTION) : List.of();
+        List<String> jvmOptions = spec.isFarApart() ? List.of(EmulatedWan.HOSTS_OPTION) : List.of();
         for (Server server : servers) {
-            if (!server.runs()) {
-                server.start(candidate.server(server.files, stage.heapMegabytes(), jvmOptions), children);
+            if (!server.isRunning()) {
+                server.start(candidate.server(server.files, spec.heapMegabytes(), jvmOptions), serverProcesses);
             }
         }
     }
 
     /// Kills all servers and waits for their exit. Their data stays.
-    public void end() {
+    public void killAll() {
         servers.forEach(Server::kill);
-        servers.forEach(server -> server.awaitEnd(children));
+        servers.forEach(server -> server.awaitExit(serverProcesses));
     }
 
     /// Kills all servers and removes their data.
     public void discard() {
-        end();
+        killAll();
         layout.discard();
     }
 
@@ -96,7 +97,7 @@ public final class Ensemble {
     public List<Endpoint> kill(Endpoint victim) {
         at(victim).kill();
         return servers.stream()
-                .filter(Server::runs)
+                .filter(Server::isRunning)
                 .map(server -> server.clients)
                 .toList();
     }
@@ -173,7 +174,7 @@ public final class Ensemble {
     /// The last lines of all servers' logs, for failure messages. Empty while the run is shutting down.
     public String logs() {
         return servers.stream()
-                .filter(_ -> !children.closed())
+                .filter(_ -> !serverProcesses.closed())
                 .map(server -> "\n--- " + candidate.name() + ", server " + server.files.id() + ", last lines:\n"
                         + server.lastLines())
                 .collect(Collectors.joining());
@@ -181,7 +182,7 @@ public final class Ensemble {
 
     /// Waits until the servers are idle, for two minutes at most: a large snapshot or the JIT compiler can run long
     /// after the last reply. Then writes all dirty pages, so that they do not slow down the next measurement.
-    public void awaitRest() throws IOException, EnsembleFailure {
+    public void awaitIdle() throws IOException, EnsembleFailure {
         long deadline = System.nanoTime() + IDLE_TIMEOUT.toNanos();
         boolean idle = false;
         while (!idle && System.nanoTime() < deadline) {
@@ -197,7 +198,7 @@ public final class Ensemble {
     public Usage usage() throws IOException, EnsembleFailure {
         long allocated = 0;
         for (Server server : servers) {
-            allocated += server.inside().allocatedBytes();
+            allocated += server.jvmMonitor().allocatedBytes();
         }
         return new Usage(cpuNanos(), allocated, SystemCounters.writtenBytes(processes()), SystemCounters.flushes());
     }
@@ -211,7 +212,7 @@ public final class Ensemble {
     public long liveBytes() throws IOException, EnsembleFailure {
         long live = 0;
         for (Server server : servers) {
-            live += server.inside().liveBytes();
+            live += server.jvmMonitor().liveBytes();
         }
         return live;
     }

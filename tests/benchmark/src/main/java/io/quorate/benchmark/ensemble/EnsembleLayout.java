@@ -28,34 +28,34 @@ final class EnsembleLayout {
     final List<Server> servers = new ArrayList<>();
 
     /// Null unless the servers are far apart.
-    final @Nullable FarNetwork network;
+    final @Nullable EmulatedWan network;
 
-    private final Children children;
+    private final ServerProcesses processes;
     private final Path directory;
     private final List<Integer> ports = new ArrayList<>();
 
-    EnsembleLayout(Candidate candidate, Stage stage, Children children) throws IOException {
-        this.children = children;
-        directory = children.newDirectory(candidate.name());
+    EnsembleLayout(ServerUnderTest candidate, EnsembleSpec spec, ServerProcesses processes) throws IOException {
+        this.processes = processes;
+        directory = processes.newPath(candidate.name());
         // Servers that are far apart have different addresses and the same ports.
-        List<Integer> shared = stage.isFarApart() ? List.of(newPort(), newPort()) : List.of();
-        network = stage.isFarApart() ? new FarNetwork(stage.servers(), stage.distance(), shared) : null;
+        List<Integer> shared = spec.isFarApart() ? List.of(newPort(), newPort()) : List.of();
+        network = spec.isFarApart() ? new EmulatedWan(spec.servers(), spec.distance(), shared) : null;
         var lines = new ArrayList<>(SETTINGS);
-        for (int id = 1; id <= stage.servers() && stage.servers() > 1; id++) {
+        for (int id = 1; id <= spec.servers() && spec.servers() > 1; id++) {
             String line = network == null
                     ? ServerFiles.serverLine(id, HOST, newPort(), newPort())
-                    : ServerFiles.serverLine(id, FarNetwork.host(id), shared.getFirst(), shared.getLast());
-            lines.add(line + (id > stage.servers() - stage.observers() ? ":observer" : ""));
+                    : ServerFiles.serverLine(id, EmulatedWan.host(id), shared.getFirst(), shared.getLast());
+            lines.add(line + (id > spec.servers() - spec.observers() ? ":observer" : ""));
         }
-        if (!stage.snapshots()) {
+        if (!spec.snapshots()) {
             lines.add("snapCount=1000000000");
         }
-        for (int id = 1; id <= stage.servers(); id++) {
+        for (int id = 1; id <= spec.servers(); id++) {
             servers.add(configure(new ServerFiles(id, directory.resolve("server-" + id)), lines, candidate));
         }
     }
 
-    private Server configure(ServerFiles files, List<String> common, Candidate candidate) throws IOException {
+    private Server configure(ServerFiles files, List<String> common, ServerUnderTest candidate) throws IOException {
         var lines = new ArrayList<>(common);
         int clientPort = newPort();
         lines.add("clientPort=" + clientPort);
@@ -87,13 +87,13 @@ final class EnsembleLayout {
     }
 
     private int newPort() throws IOException {
-        ports.add(children.reservePort());
+        ports.add(processes.reservePort());
         return ports.getLast();
     }
 
     /// Removes the files and releases the ports. The servers must have exited.
     void discard() {
-        children.discard(directory);
+        processes.discard(directory);
         if (network != null) {
             network.close();
         }

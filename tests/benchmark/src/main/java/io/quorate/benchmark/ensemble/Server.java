@@ -19,7 +19,7 @@ final class Server {
     final Endpoint clients;
 
     private @Nullable Process process;
-    private @Nullable Inside inside;
+    private @Nullable JvmMonitor jvmMonitor;
     private boolean killed;
 
     Server(ServerFiles files, int clientPort, Endpoint clients) {
@@ -28,10 +28,10 @@ final class Server {
         this.clients = clients;
     }
 
-    void start(Command command, Children children) throws IOException {
-        awaitEnd(children);
+    void start(Command command, ServerProcesses processes) throws IOException {
+        awaitExit(processes);
         killed = false;
-        process = children.start(command.in(files.directory()), files.log());
+        process = processes.start(command.in(files.directory()), files.log());
     }
 
     /// Sends SIGKILL and does not wait.
@@ -40,18 +40,18 @@ final class Server {
             process.destroyForcibly();
         }
         killed = true;
-        inside = null;
+        jvmMonitor = null;
     }
 
     /// Waits until a killed process has exited.
-    void awaitEnd(Children children) {
+    void awaitExit(ServerProcesses processes) {
         if (process != null) {
-            children.end(process);
+            processes.kill(process);
         }
         process = null;
     }
 
-    boolean runs() {
+    boolean isRunning() {
         return process != null && !killed;
     }
 
@@ -67,10 +67,10 @@ final class Server {
     }
 
     /// The first call starts the management agent of the server's JVM.
-    Inside inside() throws IOException, EnsembleFailure {
-        if (inside == null) {
-            inside = Inside.of(process());
+    JvmMonitor jvmMonitor() throws IOException, EnsembleFailure {
+        if (jvmMonitor == null) {
+            jvmMonitor = JvmMonitor.of(process());
         }
-        return inside;
+        return jvmMonitor;
     }
 }

@@ -35,11 +35,11 @@ public final class FloorMain {
         InetSocketAddress leader = local(config.getProperty(MEMBER + LEADER).split(":", -1)[1]);
         if (Integer.parseInt(Files.readString(data.resolve("myid")).strip()) == LEADER) {
             try (ServerSocketChannel listening = ServerSocketChannel.open().bind(leader)) {
-                serve(clients, "leader", SharedLog.lead(listening, members - 1, own));
+                serve(clients, "leader", ReplicatedLog.lead(listening, members - 1, own));
             }
         } else {
             Thread.ofPlatform().daemon().start(() -> serveUnchecked(clients, "follower", own));
-            SharedLog.follow(leader, own);
+            ReplicatedLog.follow(leader, own);
         }
     }
 

@@ -26,7 +26,7 @@ public final class FloorServer implements AutoCloseable {
     private static final int OUT_BYTES = 16 * IN_BYTES;
 
     /// The maximum size of one flush.
-    static final int MOST_WRITTEN_BYTES = OUT_BYTES;
+    static final int MAX_FLUSH_BYTES = OUT_BYTES;
 
     /// Larger than any reply.
     private static final int ANSWER_BYTES = 64 * 1024;
@@ -40,19 +40,19 @@ public final class FloorServer implements AutoCloseable {
     private final byte[] srvr;
     private final ByteBuffer in = ByteBuffer.allocateDirect(IN_BYTES);
     private final ByteBuffer out = ByteBuffer.allocateDirect(OUT_BYTES);
-    private final ByteBuffer written = ByteBuffer.allocateDirect(MOST_WRITTEN_BYTES);
+    private final ByteBuffer written = ByteBuffer.allocateDirect(MAX_FLUSH_BYTES);
     private final List<Answered> answered = new ArrayList<>();
 
     /// The clients that have set a watch. Each gets an event for every change.
     private final Set<SocketChannel> watchers = new LinkedHashSet<>();
 
-    private final Lines lines = new Lines();
+    private final LockQueues locks = new LockQueues();
 
     /// The bytes in `out` up to `end` belong to this client.
     private record Answered(SocketChannel channel, int end) {}
 
     private static final class Client {
-        private boolean welcomed;
+        private boolean hasSession;
         private ByteBuffer unread = ByteBuffer.allocate(0);
     }
 
@@ -115,7 +115,7 @@ public final class FloorServer implements AutoCloseable {
         in.flip();
         while (in.remaining() >= Integer.BYTES) {
             int length = in.getInt(in.position());
-            if (!client.welcomed && length == SRVR) {
+            if (!client.hasSession && length == SRVR) {
                 channel.write(ByteBuffer.wrap(srvr));
                 channel.close();
                 return;
@@ -143,36 +143,36 @@ public final class FloorServer implements AutoCloseable {
     }
 
     private void answer(SocketChannel channel, Client client, int at, int length) {
-        if (!client.welcomed) {
-            client.welcomed = true;
-            Answers.welcome(out);
+        if (!client.hasSession) {
+            client.hasSession = true;
+            Replies.writeConnectResponse(out);
             return;
         }
-        if (lines.concern(in, at, length)) {
-            answerInLine(channel, at, length);
+        if (locks.handles(in, at, length)) {
+            answerLockRequest(channel, at, length);
             return;
         }
-        if (Answers.asksForWatch(in, at)) {
+        if (Replies.asksForWatch(in, at)) {
             watchers.add(channel);
-        } else if (!watchers.isEmpty() && Answers.changesData(in, at)) {
-            notify(watchers, channel, Answers.event(in, at, length));
+        } else if (!watchers.isEmpty() && Replies.changesData(in, at)) {
+            notify(watchers, channel, Replies.event(in, at, length));
         }
-        if (Answers.answer(in, at, length, out)) {
+        if (Replies.answer(in, at, length, out)) {
             write(at, length);
         }
     }
 
-    private void answerInLine(SocketChannel channel, int at, int length) {
-        ClientCodec.RequestFrame frame = Answers.request(in, at, length);
-        Answers.say(lines.answer(frame, channel), out);
+    private void answerLockRequest(SocketChannel channel, int at, int length) {
+        ClientCodec.RequestFrame frame = Replies.request(in, at, length);
+        Replies.write(locks.answer(frame, channel), out);
         if (frame.request().op().kind() == OpCode.Kind.WRITE) {
             write(at, length);
         }
         if (frame.request() instanceof Request.Delete delete) {
             String path = String.valueOf(delete.path());
-            SocketChannel next = lines.leave(path);
+            SocketChannel next = locks.leave(path);
             if (next != null) {
-                notify(List.of(next), channel, Answers.event(EventType.DELETED, path));
+                notify(List.of(next), channel, Replies.event(EventType.DELETED, path));
             }
         }
     }
@@ -183,9 +183,9 @@ public final class FloorServer implements AutoCloseable {
     }
 
     /// @param writer the client that caused the event; `out` may already have replies for it
-    private void notify(Collection<SocketChannel> those, SocketChannel writer, byte[] event) {
+    private void notify(Collection<SocketChannel> recipients, SocketChannel writer, byte[] event) {
         answered.add(new Answered(writer, out.position()));
-        for (SocketChannel watcher : those) {
+        for (SocketChannel watcher : recipients) {
             out.put(event);
             answered.add(new Answered(watcher, out.position()));
         }

@@ -47,7 +47,7 @@ final class Connection implements AutoCloseable {
 
         /// For a single client with small requests.
         static Buffers small() {
-            return new Buffers(2 * Work.LONGEST_FRAME_BYTES);
+            return new Buffers(2 * RequestSource.MAX_FRAME_BYTES);
         }
     }
 
@@ -67,18 +67,18 @@ final class Connection implements AutoCloseable {
     private int nextXid = 1;
     private int firstOfWork = 1;
 
-    private Work work = new Script(Collections.emptyIterator());
-    private Tally tally = new Tally();
+    private RequestSource work = new Script(Collections.emptyIterator());
+    private LoadStats stats = new LoadStats();
 
     /// The due time of each request in flight, indexed by xid modulo the length, which is a power of two.
     private long[] dueAt = {};
 
-    private Timetable timetable = Timetable.AT_ONCE;
+    private Schedule schedule = Schedule.AT_ONCE;
 
-    private Connection(Greeted greeted, Selector selector, Buffers buffers) throws IOException {
-        server = greeted.server();
-        channel = greeted.channel();
-        tls = greeted.tls();
+    private Connection(Connecting connecting, Selector selector, Buffers buffers) throws IOException {
+        server = connecting.server();
+        channel = connecting.channel();
+        tls = connecting.tls();
         this.buffers = buffers;
         channel.configureBlocking(false);
         key = channel.register(selector, SelectionKey.OP_READ, this);
@@ -87,7 +87,7 @@ final class Connection implements AutoCloseable {
     /// A connection that has sent its connect request.
     ///
     /// @param tls null without TLS
-    record Greeted(
+    record Connecting(
             Endpoint server,
             SocketChannel channel,
             @Nullable TlsLayer tls) {}
@@ -95,7 +95,7 @@ final class Connection implements AutoCloseable {
     /// Connects and sends a connect request. Blocks for at most the reply timeout.
     ///
     /// @param from the local address; null for the default
-    static Greeted greet(Endpoint server, @Nullable InetAddress from, Load.Terms terms) throws IOException {
+    static Connecting connect(Endpoint server, @Nullable InetAddress from, Load.Timeouts timeouts) throws IOException {
         SocketChannel channel = SocketChannel.open();
         try {
             channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
@@ -104,16 +104,16 @@ final class Connection implements AutoCloseable {
                 channel.setOption(StandardSocketOptions.SO_REUSEADDR, true);
                 channel.bind(new InetSocketAddress(from, 0));
             }
-            channel.socket().connect(server.address(), terms.patienceMillis());
-            channel.socket().setSoTimeout(terms.patienceMillis());
-            ByteBuffer hello = ByteBuffer.wrap(hello(terms));
+            channel.socket().connect(server.address(), timeouts.replyTimeoutMillis());
+            channel.socket().setSoTimeout(timeouts.replyTimeoutMillis());
+            ByteBuffer connectRequest = ByteBuffer.wrap(connectRequest(timeouts));
             if (server.keys() == null) {
-                channel.write(hello);
-                return new Greeted(server, channel, null);
+                channel.write(connectRequest);
+                return new Connecting(server, channel, null);
             }
             TlsLayer tls = TlsLayer.open(server.keys().newContext(), channel);
-            tls.write(hello);
-            return new Greeted(server, channel, tls);
+            tls.write(connectRequest);
+            return new Connecting(server, channel, tls);
         } catch (IOException | RuntimeException e) {
             channel.close();
             throw e;
@@ -121,27 +121,27 @@ final class Connection implements AutoCloseable {
     }
 
     /// The frame of a connect request for a new session.
-    static byte[] hello(Load.Terms terms) {
-        var hello = new JuteWriter();
-        int begin = hello.beginBuffer();
+    static byte[] connectRequest(Load.Timeouts timeouts) {
+        var connectRequest = new JuteWriter();
+        int begin = connectRequest.beginBuffer();
         ClientCodec.writeConnectRequest(
-                new ConnectRequest(0, new Zxid(0), terms.sessionMillis(), SessionId.NONE, new byte[16], true, false),
-                hello);
-        hello.endBuffer(begin);
-        return hello.toByteArray();
+                new ConnectRequest(0, new Zxid(0), timeouts.sessionMillis(), SessionId.NONE, new byte[16], true, false),
+                connectRequest);
+        connectRequest.endBuffer(begin);
+        return connectRequest.toByteArray();
     }
 
     /// Waits for the connect response. Blocks for at most the reply timeout.
-    static Connection open(Greeted greeted, Selector selector, Buffers buffers) throws IOException, LoadFailure {
+    static Connection open(Connecting connecting, Selector selector, Buffers buffers) throws IOException, LoadFailure {
         try {
-            TlsLayer tls = greeted.tls();
+            TlsLayer tls = connecting.tls();
             InputStream answer = tls == null
-                    ? greeted.channel().socket().getInputStream()
-                    : new ByteArrayInputStream(tls.firstWords());
-            awaitSession(greeted.server(), new DataInputStream(answer));
-            return new Connection(greeted, selector, buffers);
+                    ? connecting.channel().socket().getInputStream()
+                    : new ByteArrayInputStream(tls.readFirstRecord());
+            awaitSession(connecting.server(), new DataInputStream(answer));
+            return new Connection(connecting, selector, buffers);
         } catch (IOException | LoadFailure | RuntimeException e) {
-            greeted.channel().close();
+            connecting.channel().close();
             throw e;
         }
     }
@@ -170,10 +170,10 @@ final class Connection implements AutoCloseable {
     }
 
     /// Switches to new work. All earlier requests must have their replies.
-    void begin(Work newWork, int inFlight, Timetable newTimetable, Tally newTally) {
+    void begin(RequestSource newWork, int inFlight, Schedule newSchedule, LoadStats newStats) {
         work = newWork;
-        timetable = newTimetable;
-        tally = newTally;
+        schedule = newSchedule;
+        stats = newStats;
         firstOfWork = nextXid;
         int slots = Integer.highestOneBit(inFlight) * 2;
         if (dueAt.length != slots) {
@@ -192,15 +192,15 @@ final class Connection implements AutoCloseable {
 
     /// Sends requests until `limit` are in flight, no more are available or due, or the socket is full.
     ///
-    /// @param over whether the time is up; only unfinished sequences continue then
-    void send(int limit, boolean over) throws IOException {
+    /// @param timeIsUp whether the time is up; only unfinished sequences continue then
+    void send(int limit, boolean timeIsUp) throws IOException {
         if (unsent.hasRemaining() && !flush(unsent)) {
             return;
         }
         ByteBuffer out = buffers.out();
         boolean full = true;
         while (full) {
-            full = encode(limit, over, out);
+            full = encode(limit, timeIsUp, out);
             out.flip();
             boolean taken = flush(out);
             if (!taken) {
@@ -214,17 +214,17 @@ final class Connection implements AutoCloseable {
     }
 
     /// @return whether `out` is full, so that there may be more to send
-    private boolean encode(int limit, boolean over, ByteBuffer out) {
+    private boolean encode(int limit, boolean timeIsUp, ByteBuffer out) {
         // One clock reading serves all requests of a write; encoding them takes nanoseconds.
         long now = System.nanoTime();
-        while (inFlight() < limit && (timetable.isDue(now, over) || work.unfinished())) {
-            if (out.remaining() < Work.LONGEST_FRAME_BYTES) {
+        while (inFlight() < limit && (schedule.isDue(now, timeIsUp) || work.unfinished())) {
+            if (out.remaining() < RequestSource.MAX_FRAME_BYTES) {
                 return true;
             }
             if (!work.next(nextXid, out)) {
                 return false;
             }
-            dueAt[nextXid & (dueAt.length - 1)] = timetable.take(now);
+            dueAt[nextXid & (dueAt.length - 1)] = schedule.take(now);
             nextXid++;
         }
         return false;
@@ -278,7 +278,7 @@ final class Connection implements AutoCloseable {
                 break;
             }
             int at = in.position() + Integer.BYTES;
-            account(in, at, length, now);
+            onReply(in, at, length, now);
             in.position(at + length);
         }
         if (in.hasRemaining()) {
@@ -286,11 +286,11 @@ final class Connection implements AutoCloseable {
         }
     }
 
-    private void account(ByteBuffer in, int at, int length, long now) throws LoadFailure {
-        int said = in.getInt(at);
-        int xid = said == Template.PING_XID ? firstUnanswered : said;
+    private void onReply(ByteBuffer in, int at, int length, long now) throws LoadFailure {
+        int replyXid = in.getInt(at);
+        int xid = replyXid == Template.PING_XID ? firstUnanswered : replyXid;
         if (xid == NOTIFICATION) {
-            work.notified();
+            work.onWatchEvent();
             return;
         }
         int errorCode = in.getInt(at + ERROR_AT);
@@ -301,13 +301,13 @@ final class Connection implements AutoCloseable {
         long due = dueAt[xid & (dueAt.length - 1)];
         firstUnanswered++;
         if (errorCode != 0 && work.acceptsError(xid - firstOfWork, errorCode)) {
-            tally.answered(now - due);
+            stats.recordSuccess(now - due);
         } else if (errorCode != 0) {
-            tally.failed(ErrorCode.of(errorCode) + " (" + errorCode + ")");
+            stats.recordError(ErrorCode.of(errorCode) + " (" + errorCode + ")");
         } else if (!work.accepts(xid - firstOfWork, in, at + HEADER_BYTES, length - HEADER_BYTES)) {
-            tally.failed("not an answer to its request");
+            stats.recordError("not an answer to its request");
         } else {
-            tally.answered(now - due);
+            stats.recordSuccess(now - due);
         }
     }
 

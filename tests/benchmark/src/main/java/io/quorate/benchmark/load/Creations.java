@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /// Creates numbered znodes below a parent. The number is limited, because a server keeps all of them in memory.
-public final class Creations implements Work {
+public final class Creations implements RequestSource {
     private static final int DIGITS = 10;
 
     private final String parent;

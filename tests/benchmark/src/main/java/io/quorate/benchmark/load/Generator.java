@@ -20,10 +20,10 @@ public final class Generator implements AutoCloseable {
 
     /// Opens `clients` sessions, round-robin over the servers, starting with the first.
     public static Generator connect(List<Endpoint> servers, int clients, int threads) throws IOException, LoadFailure {
-        return connect(servers, clients, threads, Load.Terms.USUAL);
+        return connect(servers, clients, threads, Load.Timeouts.DEFAULT);
     }
 
-    public static Generator connect(List<Endpoint> servers, int clients, int threads, Load.Terms terms)
+    public static Generator connect(List<Endpoint> servers, int clients, int threads, Load.Timeouts timeouts)
             throws IOException, LoadFailure {
         int used = Math.min(threads, clients);
         var generator = new Generator(used);
@@ -33,7 +33,7 @@ public final class Generator implements AutoCloseable {
             int own = first(thread + 1, used, clients) - first;
             var rotated = new ArrayList<>(servers);
             Collections.rotate(rotated, -first);
-            connecting.add(generator.threads.submit(() -> Load.connect(rotated, own, terms)));
+            connecting.add(generator.threads.submit(() -> Load.connect(rotated, own, timeouts)));
         }
         try {
             for (Future<Load> each : connecting) {
@@ -52,17 +52,18 @@ public final class Generator implements AutoCloseable {
     }
 
     /// Like {@link Load#run}, with one work per client, in the order of connection. Blocks.
-    public Tally run(List<? extends Work> works, int inFlight, long sendNanos) throws IOException, LoadFailure {
+    public LoadStats run(List<? extends RequestSource> works, int inFlight, long sendNanos)
+            throws IOException, LoadFailure {
         return run(works, inFlight, 0, sendNanos);
     }
 
     /// Like {@link Load#run} with a fixed rate.
-    public Tally run(List<? extends Work> works, int inFlight, double perSecond, long sendNanos)
+    public LoadStats run(List<? extends RequestSource> works, int inFlight, double perSecond, long sendNanos)
             throws IOException, LoadFailure {
-        var running = new ArrayList<Future<Tally>>();
+        var running = new ArrayList<Future<LoadStats>>();
         for (int thread = 0; thread < loads.size(); thread++) {
             Load load = loads.get(thread);
-            List<? extends Work> own = works.subList(
+            List<? extends RequestSource> own = works.subList(
                     first(thread, loads.size(), works.size()), first(thread + 1, loads.size(), works.size()));
             running.add(
                     threads.submit(() -> load.run(own, inFlight, perSecond * own.size() / works.size(), sendNanos)));
@@ -71,9 +72,9 @@ public final class Generator implements AutoCloseable {
     }
 
     /// Waits for all threads and adds up their results.
-    static Tally sum(List<Future<Tally>> running) throws IOException, LoadFailure {
-        var sum = new Tally();
-        for (Future<Tally> each : running) {
+    static LoadStats sum(List<Future<LoadStats>> running) throws IOException, LoadFailure {
+        var sum = new LoadStats();
+        for (Future<LoadStats> each : running) {
             sum.add(result(each));
         }
         return sum;
@@ -95,9 +96,9 @@ public final class Generator implements AutoCloseable {
     }
 
     /// Closes all sessions, so that none expires during the next measurement. No request may follow.
-    public void leave() throws IOException, LoadFailure {
+    public void closeSessions() throws IOException, LoadFailure {
         for (Load load : loads) {
-            load.leave();
+            load.closeSessions();
         }
     }
 

@@ -42,22 +42,22 @@ public final class LargeTree {
     }
 
     /// Creates the znodes from `first` to `end`, exclusive.
-    public static Work fill(int first, int end) {
+    public static RequestSource fill(int first, int end) {
         var create = new Request.Create(OpCode.CREATE, path(0), CONTENT, List.copyOf(Acl.OPEN), 0, 0);
         return new Numbered(create, new byte[0], Integer.BYTES + path(0).length(), new InOrder(first, end));
     }
 
     /// Sets a watch on each znode, in order.
-    public static Work watch(int znodes) {
+    public static RequestSource watch(int znodes) {
         return reads(true, new InOrder(0, znodes));
     }
 
     /// Endless getData requests for random znodes.
-    public static Work get(int znodes, int seed) {
-        return reads(false, new AnyOf(znodes, seed));
+    public static RequestSource get(int znodes, int seed) {
+        return reads(false, new RandomOrder(znodes, seed));
     }
 
-    private static Work reads(boolean watch, Order order) {
+    private static RequestSource reads(boolean watch, Order order) {
         byte[] start = ByteBuffer.allocate(Integer.BYTES + CONTENT.length)
                 .putInt(CONTENT.length)
                 .put(CONTENT)
@@ -67,9 +67,12 @@ public final class LargeTree {
     }
 
     /// Endless setData requests for random znodes.
-    public static Work set(int znodes, int seed) {
+    public static RequestSource set(int znodes, int seed) {
         return new Numbered(
-                new Request.SetData(path(0), CONTENT, -1), new byte[0], Znodes.STAT_BYTES, new AnyOf(znodes, seed));
+                new Request.SetData(path(0), CONTENT, -1),
+                new byte[0],
+                Znodes.STAT_BYTES,
+                new RandomOrder(znodes, seed));
     }
 
     /// Returns the number of the next znode, or a negative number at the end.
@@ -93,11 +96,11 @@ public final class LargeTree {
     }
 
     /// Deterministic for a seed, so that all servers get the same requests.
-    private static final class AnyOf implements Order {
+    private static final class RandomOrder implements Order {
         private final int znodes;
         private int state;
 
-        private AnyOf(int znodes, int seed) {
+        private RandomOrder(int znodes, int seed) {
             this.znodes = znodes;
             state = seed + 1;
         }
@@ -113,7 +116,7 @@ public final class LargeTree {
     }
 
     /// Repeats one request with a different znode each time.
-    private static final class Numbered implements Work {
+    private static final class Numbered implements RequestSource {
         private static final Template.NumberedPath PARENT =
                 new Template.NumberedPath(ROOT.length() + 1 + PARENT_DIGITS, PARENT_DIGITS);
         private static final Template.NumberedPath CHILD = new Template.NumberedPath(PARENT.end() + 1 + DIGITS, DIGITS);

@@ -3,12 +3,12 @@ package io.quorate.benchmark.load;
 import java.nio.ByteBuffer;
 
 /// Limits the number of requests of a work, so that fast and slow servers do the same amount.
-public final class Limited implements Work {
-    private final Work work;
+public final class Limited implements RequestSource {
+    private final RequestSource work;
     private int left;
 
     /// @param count the maximum number of requests
-    public Limited(Work work, int count) {
+    public Limited(RequestSource work, int count) {
         this.work = work;
         left = count;
     }

@@ -24,17 +24,17 @@ public final class Load implements AutoCloseable {
     private static final int BUFFER_BYTES = 1024 * 1024;
 
     /// Below ZooKeeper's accept backlog of 50. A connection beyond the backlog is retried only after a second.
-    private static final int GREETED_AT_ONCE = 32;
+    private static final int CONNECTS_AT_ONCE = 32;
 
     private static final int CONNECTIONS_PER_ADDRESS = 20_000;
-    private static final int LOOK_UP_MILLIS = 100;
-    private static final long NAP_NANOS = 100_000;
+    private static final int SELECT_TIMEOUT_MILLIS = 100;
+    private static final long POLL_NANOS = 100_000;
 
     /// @param sessionMillis the session timeout
-    /// @param patienceMillis the run fails if requests are in flight and no reply arrives for this long
-    public record Terms(int sessionMillis, int patienceMillis) {
+    /// @param replyTimeoutMillis the run fails if requests are in flight and no reply arrives for this long
+    public record Timeouts(int sessionMillis, int replyTimeoutMillis) {
         /// 40 s is the maximum session timeout with the benchmark's `tickTime`.
-        static final Terms USUAL = new Terms(40_000, 15_000);
+        static final Timeouts DEFAULT = new Timeouts(40_000, 15_000);
     }
 
     private final Selector selector;
@@ -43,33 +43,33 @@ public final class Load implements AutoCloseable {
     private int firstBusy;
     private long nextDue;
 
-    private final int patienceMillis;
+    private final int replyTimeoutMillis;
 
-    private Load(Selector selector, Connection.Buffers buffers, int patienceMillis) {
+    private Load(Selector selector, Connection.Buffers buffers, int replyTimeoutMillis) {
         this.selector = selector;
         this.buffers = buffers;
-        this.patienceMillis = patienceMillis;
+        this.replyTimeoutMillis = replyTimeoutMillis;
     }
 
     /// Opens `count` sessions, round-robin over the servers, starting with the first.
     public static Load connect(List<Endpoint> servers, int count) throws IOException, LoadFailure {
-        return connect(servers, count, Terms.USUAL);
+        return connect(servers, count, Timeouts.DEFAULT);
     }
 
-    static Load connect(List<Endpoint> servers, int count, Terms terms) throws IOException, LoadFailure {
-        return connect(servers, count, terms, new Connection.Buffers(BUFFER_BYTES));
+    static Load connect(List<Endpoint> servers, int count, Timeouts timeouts) throws IOException, LoadFailure {
+        return connect(servers, count, timeouts, new Connection.Buffers(BUFFER_BYTES));
     }
 
-    static Load connect(List<Endpoint> servers, int count, Terms terms, Connection.Buffers buffers)
+    static Load connect(List<Endpoint> servers, int count, Timeouts timeouts, Connection.Buffers buffers)
             throws IOException, LoadFailure {
-        var load = new Load(Selector.open(), buffers, terms.patienceMillis());
+        var load = new Load(Selector.open(), buffers, timeouts.replyTimeoutMillis());
         try {
             long pingedAt = System.nanoTime();
             while (load.connections.size() < count) {
-                load.join(servers, Math.min(GREETED_AT_ONCE, count - load.connections.size()), terms);
+                load.openSessions(servers, Math.min(CONNECTS_AT_ONCE, count - load.connections.size()), timeouts);
                 // The first sessions must not expire while the last ones connect.
-                if (System.nanoTime() - pingedAt > TimeUnit.MILLISECONDS.toNanos(terms.sessionMillis() / 4)) {
-                    load.askAll(OpCode.PING);
+                if (System.nanoTime() - pingedAt > TimeUnit.MILLISECONDS.toNanos(timeouts.sessionMillis() / 4)) {
+                    load.sendToAll(OpCode.PING);
                     pingedAt = System.nanoTime();
                 }
             }
@@ -81,17 +81,17 @@ public final class Load implements AutoCloseable {
     }
 
     /// Opens several sessions at once, so that the server needs only one flush for them.
-    private void join(List<Endpoint> servers, int count, Terms terms) throws IOException, LoadFailure {
-        var greeted = new ArrayList<Connection.Greeted>();
+    private void openSessions(List<Endpoint> servers, int count, Timeouts timeouts) throws IOException, LoadFailure {
+        var connecting = new ArrayList<Connection.Connecting>();
         try {
-            for (int i = connections.size(); greeted.size() < count; i++) {
-                greeted.add(Connection.greet(servers.get(i % servers.size()), ownAddress(i), terms));
+            for (int i = connections.size(); connecting.size() < count; i++) {
+                connecting.add(Connection.connect(servers.get(i % servers.size()), sourceAddress(i), timeouts));
             }
-            for (Connection.Greeted each : greeted) {
+            for (Connection.Connecting each : connecting) {
                 connections.add(Connection.open(each, selector, buffers));
             }
         } catch (IOException | LoadFailure e) {
-            for (Connection.Greeted each : greeted) {
+            for (Connection.Connecting each : connecting) {
                 each.channel().close();
             }
             throw e;
@@ -100,17 +100,17 @@ public final class Load implements AutoCloseable {
 
     /// One source address has too few ports for all connections, so later ones bind to other addresses in
     /// 127.0.0.0/8. The first connections do not bind, because the kernel then reuses ports sooner.
-    private static @Nullable InetAddress ownAddress(int connection) throws IOException {
+    private static @Nullable InetAddress sourceAddress(int connection) throws IOException {
         int address = connection / CONNECTIONS_PER_ADDRESS;
         return address == 0 ? null : InetAddress.getByAddress(new byte[] {127, 0, 0, (byte) (1 + address)});
     }
 
     /// Closes all sessions, so that none expires during the next measurement. No request may follow.
-    void leave() throws IOException, LoadFailure {
-        askAll(OpCode.CLOSE_SESSION);
+    void closeSessions() throws IOException, LoadFailure {
+        sendToAll(OpCode.CLOSE_SESSION);
     }
 
-    private void askAll(OpCode op) throws IOException, LoadFailure {
+    private void sendToAll(OpCode op) throws IOException, LoadFailure {
         List<Script> once =
                 connections.stream().map(_ -> Script.of(new Request.Bare(op))).toList();
         run(once, 1, UNTIL_EXHAUSTED);
@@ -120,7 +120,8 @@ public final class Load implements AutoCloseable {
     /// works are exhausted. Then waits for the remaining replies, which count too.
     ///
     /// @throws LoadFailure if the servers time out, close a connection, or reply out of order
-    public Tally run(List<? extends Work> works, int inFlight, long sendNanos) throws IOException, LoadFailure {
+    public LoadStats run(List<? extends RequestSource> works, int inFlight, long sendNanos)
+            throws IOException, LoadFailure {
         return run(works, inFlight, 0, sendNanos);
     }
 
@@ -128,18 +129,18 @@ public final class Load implements AutoCloseable {
     /// outstanding, the wait counts as latency.
     ///
     /// @param perSecond the rate of all connections together; 0 for no limit
-    public Tally run(List<? extends Work> works, int inFlight, double perSecond, long sendNanos)
+    public LoadStats run(List<? extends RequestSource> works, int inFlight, double perSecond, long sendNanos)
             throws IOException, LoadFailure {
         if (works.size() != connections.size()) {
             throw new IllegalArgumentException(works.size() + " works for " + connections.size() + " connections");
         }
-        var tally = new Tally();
+        var stats = new LoadStats();
         long cpuBefore = THREADS.getCurrentThreadCpuTime();
         long begin = System.nanoTime();
-        var rate = new Timetable.Rate(begin, sendNanos, perSecond);
+        var rate = new Schedule.Rate(begin, sendNanos, perSecond);
         for (int i = 0; i < connections.size(); i++) {
-            Timetable timetable = perSecond == 0 ? Timetable.AT_ONCE : rate.of(i, connections.size());
-            connections.get(i).begin(works.get(i), inFlight, timetable, tally);
+            Schedule schedule = perSecond == 0 ? Schedule.AT_ONCE : rate.of(i, connections.size());
+            connections.get(i).begin(works.get(i), inFlight, schedule, stats);
         }
         sendAll(inFlight, false);
         long lastReply = begin;
@@ -147,15 +148,15 @@ public final class Load implements AutoCloseable {
         nextDue = 0;
         boolean moreIsDue = perSecond > 0;
         while (moreIsDue || anyBusy()) {
-            boolean some = (perSecond > 0 ? selectSoon() : selector.select(LOOK_UP_MILLIS)) > 0;
+            boolean some = (perSecond > 0 ? selectSoon() : selector.select(SELECT_TIMEOUT_MILLIS)) > 0;
             long now = System.nanoTime();
             if (some) {
                 lastReply = now;
                 serve(inFlight, now - begin >= sendNanos);
-            } else if (now - lastReply > TimeUnit.MILLISECONDS.toNanos(patienceMillis)) {
+            } else if (now - lastReply > TimeUnit.MILLISECONDS.toNanos(replyTimeoutMillis)) {
                 long waiting = connections.stream().filter(Connection::busy).count();
-                throw new LoadFailure("no server has answered for " + patienceMillis + " ms, and " + waiting + " of "
-                        + connections.size() + " clients are waiting");
+                throw new LoadFailure("no server has answered for " + replyTimeoutMillis + " ms, and " + waiting
+                        + " of " + connections.size() + " clients are waiting");
             }
             if (perSecond > 0) {
                 firstBusy = 0;
@@ -163,15 +164,15 @@ public final class Load implements AutoCloseable {
                 moreIsDue = now - begin < sendNanos;
             }
         }
-        tally.ended(System.nanoTime() - begin, THREADS.getCurrentThreadCpuTime() - cpuBefore);
-        return tally;
+        stats.recordTimes(System.nanoTime() - begin, THREADS.getCurrentThreadCpuTime() - cpuBefore);
+        return stats;
     }
 
     /// A selector waits for whole milliseconds, which is too coarse for the next due request.
     private int selectSoon() throws IOException {
         int ready = selector.selectNow();
         if (ready == 0) {
-            LockSupport.parkNanos(NAP_NANOS);
+            LockSupport.parkNanos(POLL_NANOS);
             ready = selector.selectNow();
         }
         return ready;
@@ -185,14 +186,14 @@ public final class Load implements AutoCloseable {
         return firstBusy < connections.size();
     }
 
-    private void sendAll(int inFlight, boolean over) throws IOException {
+    private void sendAll(int inFlight, boolean timeIsUp) throws IOException {
         for (Connection connection : connections) {
-            connection.send(inFlight, over);
+            connection.send(inFlight, timeIsUp);
         }
     }
 
     /// A request whose connection is at its limit is sent when a reply arrives.
-    private void sendDue(Timetable.Rate rate, int inFlight) throws IOException {
+    private void sendDue(Schedule.Rate rate, int inFlight) throws IOException {
         long now = System.nanoTime();
         while (rate.isDue(nextDue, now)) {
             connections.get((int) (nextDue % connections.size())).send(inFlight, false);
@@ -200,14 +201,14 @@ public final class Load implements AutoCloseable {
         }
     }
 
-    private void serve(int inFlight, boolean over) throws IOException, LoadFailure {
+    private void serve(int inFlight, boolean timeIsUp) throws IOException, LoadFailure {
         for (SelectionKey key : selector.selectedKeys()) {
             if (key.attachment() instanceof Connection connection) {
                 if (key.isReadable()) {
                     connection.receive();
                 }
                 // Even after the time is up, the bytes that did not fit into the socket must be sent.
-                connection.send(inFlight, over);
+                connection.send(inFlight, timeIsUp);
             }
         }
         selector.selectedKeys().clear();

@@ -11,7 +11,7 @@ import java.util.List;
 /// Acquires and releases a lock repeatedly, with ZooKeeper's recipe: create a sequential ephemeral znode and list its
 /// siblings. The lowest znode holds the lock; any other watches its predecessor and lists again when that is deleted.
 /// Needs a limit of one request in flight.
-public final class Locking implements Work {
+public final class Locking implements RequestSource {
     private static final int SEQUENTIAL_EPHEMERAL = 3;
     private static final int DIGITS = 10;
     private static final String NAME = "lock-";
@@ -21,7 +21,7 @@ public final class Locking implements Work {
     private final Template list;
     private Step step = Step.ENQUEUE;
     private int own;
-    private int before;
+    private int predecessor;
     private boolean fired;
 
     private enum Step {
@@ -51,7 +51,7 @@ public final class Locking implements Work {
             case ENQUEUE -> enqueue.put(xid, out);
             case LIST -> list.put(xid, out);
             case WATCH ->
-                Template.of(new Request.Watchable(OpCode.EXISTS, path(before), true))
+                Template.of(new Request.Watchable(OpCode.EXISTS, path(predecessor), true))
                         .put(xid, out);
             case RELEASE -> Template.of(new Request.Delete(path(own), -1)).put(xid, out);
             case WAIT -> {
@@ -70,9 +70,9 @@ public final class Locking implements Work {
                 return bytes == Integer.BYTES + path(own).length();
             }
             case LIST -> {
-                return look(in, at, bytes);
+                return findPredecessor(in, at, bytes);
             }
-            case WATCH -> waitOrLook();
+            case WATCH -> waitOrList();
             case RELEASE -> step = Step.ENQUEUE;
             case WAIT -> {
                 return false;
@@ -82,7 +82,7 @@ public final class Locking implements Work {
     }
 
     /// Finds the predecessor in a list of children. Returns whether the list contains this client's znode.
-    private boolean look(ByteBuffer in, int at, int bytes) {
+    private boolean findPredecessor(ByteBuffer in, int at, int bytes) {
         int nearest = -1;
         boolean found = false;
         int name = at + Integer.BYTES;
@@ -93,7 +93,7 @@ public final class Locking implements Work {
             nearest = number < own ? Math.max(nearest, number) : nearest;
             name = end;
         }
-        before = nearest;
+        predecessor = nearest;
         step = nearest < 0 ? Step.RELEASE : Step.WATCH;
         return found;
     }
@@ -117,14 +117,14 @@ public final class Locking implements Work {
 
     /// The event may arrive before the reply to the request that sets the watch.
     @Override
-    public void notified() {
+    public void onWatchEvent() {
         fired = true;
         if (step == Step.WAIT) {
-            waitOrLook();
+            waitOrList();
         }
     }
 
-    private void waitOrLook() {
+    private void waitOrList() {
         step = fired ? Step.LIST : Step.WAIT;
         fired = false;
     }

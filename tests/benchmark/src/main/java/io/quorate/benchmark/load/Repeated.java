@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /// Cycles through a list of requests endlessly, and checks the replies.
-public final class Repeated implements Work {
+public final class Repeated implements RequestSource {
     private final List<Template> templates;
     private final List<Expected> expected;
     private final int group;

@@ -6,7 +6,7 @@ import java.util.Iterator;
 import java.util.List;
 
 /// Requests that are sent once, for set-up and clean-up.
-public final class Script implements Work {
+public final class Script implements RequestSource {
     private final Iterator<? extends Request> requests;
 
     public Script(Iterator<? extends Request> requests) {

@@ -15,11 +15,11 @@ import javax.net.ssl.TrustManagerFactory;
 /// A self-signed key that a server and its clients both present and trust.
 ///
 /// @param file the PKCS12 key store and trust store of both sides
-public record TlsKeys(Path file, KeyManagerFactory shown, TrustManagerFactory believed) {
+public record TlsKeys(Path file, KeyManagerFactory keyManagers, TrustManagerFactory trustManagers) {
     public static final String PASSWORD = "benchmark";
 
-    private static final String SHOWN = "key";
-    private static final String BELIEVED = "trusted";
+    private static final String KEY_ALIAS = "key";
+    private static final String TRUSTED_ALIAS = "trusted";
 
     /// Generates a key with this JDK's `keytool`.
     ///
@@ -37,7 +37,7 @@ public record TlsKeys(Path file, KeyManagerFactory shown, TrustManagerFactory be
                         "-dname",
                         "CN=benchmark",
                         "-alias",
-                        SHOWN,
+                        KEY_ALIAS,
                         "-storepass",
                         PASSWORD,
                         "-keystore",
@@ -45,9 +45,9 @@ public record TlsKeys(Path file, KeyManagerFactory shown, TrustManagerFactory be
                 .redirectInput(new File("/dev/null"))
                 .redirectErrorStream(true)
                 .start();
-        byte[] said = keytool.getInputStream().readAllBytes();
+        byte[] output = keytool.getInputStream().readAllBytes();
         if (!Files.exists(file)) {
-            throw new IOException("keytool failed: " + new String(said, StandardCharsets.UTF_8).strip());
+            throw new IOException("keytool failed: " + new String(output, StandardCharsets.UTF_8).strip());
         }
         return of(file);
     }
@@ -57,15 +57,16 @@ public record TlsKeys(Path file, KeyManagerFactory shown, TrustManagerFactory be
         try {
             KeyStore store = KeyStore.getInstance(file.toFile(), password);
             // ZooKeeper trusts a certificate only if it has its own entry.
-            store.setCertificateEntry(BELIEVED, store.getCertificate(SHOWN));
+            store.setCertificateEntry(TRUSTED_ALIAS, store.getCertificate(KEY_ALIAS));
             try (OutputStream out = Files.newOutputStream(file)) {
                 store.store(out, password);
             }
-            KeyManagerFactory shown = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-            shown.init(store, password);
-            TrustManagerFactory believed = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            believed.init(store);
-            return new TlsKeys(file, shown, believed);
+            KeyManagerFactory keyManagers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+            keyManagers.init(store, password);
+            TrustManagerFactory trustManagers =
+                    TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            trustManagers.init(store);
+            return new TlsKeys(file, keyManagers, trustManagers);
         } catch (GeneralSecurityException e) {
             throw new IOException("cannot use " + file, e);
         }
@@ -75,7 +76,7 @@ public record TlsKeys(Path file, KeyManagerFactory shown, TrustManagerFactory be
     SSLContext newContext() {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(shown.getKeyManagers(), believed.getTrustManagers(), null);
+            context.init(keyManagers.getKeyManagers(), trustManagers.getTrustManagers(), null);
             return context;
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("cannot create a TLS context", e);

@@ -38,11 +38,11 @@ final class TlsLayer {
         engine.setUseClientMode(true);
         engine.beginHandshake();
         var layer = new TlsLayer(engine, channel);
-        layer.shakeHands(Channels.newChannel(channel.socket().getInputStream()));
+        layer.handshake(Channels.newChannel(channel.socket().getInputStream()));
         return layer;
     }
 
-    private void shakeHands(ReadableByteChannel patient) throws IOException {
+    private void handshake(ReadableByteChannel timedInput) throws IOException {
         ByteBuffer nothing = ByteBuffer.allocate(engine.getSession().getApplicationBufferSize());
         HandshakeStatus next = engine.getHandshakeStatus();
         while (next != HandshakeStatus.NOT_HANDSHAKING) {
@@ -50,7 +50,7 @@ final class TlsLayer {
                 engine.getDelegatedTask().run();
             } else if (next == HandshakeStatus.NEED_WRAP) {
                 write(ByteBuffer.allocate(0));
-            } else if (read(patient, nothing) < 0) {
+            } else if (read(timedInput, nothing) < 0) {
                 throw new EOFException("the server closed the connection during the TLS handshake");
             }
             next = engine.getHandshakeStatus();
@@ -58,14 +58,14 @@ final class TlsLayer {
     }
 
     /// Reads the server's first record from the blocking socket, subject to its timeout. Empty if the server closes.
-    byte[] firstWords() throws IOException {
-        ReadableByteChannel patient = Channels.newChannel(channel.socket().getInputStream());
-        ByteBuffer words = ByteBuffer.allocate(engine.getSession().getApplicationBufferSize());
+    byte[] readFirstRecord() throws IOException {
+        ReadableByteChannel timedInput = Channels.newChannel(channel.socket().getInputStream());
+        ByteBuffer plaintext = ByteBuffer.allocate(engine.getSession().getApplicationBufferSize());
         int read = 0;
         while (read == 0) {
-            read = read(patient, words);
+            read = read(timedInput, plaintext);
         }
-        return Arrays.copyOf(words.array(), words.position());
+        return Arrays.copyOf(plaintext.array(), plaintext.position());
     }
 
     /// Like {@link SocketChannel#read}. Also returns 0 if only a partial record has arrived.

@@ -3,7 +3,7 @@ package io.quorate.benchmark.load;
 import java.nio.ByteBuffer;
 
 /// Sends no request, and waits until a watch fires.
-public final class Watching implements Work {
+public final class Watching implements RequestSource {
     private boolean fired;
     private long firedAt;
 
@@ -23,7 +23,7 @@ public final class Watching implements Work {
     }
 
     @Override
-    public void notified() {
+    public void onWatchEvent() {
         fired = true;
         firedAt = System.nanoTime();
     }

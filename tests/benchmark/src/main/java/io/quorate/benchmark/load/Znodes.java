@@ -33,7 +33,7 @@ public final class Znodes {
     /// The bytes of a reply before its body.
     private static final int BEFORE_BODY_BYTES = 16;
 
-    /// The deletes per multi, which keeps it far below {@link Work#LONGEST_FRAME_BYTES}.
+    /// The deletes per multi, which keeps it far below {@link Work#MAX_FRAME_BYTES}.
     private static final int DELETES_AT_ONCE = 200;
 
     private static final Stat STAT = new Stat(1, 1, 0, 0, 0, 0, 0, 0, CONTENT_BYTES, 0, 1);

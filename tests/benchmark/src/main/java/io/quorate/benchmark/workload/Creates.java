@@ -1,7 +1,7 @@
 package io.quorate.benchmark.workload;
 
 import io.quorate.benchmark.load.Creations;
-import io.quorate.benchmark.load.Work;
+import io.quorate.benchmark.load.RequestSource;
 import io.quorate.benchmark.load.Znodes;
 import io.quorate.protocol.client.Request;
 import java.util.List;
@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /// create of znodes with 100 bytes, each client below its own parent.
 record Creates() implements Traffic {
     /// The limit for all clients of a measurement together, so that the znodes fit in the heap of a fast server.
-    private static final int MOST = 400_000;
+    private static final int MAX_ZNODES = 400_000;
 
     @Override
     public String name() {
@@ -24,12 +24,12 @@ record Creates() implements Traffic {
     }
 
     @Override
-    public Work work(Place place) {
-        return new Creations(place.parent(), Znodes.content(place.parent()), MOST / place.clients());
+    public RequestSource work(Place place) {
+        return new Creations(place.parent(), Znodes.content(place.parent()), MAX_ZNODES / place.clients());
     }
 
     @Override
-    public Stream<Request> undo(Work work) {
+    public Stream<Request> undo(RequestSource work) {
         var creations = (Creations) work;
         return Znodes.deleteAll(IntStream.range(0, creations.created())
                 .mapToObj(creations::path)

@@ -2,7 +2,7 @@ package io.quorate.benchmark.workload;
 
 import io.quorate.benchmark.load.Repeated;
 import io.quorate.benchmark.load.Repeated.Exchange;
-import io.quorate.benchmark.load.Work;
+import io.quorate.benchmark.load.RequestSource;
 import io.quorate.benchmark.load.Znodes;
 import java.util.List;
 import java.util.function.Function;
@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 ///
 /// @param children the number of znodes to create below each client's parent
 /// @param workBelow returns a client's requests, given its parent
-record CyclicTraffic(String name, int children, boolean needsTree, Function<String, Work> workBelow)
+record CyclicTraffic(String name, int children, boolean needsTree, Function<String, RequestSource> workBelow)
         implements Traffic {
     private static final int FEW = 4;
     private static final int SETS_PER_MULTI = 10;
@@ -69,7 +69,7 @@ record CyclicTraffic(String name, int children, boolean needsTree, Function<Stri
     }
 
     @Override
-    public Work work(Place place) {
+    public RequestSource work(Place place) {
         return workBelow.apply(place.parent());
     }
 }

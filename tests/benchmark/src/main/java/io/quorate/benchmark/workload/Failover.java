@@ -2,9 +2,9 @@ package io.quorate.benchmark.workload;
 
 import io.quorate.benchmark.ensemble.Ensemble;
 import io.quorate.benchmark.ensemble.EnsembleFailure;
-import io.quorate.benchmark.ensemble.Stage;
+import io.quorate.benchmark.ensemble.EnsembleSpec;
 import io.quorate.benchmark.load.Endpoint;
-import io.quorate.benchmark.load.FirstAnswer;
+import io.quorate.benchmark.load.FirstReply;
 import io.quorate.benchmark.load.LoadFailure;
 import java.io.IOException;
 import java.time.Duration;
@@ -14,28 +14,28 @@ import java.util.Map;
 
 /// The time from killing the leader until another server acknowledges a write. The killed server is then restarted. A
 /// round reports the median of several failovers.
-record Failover(Stage stage, Map<Quantity, Goal> goals) implements Workload {
+record Failover(EnsembleSpec spec, Map<Quantity, Goal> goals) implements Workload {
     private static final int TIMES = 5;
 
     @Override
     public String name() {
-        return (stage.isFarApart() ? stage.prefix() : "") + "failover";
+        return (spec.isFarApart() ? spec.prefix() : "") + "failover";
     }
 
     @Override
-    public String about() {
-        return "failover: kill -9 of the leader of " + stage + ", until the first write is acknowledged, median of "
+    public String description() {
+        return "failover: kill -9 of the leader of " + spec + ", until the first write is acknowledged, median of "
                 + TIMES;
     }
 
     @Override
-    public void warmUp(Site site, Duration duration) throws IOException, LoadFailure, EnsembleFailure {
-        once(site.servers(stage));
+    public void warmUp(Deployment deployment, Duration duration) throws IOException, LoadFailure, EnsembleFailure {
+        once(deployment.servers(spec));
     }
 
     @Override
-    public Outcome measure(Site site, Duration duration) throws IOException, LoadFailure, EnsembleFailure {
-        Ensemble ensemble = site.servers(stage);
+    public Outcome measure(Deployment deployment, Duration duration) throws IOException, LoadFailure, EnsembleFailure {
+        Ensemble ensemble = deployment.servers(spec);
         long[] nanos = new long[TIMES];
         for (int i = 0; i < TIMES; i++) {
             nanos[i] = once(ensemble);
@@ -49,7 +49,7 @@ record Failover(Stage stage, Map<Quantity, Goal> goals) implements Workload {
         Endpoint leader = ensemble.leader();
         long begin = System.nanoTime();
         List<Endpoint> others = ensemble.kill(leader);
-        FirstAnswer.toWrite(others);
+        FirstReply.toWrite(others);
         long elapsed = System.nanoTime() - begin;
         ensemble.launch();
         return elapsed;

@@ -2,7 +2,7 @@ package io.quorate.benchmark.workload;
 
 import io.quorate.benchmark.ensemble.Ensemble;
 import io.quorate.benchmark.ensemble.EnsembleFailure;
-import io.quorate.benchmark.ensemble.Stage;
+import io.quorate.benchmark.ensemble.EnsembleSpec;
 import io.quorate.benchmark.load.LoadFailure;
 import java.io.IOException;
 import java.time.Duration;
@@ -20,29 +20,29 @@ record Idle() implements Workload {
     }
 
     @Override
-    public String about() {
+    public String description() {
         return "idle ensemble of three servers, after the workloads before";
     }
 
     @Override
     public Map<Quantity, Goal> goals() {
-        return Map.of(Quantity.CORE, Goal.figure(0.5));
+        return Map.of(Quantity.CORE, Goal.absolute(0.5));
     }
 
     @Override
-    public void warmUp(Site site, Duration duration) throws IOException, LoadFailure, EnsembleFailure {
-        site.servers(Stage.ENSEMBLE);
+    public void warmUp(Deployment deployment, Duration duration) throws IOException, LoadFailure, EnsembleFailure {
+        deployment.servers(EnsembleSpec.ENSEMBLE);
         LockSupport.parkNanos(duration.toNanos());
     }
 
     @Override
-    public Outcome measure(Site site, Duration duration) throws IOException, LoadFailure, EnsembleFailure {
-        Ensemble ensemble = site.servers(Stage.ENSEMBLE);
+    public Outcome measure(Deployment deployment, Duration duration) throws IOException, LoadFailure, EnsembleFailure {
+        Ensemble ensemble = deployment.servers(EnsembleSpec.ENSEMBLE);
         long before = ensemble.cpuNanos();
         long begin = System.nanoTime();
         LockSupport.parkNanos(TIMES_LONGER * duration.toNanos());
         double share = (double) (ensemble.cpuNanos() - before) / (System.nanoTime() - begin);
-        int servers = Stage.ENSEMBLE.servers();
+        int servers = EnsembleSpec.ENSEMBLE.servers();
         return new Outcome(Map.of(Quantity.CORE, 100 * share / servers), Map.of());
     }
 }

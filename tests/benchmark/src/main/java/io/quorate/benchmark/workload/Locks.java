@@ -1,7 +1,7 @@
 package io.quorate.benchmark.workload;
 
 import io.quorate.benchmark.load.Locking;
-import io.quorate.benchmark.load.Work;
+import io.quorate.benchmark.load.RequestSource;
 import java.util.List;
 
 /// The lock recipe, with five clients per lock.
@@ -19,12 +19,12 @@ record Locks() implements Traffic {
     }
 
     @Override
-    public Work work(Place place) {
+    public RequestSource work(Place place) {
         return new Locking(place.parentOf(place.client() - place.client() % CLIENTS_PER_LOCK));
     }
 
     @Override
-    public int mostInFlight() {
+    public int maxInFlight() {
         return 1;
     }
 }

@@ -9,15 +9,15 @@ public enum Quantity {
     ROUND_TRIPS("round trips", "Latency of the fastest tenth, in round trips between servers", false),
     P99("p99 ms", "p99 latency, ms", false),
     P999("p99.9 ms", "p99.9 latency, ms", false),
-    LONGEST("max ms", "Maximum latency, ms", false),
+    MAX("max ms", "Maximum latency, ms", false),
     ALLOCATED("allocated B/op", "Heap allocated per operation, bytes", false),
     WRITTEN("written B/op", "Written to disk per operation, bytes", false),
     FLUSHES("flushes/op", "Flushes (fdatasync) per operation", false),
     /// Shows whether the load generator was the bottleneck. It has no goal.
     GENERATOR_CPU("(generator us)", "CPU time of the load generator per operation, µs", false),
     /// Relative to the same server without snapshots.
-    P999_TIMES("p99.9 / without", "p99.9 latency during snapshots, divided by that without", false),
-    LONGEST_TIMES("max / without", "Maximum latency during snapshots, divided by that without", false),
+    P999_RATIO("p99.9 / without", "p99.9 latency during snapshots, divided by that without", false),
+    MAX_RATIO("max / without", "Maximum latency during snapshots, divided by that without", false),
     /// The duration of an event, such as a failover or a restart.
     TIME("time ms", "Duration, ms", false),
     /// The CPU time of all servers during that event.

@@ -2,12 +2,12 @@ package io.quorate.benchmark.workload;
 
 import io.quorate.benchmark.ensemble.Ensemble;
 import io.quorate.benchmark.ensemble.EnsembleFailure;
-import io.quorate.benchmark.ensemble.Stage;
+import io.quorate.benchmark.ensemble.EnsembleSpec;
 import io.quorate.benchmark.load.Endpoint;
 import io.quorate.benchmark.load.Generator;
 import io.quorate.benchmark.load.LoadFailure;
+import io.quorate.benchmark.load.LoadStats;
 import io.quorate.benchmark.load.Repeated;
-import io.quorate.benchmark.load.Tally;
 import io.quorate.benchmark.load.Znodes;
 import io.quorate.harness.Mode;
 import java.io.IOException;
@@ -20,33 +20,34 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /// Kills and restarts a follower while a client writes at the leader. The writes should not be delayed.
-record Rejoin(Stage stage) implements Workload {
-    private static final long PIECE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+record Rejoin(EnsembleSpec spec) implements Workload {
+    private static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     @Override
     public String name() {
-        return stage.prefix() + "rejoin";
+        return spec.prefix() + "rejoin";
     }
 
     @Override
-    public String about() {
-        return "restart of a follower after kill -9, while a client writes at the leader, " + stage;
+    public String description() {
+        return "restart of a follower after kill -9, while a client writes at the leader, " + spec;
     }
 
     @Override
-    public int mostRounds() {
+    public int maxRounds() {
         return 3;
     }
 
     @Override
-    public void warmUp(Site site, Duration duration) throws IOException, LoadFailure, EnsembleFailure, WorkloadFailure {
-        measure(site, duration);
+    public void warmUp(Deployment deployment, Duration duration)
+            throws IOException, LoadFailure, EnsembleFailure, WorkloadFailure {
+        measure(deployment, duration);
     }
 
     @Override
-    public Outcome measure(Site site, Duration duration)
+    public Outcome measure(Deployment deployment, Duration duration)
             throws IOException, LoadFailure, EnsembleFailure, WorkloadFailure {
-        Ensemble ensemble = site.servers(stage);
+        Ensemble ensemble = deployment.servers(spec);
         Endpoint leader = ensemble.leader();
         Endpoint follower = ensemble.first(Mode.FOLLOWER);
         double longestMillis = 0;
@@ -55,17 +56,17 @@ record Rejoin(Stage stage) implements Workload {
                 Generator client = Generator.connect(List.of(leader), 1, 1)) {
             ensemble.kill(follower);
             ensemble.launch();
-            Future<Endpoint> together = threads.submit(ensemble::leader);
-            while (!together.isDone()) {
-                Tally tally = client.run(List.of(new Repeated(List.of(Znodes.set("/")))), 1, PIECE_NANOS);
-                longestMillis = Math.max(longestMillis, tally.maxNanos() / 1e6);
-                tally.errors().forEach((error, count) -> errors.merge(error, count, Long::sum));
+            Future<Endpoint> allServing = threads.submit(ensemble::leader);
+            while (!allServing.isDone()) {
+                LoadStats stats = client.run(List.of(new Repeated(List.of(Znodes.set("/")))), 1, SLICE_NANOS);
+                longestMillis = Math.max(longestMillis, stats.maxNanos() / 1e6);
+                stats.errors().forEach((error, count) -> errors.merge(error, count, Long::sum));
             }
-            client.leave();
+            client.closeSessions();
         }
         if (!ensemble.leader().equals(leader)) {
             throw new WorkloadFailure(name() + ": the leader changed during the restart of a follower");
         }
-        return new Outcome(Map.of(Quantity.LONGEST, longestMillis), errors);
+        return new Outcome(Map.of(Quantity.MAX, longestMillis), errors);
     }
 }

@@ -2,38 +2,38 @@ package io.quorate.benchmark.workload;
 
 import io.quorate.benchmark.ensemble.Ensemble;
 import io.quorate.benchmark.ensemble.EnsembleFailure;
-import io.quorate.benchmark.ensemble.Stage;
-import io.quorate.benchmark.load.FirstAnswer;
+import io.quorate.benchmark.ensemble.EnsembleSpec;
+import io.quorate.benchmark.load.FirstReply;
 import io.quorate.benchmark.load.LoadFailure;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 
 /// Kills and restarts a standalone server with a large tree, and measures the time until its first reply.
-record Restart(String name, Stage stage, Map<Quantity, Goal> goals) implements Workload {
+record Restart(String name, EnsembleSpec spec, Map<Quantity, Goal> goals) implements Workload {
     @Override
-    public String about() {
+    public String description() {
         return String.format(
-                "restart with %,d znodes after kill -9, until the server serves the first request", stage.znodes());
+                "restart with %,d znodes after kill -9, until the server serves the first request", spec.znodes());
     }
 
     @Override
-    public int mostRounds() {
+    public int maxRounds() {
         return 3;
     }
 
     @Override
-    public void warmUp(Site site, Duration duration) throws IOException, LoadFailure, EnsembleFailure {
-        site.servers(stage);
+    public void warmUp(Deployment deployment, Duration duration) throws IOException, LoadFailure, EnsembleFailure {
+        deployment.servers(spec);
     }
 
     @Override
-    public Outcome measure(Site site, Duration duration) throws IOException, LoadFailure, EnsembleFailure {
-        Ensemble server = site.servers(stage);
-        server.end();
+    public Outcome measure(Deployment deployment, Duration duration) throws IOException, LoadFailure, EnsembleFailure {
+        Ensemble server = deployment.servers(spec);
+        server.killAll();
         long begin = System.nanoTime();
         server.launch();
-        FirstAnswer.toRead(server.addresses());
+        FirstReply.toRead(server.addresses());
         return new Outcome(
                 Map.of(
                         Quantity.TIME, (System.nanoTime() - begin) / 1e6,

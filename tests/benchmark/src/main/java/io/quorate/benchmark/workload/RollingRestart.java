@@ -3,14 +3,14 @@ package io.quorate.benchmark.workload;
 import io.quorate.benchmark.ensemble.Distance;
 import io.quorate.benchmark.ensemble.Ensemble;
 import io.quorate.benchmark.ensemble.EnsembleFailure;
-import io.quorate.benchmark.ensemble.Stage;
+import io.quorate.benchmark.ensemble.EnsembleSpec;
 import io.quorate.benchmark.load.Endpoint;
-import io.quorate.benchmark.load.FirstAnswer;
+import io.quorate.benchmark.load.FirstReply;
 import io.quorate.benchmark.load.Generator;
 import io.quorate.benchmark.load.LargeTree;
 import io.quorate.benchmark.load.LoadFailure;
-import io.quorate.benchmark.load.Tally;
-import io.quorate.benchmark.load.Work;
+import io.quorate.benchmark.load.LoadStats;
+import io.quorate.benchmark.load.RequestSource;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -27,14 +27,14 @@ record RollingRestart(int znodes) implements Workload {
     private static final int CLIENTS = 20;
     private static final int IN_FLIGHT = 100;
     private static final int PER_SECOND = 5_000;
-    private static final long PIECE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long SLICE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /// Too fast to be a limit. The proxies are there only to count bytes.
     private static final Distance COUNTED = new Distance(0, 10_000);
 
-    private Stage stage() {
-        Stage large = Stage.ENSEMBLE.with(znodes);
-        return new Stage(large.servers(), 0, large.heapMegabytes(), znodes, COUNTED, true);
+    private EnsembleSpec spec() {
+        EnsembleSpec large = EnsembleSpec.ENSEMBLE.sizedFor(znodes);
+        return new EnsembleSpec(large.servers(), 0, large.heapMegabytes(), znodes, COUNTED, true);
     }
 
     @Override
@@ -43,24 +43,24 @@ record RollingRestart(int znodes) implements Workload {
     }
 
     @Override
-    public String about() {
+    public String description() {
         return String.format("restart of each of three servers with %,d znodes, at %,d writes/s", znodes, PER_SECOND);
     }
 
     @Override
-    public int mostRounds() {
+    public int maxRounds() {
         return 1;
     }
 
     @Override
-    public void warmUp(Site site, Duration duration) throws IOException, LoadFailure, EnsembleFailure {
-        site.servers(stage());
+    public void warmUp(Deployment deployment, Duration duration) throws IOException, LoadFailure, EnsembleFailure {
+        deployment.servers(spec());
     }
 
     @Override
-    public Outcome measure(Site site, Duration duration)
+    public Outcome measure(Deployment deployment, Duration duration)
             throws IOException, LoadFailure, EnsembleFailure, WorkloadFailure {
-        Ensemble ensemble = site.servers(stage());
+        Ensemble ensemble = deployment.servers(spec());
         double returning = 0;
         double missed = 0;
         var errors = new HashMap<String, Long>();
@@ -69,16 +69,16 @@ record RollingRestart(int znodes) implements Workload {
         for (Endpoint victim : victims) {
             List<Endpoint> others =
                     victims.stream().filter(one -> !one.equals(victim)).toList();
-            long victimHad = ensemble.bytesTo(victim);
-            List<Long> othersHad = others.stream().map(ensemble::bytesTo).toList();
+            long victimBefore = ensemble.bytesTo(victim);
+            List<Long> othersBefore = others.stream().map(ensemble::bytesTo).toList();
             ensemble.kill(victim);
-            FirstAnswer.toWrite(others);
+            FirstReply.toWrite(others);
             ensemble.launch();
             write(ensemble, others, errors);
-            returning += ensemble.bytesTo(victim) - victimHad;
+            returning += ensemble.bytesTo(victim) - victimBefore;
             // Takes the maximum, because the leader receives less than a follower.
             missed += IntStream.range(0, others.size())
-                    .mapToLong(i -> ensemble.bytesTo(others.get(i)) - othersHad.get(i))
+                    .mapToLong(i -> ensemble.bytesTo(others.get(i)) - othersBefore.get(i))
                     .max()
                     .orElse(0);
         }
@@ -95,19 +95,19 @@ record RollingRestart(int znodes) implements Workload {
             throws IOException, LoadFailure {
         try (var threads = Executors.newSingleThreadExecutor();
                 Generator clients = Generator.connect(servers, CLIENTS, 1)) {
-            Future<Endpoint> together = threads.submit(ensemble::leader);
-            List<Work> works = IntStream.range(0, CLIENTS)
+            Future<Endpoint> allServing = threads.submit(ensemble::leader);
+            List<RequestSource> works = IntStream.range(0, CLIENTS)
                     .mapToObj(client -> LargeTree.set(znodes, client))
                     .toList();
-            while (!together.isDone()) {
-                Tally tally = clients.run(works, IN_FLIGHT, PER_SECOND, PIECE_NANOS);
-                tally.errors().forEach((error, count) -> errors.merge(error, count, Long::sum));
+            while (!allServing.isDone()) {
+                LoadStats stats = clients.run(works, IN_FLIGHT, PER_SECOND, SLICE_NANOS);
+                stats.errors().forEach((error, count) -> errors.merge(error, count, Long::sum));
             }
-            if (together.state() == Future.State.FAILED) {
+            if (allServing.state() == Future.State.FAILED) {
                 throw new LoadFailure("a restarted server did not rejoin: "
-                        + together.exceptionNow().getMessage());
+                        + allServing.exceptionNow().getMessage());
             }
-            clients.leave();
+            clients.closeSessions();
         }
     }
 }

@@ -1,13 +1,13 @@
 package io.quorate.benchmark.workload;
 
-import io.quorate.benchmark.ensemble.Candidate;
 import io.quorate.benchmark.ensemble.Ensemble;
 import io.quorate.benchmark.ensemble.EnsembleFailure;
-import io.quorate.benchmark.ensemble.Stage;
+import io.quorate.benchmark.ensemble.EnsembleSpec;
+import io.quorate.benchmark.ensemble.ServerUnderTest;
 import io.quorate.benchmark.ensemble.Usage;
 import io.quorate.benchmark.load.LoadFailure;
-import io.quorate.benchmark.load.Tally;
-import io.quorate.benchmark.load.Visits;
+import io.quorate.benchmark.load.LoadStats;
+import io.quorate.benchmark.load.SessionChurn;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -20,8 +20,8 @@ record Sessions(int clients) implements Workload {
     }
 
     @Override
-    public String about() {
-        return "sessions opened and closed, " + clients + " clients, " + Stage.ALONE;
+    public String description() {
+        return "sessions opened and closed, " + clients + " clients, " + EnsembleSpec.STANDALONE;
     }
 
     @Override
@@ -30,20 +30,20 @@ record Sessions(int clients) implements Workload {
     }
 
     @Override
-    public boolean suits(Candidate candidate) {
+    public boolean supports(ServerUnderTest candidate) {
         return true;
     }
 
     @Override
-    public void warmUp(Site site, Duration duration) throws IOException, LoadFailure, EnsembleFailure {
-        measure(site, duration);
+    public void warmUp(Deployment deployment, Duration duration) throws IOException, LoadFailure, EnsembleFailure {
+        measure(deployment, duration);
     }
 
     @Override
-    public Outcome measure(Site site, Duration duration) throws IOException, LoadFailure, EnsembleFailure {
-        Ensemble server = site.servers(Stage.ALONE);
+    public Outcome measure(Deployment deployment, Duration duration) throws IOException, LoadFailure, EnsembleFailure {
+        Ensemble server = deployment.servers(EnsembleSpec.STANDALONE);
         Usage before = server.usage();
-        Tally tally = Visits.run(server.leader(), clients, duration.toNanos());
-        return Steady.outcome(tally, server.usage().minus(before));
+        LoadStats stats = SessionChurn.run(server.leader(), clients, duration.toNanos());
+        return SteadyLoad.outcome(stats, server.usage().minus(before));
     }
 }

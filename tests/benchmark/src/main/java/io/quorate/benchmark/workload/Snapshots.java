@@ -1,7 +1,7 @@
 package io.quorate.benchmark.workload;
 
 import io.quorate.benchmark.ensemble.EnsembleFailure;
-import io.quorate.benchmark.ensemble.Stage;
+import io.quorate.benchmark.ensemble.EnsembleSpec;
 import io.quorate.benchmark.load.LoadFailure;
 import java.io.IOException;
 import java.time.Duration;
@@ -16,7 +16,7 @@ import java.util.Objects;
 /// latency is compared with that of a server that takes no snapshots.
 final class Snapshots implements Workload {
     private static final int MANY = 1_000_000;
-    private static final Stage WITH = Stage.ALONE.with(MANY);
+    private static final EnsembleSpec WITH = EnsembleSpec.STANDALONE.sizedFor(MANY);
     private static final int ROUNDS = 3;
 
     /// By default a server takes a snapshot after 50,000 to 100,000 txns.
@@ -24,7 +24,7 @@ final class Snapshots implements Workload {
 
     private static final Duration LONG_ENOUGH = Duration.ofSeconds(10);
 
-    private final Map<Site, List<Outcome>> without = new HashMap<>();
+    private final Map<Deployment, List<Outcome>> without = new HashMap<>();
 
     @Override
     public String name() {
@@ -32,54 +32,57 @@ final class Snapshots implements Workload {
     }
 
     @Override
-    public String about() {
+    public String description() {
         return String.format(
                 "%,d sets/s during snapshots of %,d znodes; without: the same with none", PER_SECOND, MANY);
     }
 
     @Override
     public Map<Quantity, Goal> goals() {
-        return Map.of(Quantity.P999_TIMES, Goal.figure(1.5), Quantity.LONGEST_TIMES, Goal.figure(1.5));
+        return Map.of(Quantity.P999_RATIO, Goal.absolute(1.5), Quantity.MAX_RATIO, Goal.absolute(1.5));
     }
 
     @Override
-    public int mostRounds() {
+    public int maxRounds() {
         return ROUNDS;
     }
 
-    private static Steady sets(Stage stage) {
-        return new Steady(
-                new Scattered(true, MANY, MANY), Shape.alone(50, 200).on(stage, Shape.Where.LEADER), Map.of());
+    private static SteadyLoad sets(EnsembleSpec spec) {
+        return new SteadyLoad(
+                new RandomAccess(true, MANY, MANY),
+                ClientLayout.standalone(50, 200).on(spec, ClientLayout.Placement.LEADER),
+                Map.of());
     }
 
     @Override
-    public void warmUp(Site site, Duration duration) throws IOException, LoadFailure, EnsembleFailure, WorkloadFailure {
-        Steady undisturbed = sets(WITH.withoutSnapshots());
-        undisturbed.warmUp(site, duration.dividedBy(2));
+    public void warmUp(Deployment deployment, Duration duration)
+            throws IOException, LoadFailure, EnsembleFailure, WorkloadFailure {
+        SteadyLoad undisturbed = sets(WITH.withoutSnapshots());
+        undisturbed.warmUp(deployment, duration.dividedBy(2));
         var outcomes = new ArrayList<Outcome>();
         for (int round = 0; round < ROUNDS; round++) {
-            site.awaitRest();
-            outcomes.add(undisturbed.measure(site, LONG_ENOUGH, PER_SECOND));
+            deployment.awaitIdle();
+            outcomes.add(undisturbed.measure(deployment, LONG_ENOUGH, PER_SECOND));
         }
-        without.put(site, outcomes);
-        sets(WITH).warmUp(site, duration.dividedBy(2));
+        without.put(deployment, outcomes);
+        sets(WITH).warmUp(deployment, duration.dividedBy(2));
     }
 
     @Override
-    public Outcome measure(Site site, Duration duration)
+    public Outcome measure(Deployment deployment, Duration duration)
             throws IOException, LoadFailure, EnsembleFailure, WorkloadFailure {
-        Outcome with = sets(WITH).measure(site, LONG_ENOUGH, PER_SECOND);
+        Outcome with = sets(WITH).measure(deployment, LONG_ENOUGH, PER_SECOND);
         var figures = new EnumMap<Quantity, Double>(Quantity.class);
-        for (Quantity quantity : new Quantity[] {Quantity.P50, Quantity.P999, Quantity.LONGEST}) {
+        for (Quantity quantity : new Quantity[] {Quantity.P50, Quantity.P999, Quantity.MAX}) {
             figures.put(quantity, with.figure(quantity));
         }
-        figures.put(Quantity.P999_TIMES, with.figure(Quantity.P999) / medianWithout(site, Quantity.P999));
-        figures.put(Quantity.LONGEST_TIMES, with.figure(Quantity.LONGEST) / medianWithout(site, Quantity.LONGEST));
+        figures.put(Quantity.P999_RATIO, with.figure(Quantity.P999) / medianWithout(deployment, Quantity.P999));
+        figures.put(Quantity.MAX_RATIO, with.figure(Quantity.MAX) / medianWithout(deployment, Quantity.MAX));
         return new Outcome(figures, with.errors());
     }
 
-    private double medianWithout(Site site, Quantity quantity) {
-        return Objects.requireNonNull(without.get(site), "warm up first").stream()
+    private double medianWithout(Deployment deployment, Quantity quantity) {
+        return Objects.requireNonNull(without.get(deployment), "warm up first").stream()
                 .mapToDouble(outcome -> outcome.figure(quantity))
                 .sorted()
                 .toArray()[ROUNDS / 2];

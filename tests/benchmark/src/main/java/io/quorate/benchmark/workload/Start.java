@@ -1,10 +1,10 @@
 package io.quorate.benchmark.workload;
 
-import io.quorate.benchmark.ensemble.Candidate;
 import io.quorate.benchmark.ensemble.Ensemble;
 import io.quorate.benchmark.ensemble.EnsembleFailure;
-import io.quorate.benchmark.ensemble.Stage;
-import io.quorate.benchmark.load.FirstAnswer;
+import io.quorate.benchmark.ensemble.EnsembleSpec;
+import io.quorate.benchmark.ensemble.ServerUnderTest;
+import io.quorate.benchmark.load.FirstReply;
 import io.quorate.benchmark.load.LoadFailure;
 import java.io.IOException;
 import java.time.Duration;
@@ -20,35 +20,35 @@ record Start() implements Workload {
     }
 
     @Override
-    public String about() {
+    public String description() {
         return "start of a server without data, until it serves the first request; memory a few seconds later";
     }
 
     @Override
     public Map<Quantity, Goal> goals() {
         return Map.of(
-                Quantity.TIME, Goal.figure(300),
+                Quantity.TIME, Goal.absolute(300),
                 Quantity.CPU, Goal.ofApache(1 / 3.0),
-                Quantity.RESIDENT, Goal.figure(60));
+                Quantity.RESIDENT, Goal.absolute(60));
     }
 
     @Override
-    public boolean suits(Candidate candidate) {
+    public boolean supports(ServerUnderTest candidate) {
         return true;
     }
 
     /// The first start loads the files into the page cache.
     @Override
-    public void warmUp(Site site, Duration duration) throws IOException, LoadFailure, EnsembleFailure {
-        measure(site, Duration.ZERO);
+    public void warmUp(Deployment deployment, Duration duration) throws IOException, LoadFailure, EnsembleFailure {
+        measure(deployment, Duration.ZERO);
     }
 
     @Override
-    public Outcome measure(Site site, Duration duration) throws IOException, LoadFailure, EnsembleFailure {
-        Ensemble server = site.prepare(Stage.ALONE);
+    public Outcome measure(Deployment deployment, Duration duration) throws IOException, LoadFailure, EnsembleFailure {
+        Ensemble server = deployment.prepare(EnsembleSpec.STANDALONE);
         long begin = System.nanoTime();
         server.launch();
-        FirstAnswer.toRead(server.addresses());
+        FirstReply.toRead(server.addresses());
         long elapsed = System.nanoTime() - begin;
         long cpu = server.cpuNanos();
         LockSupport.parkNanos(duration.toNanos());

@@ -1,12 +1,12 @@
 package io.quorate.benchmark.workload;
 
-import io.quorate.benchmark.ensemble.Candidate;
-import io.quorate.benchmark.load.Work;
+import io.quorate.benchmark.ensemble.ServerUnderTest;
+import io.quorate.benchmark.load.RequestSource;
 import io.quorate.protocol.client.Request;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The requests of each client of a {@link Steady} workload. Every client works below its own parent znode, and so
+/// The requests of each client of a {@link SteadyLoad} workload. Every client works below its own parent znode, and so
 /// reads only its own writes.
 interface Traffic {
     String name();
@@ -14,15 +14,15 @@ interface Traffic {
     /// The znodes to create below the parent before the measurement.
     List<String> znodes(String parent);
 
-    Work work(Place place);
+    RequestSource work(Place place);
 
-    /// Whether the replies depend on earlier requests, so that {@link Candidate.Floor} cannot give them.
+    /// Whether the replies depend on earlier requests, so that {@link ServerUnderTest.Floor} cannot give them.
     default boolean needsTree() {
         return false;
     }
 
     /// The limit of requests in flight per client, for traffic in which a request depends on the previous reply.
-    default int mostInFlight() {
+    default int maxInFlight() {
         return Integer.MAX_VALUE;
     }
 
@@ -41,7 +41,7 @@ interface Traffic {
     }
 
     /// Deletes exactly the znodes that `work` has created below the parent.
-    default Stream<Request> undo(Work work) {
+    default Stream<Request> undo(RequestSource work) {
         return Stream.empty();
     }
 }

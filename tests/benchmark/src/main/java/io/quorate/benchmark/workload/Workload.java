@@ -1,7 +1,7 @@
 package io.quorate.benchmark.workload;
 
-import io.quorate.benchmark.ensemble.Candidate;
 import io.quorate.benchmark.ensemble.EnsembleFailure;
+import io.quorate.benchmark.ensemble.ServerUnderTest;
 import io.quorate.benchmark.load.LoadFailure;
 import java.io.IOException;
 import java.time.Duration;
@@ -13,7 +13,7 @@ public interface Workload {
     String name();
 
     /// A one-line description.
-    String about();
+    String description();
 
     /// The goals, for the quantities that have one.
     default Map<Quantity, Goal> goals() {
@@ -21,18 +21,20 @@ public interface Workload {
     }
 
     /// Whether this server can run the workload.
-    default boolean suits(Candidate candidate) {
-        return !(candidate instanceof Candidate.Floor);
+    default boolean supports(ServerUnderTest candidate) {
+        return !(candidate instanceof ServerUnderTest.Floor);
     }
 
     /// A limit on the rounds, for slow workloads with stable results.
-    default int mostRounds() {
+    default int maxRounds() {
         return Integer.MAX_VALUE;
     }
 
     /// Warms up the servers for about this long.
-    void warmUp(Site site, Duration duration) throws IOException, LoadFailure, EnsembleFailure, WorkloadFailure;
+    void warmUp(Deployment deployment, Duration duration)
+            throws IOException, LoadFailure, EnsembleFailure, WorkloadFailure;
 
     /// @param duration the length of the measurement, unless the workload has its own
-    Outcome measure(Site site, Duration duration) throws IOException, LoadFailure, EnsembleFailure, WorkloadFailure;
+    Outcome measure(Deployment deployment, Duration duration)
+            throws IOException, LoadFailure, EnsembleFailure, WorkloadFailure;
 }

@@ -3,7 +3,7 @@ package io.quorate.benchmark.ensemble;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.benchmark.load.FirstAnswer;
+import io.quorate.benchmark.load.FirstReply;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -12,11 +12,11 @@ import org.junit.jupiter.api.io.TempDir;
 final class EnsembleTest {
     @Test
     void startsServersAndRemovesTheirFiles(@TempDir Path directory) throws Exception {
-        try (var children = new Children(directory.resolve("run"), 20_000, 29_999)) {
-            var floor = new Candidate.Floor(System.getProperty("java.class.path"));
-            Ensemble ensemble = Ensemble.start(floor, Stage.ENSEMBLE, children);
+        try (var processes = new ServerProcesses(directory.resolve("run"), 20_000, 29_999)) {
+            var floor = new ServerUnderTest.Floor(System.getProperty("java.class.path"));
+            Ensemble ensemble = Ensemble.start(floor, EnsembleSpec.ENSEMBLE, processes);
             assertThat(ensemble.leader()).isEqualTo(ensemble.addresses().getFirst());
-            FirstAnswer.toWrite(List.of(ensemble.leader()));
+            FirstReply.toWrite(List.of(ensemble.leader()));
             ensemble.discard();
             assertThat(directory.resolve("run")).isEmptyDirectory();
         }
@@ -24,8 +24,9 @@ final class EnsembleTest {
 
     @Test
     void reportsTheLogOfAServerThatExits(@TempDir Path directory) throws Exception {
-        try (var children = new Children(directory.resolve("run"), 20_000, 29_999)) {
-            assertThatThrownBy(() -> Ensemble.start(new Candidate.Floor("nowhere"), Stage.ALONE, children))
+        try (var processes = new ServerProcesses(directory.resolve("run"), 20_000, 29_999)) {
+            assertThatThrownBy(() ->
+                            Ensemble.start(new ServerUnderTest.Floor("nowhere"), EnsembleSpec.STANDALONE, processes))
                     .isInstanceOf(EnsembleFailure.class)
                     .hasMessageContainingAll("server 1 has exited", "FloorMain");
         }

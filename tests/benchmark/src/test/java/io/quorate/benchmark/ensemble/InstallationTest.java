@@ -39,7 +39,7 @@ final class InstallationTest {
     }
 
     @Test
-    void aDistributionIsTakenAsItIs() throws Exception {
+    void aDistributionIsUsedUnchanged() throws Exception {
         file("distribution/bin", "quorate");
         Path home = temporary.resolve("distribution");
         assertThat(Installation.of(home, home.resolve("lib"), temporary.resolve("unused")))

@@ -29,26 +29,27 @@ final class LoadTest {
         return new Repeated(List.of(new Repeated.Exchange(GET, start, 4 + 100 + 68)));
     }
 
-    private static Work times(int count, Request request) {
+    private static RequestSource times(int count, Request request) {
         return new Script(Collections.nCopies(count, request).iterator());
     }
 
     @Test
     void everyRequestOfEveryConnectionIsAnsweredAndCounted() throws Exception {
-        try (var server = ScriptedServer.start((_, xid, request) -> ScriptedServer.right(xid, request));
+        try (var server = ScriptedServer.start((_, xid, request) -> ScriptedServer.correctReply(xid, request));
                 Load load = Load.connect(List.of(server.address()), 3)) {
-            List<Work> works = Stream.generate(() -> times(1000, GET)).limit(3).toList();
-            Tally tally = load.run(works, 20, Load.UNTIL_EXHAUSTED);
-            assertThat(tally.operations()).isEqualTo(3000);
-            assertThat(tally.errors()).isEmpty();
-            assertThat(tally.operations()).isEqualTo(3000);
+            List<RequestSource> works =
+                    Stream.generate(() -> times(1000, GET)).limit(3).toList();
+            LoadStats stats = load.run(works, 20, Load.UNTIL_EXHAUSTED);
+            assertThat(stats.operations()).isEqualTo(3000);
+            assertThat(stats.errors()).isEmpty();
+            assertThat(stats.operations()).isEqualTo(3000);
         }
     }
 
     @Test
     void connectionsAreSpreadOverTheServersInTurn() throws Exception {
-        try (var one = ScriptedServer.start((_, xid, request) -> ScriptedServer.right(xid, request));
-                var other = ScriptedServer.start((_, xid, request) -> ScriptedServer.right(xid, request));
+        try (var one = ScriptedServer.start((_, xid, request) -> ScriptedServer.correctReply(xid, request));
+                var other = ScriptedServer.start((_, xid, request) -> ScriptedServer.correctReply(xid, request));
                 Load _ = Load.connect(List.of(one.address(), other.address()), 5)) {
             assertThat(one.connections()).isEqualTo(3);
             assertThat(other.connections()).isEqualTo(2);
@@ -56,13 +57,13 @@ final class LoadTest {
     }
 
     @Test
-    void anEndlessWorkEndsWithItsTimeAndAllRepliesAreAwaited() throws Exception {
-        try (var server = ScriptedServer.start((_, xid, request) -> ScriptedServer.right(xid, request));
+    void aRunEndsOnTimeAndAwaitsAllReplies() throws Exception {
+        try (var server = ScriptedServer.start((_, xid, request) -> ScriptedServer.correctReply(xid, request));
                 Load load = Load.connect(List.of(server.address()), 1)) {
-            List<Work> endless = List.of(gets(0, 0, 0, 100, 0, 0));
-            Tally tally = load.run(endless, 7, TimeUnit.MILLISECONDS.toNanos(100));
-            assertThat(tally.operations()).isGreaterThanOrEqualTo(7);
-            assertThat(tally.errors()).isEmpty();
+            List<RequestSource> endless = List.of(gets(0, 0, 0, 100, 0, 0));
+            LoadStats stats = load.run(endless, 7, TimeUnit.MILLISECONDS.toNanos(100));
+            assertThat(stats.operations()).isGreaterThanOrEqualTo(7);
+            assertThat(stats.errors()).isEmpty();
             // The connections can be reused for other work.
             assertThat(load.run(List.of(times(2, GET)), 1, Load.UNTIL_EXHAUSTED).operations())
                     .isEqualTo(2);
@@ -70,12 +71,12 @@ final class LoadTest {
     }
 
     @Test
-    void neverAreMoreRequestsInFlightThanAsked() throws Exception {
-        try (var server = ScriptedServer.start((_, xid, request) -> ScriptedServer.right(xid, request));
+    void requestsInFlightStayWithinTheLimit() throws Exception {
+        try (var server = ScriptedServer.start((_, xid, request) -> ScriptedServer.correctReply(xid, request));
                 Load load = Load.connect(List.of(server.address()), 1)) {
             var asked = new int[1];
-            Work counting = new Work() {
-                private final Work gets = times(50, GET);
+            RequestSource counting = new RequestSource() {
+                private final RequestSource gets = times(50, GET);
 
                 @Override
                 public boolean next(int xid, ByteBuffer out) {
@@ -97,32 +98,32 @@ final class LoadTest {
     }
 
     @Test
-    void errorsAreCountedApart() throws Exception {
+    void errorsAreCountedSeparately() throws Exception {
         try (var server = ScriptedServer.start((number, xid, request) -> number % 10 == 0
                         ? ServerMessage.Reply.failed(xid, new Zxid(1), ErrorCode.NO_NODE)
-                        : ScriptedServer.right(xid, request));
+                        : ScriptedServer.correctReply(xid, request));
                 Load load = Load.connect(List.of(server.address()), 1)) {
-            Tally tally = load.run(List.of(times(100, GET)), 5, Load.UNTIL_EXHAUSTED);
-            assertThat(tally.operations()).isEqualTo(90);
-            assertThat(tally.errorCount()).isEqualTo(10);
-            assertThat(tally.errors()).containsEntry("NO_NODE (-101)", 10L);
+            LoadStats stats = load.run(List.of(times(100, GET)), 5, Load.UNTIL_EXHAUSTED);
+            assertThat(stats.operations()).isEqualTo(90);
+            assertThat(stats.errorCount()).isEqualTo(10);
+            assertThat(stats.errors()).containsEntry("NO_NODE (-101)", 10L);
         }
     }
 
     @Test
     void aReplyWithOtherDataIsAnError() throws Exception {
-        try (var server = ScriptedServer.start((_, xid, request) -> ScriptedServer.right(xid, request));
+        try (var server = ScriptedServer.start((_, xid, request) -> ScriptedServer.correctReply(xid, request));
                 Load load = Load.connect(List.of(server.address()), 1)) {
-            Tally tally = load.run(List.of(gets(0, 0, 0, 100, 1)), 1, 1);
-            assertThat(tally.operations()).isZero();
-            assertThat(tally.errors()).containsOnlyKeys("not an answer to its request");
+            LoadStats stats = load.run(List.of(gets(0, 0, 0, 100, 1)), 1, 1);
+            assertThat(stats.operations()).isZero();
+            assertThat(stats.errors()).containsOnlyKeys("not an answer to its request");
         }
     }
 
     @Test
     void aReplyOutOfOrderEndsTheRun() throws Exception {
         try (var server = ScriptedServer.start(
-                        (number, xid, request) -> ScriptedServer.right(number == 5 ? xid + 1 : xid, request));
+                        (number, xid, request) -> ScriptedServer.correctReply(number == 5 ? xid + 1 : xid, request));
                 Load load = Load.connect(List.of(server.address()), 1)) {
             assertThatThrownBy(() -> load.run(List.of(times(10, GET)), 3, Load.UNTIL_EXHAUSTED))
                     .isInstanceOf(LoadFailure.class)
@@ -131,9 +132,9 @@ final class LoadTest {
     }
 
     @Test
-    void aServerThatHangsUpEndsTheRun() throws Exception {
+    void aClosedConnectionFailsTheRun() throws Exception {
         try (var server = ScriptedServer.start(
-                        (number, xid, request) -> number == 5 ? null : ScriptedServer.right(xid, request));
+                        (number, xid, request) -> number == 5 ? null : ScriptedServer.correctReply(xid, request));
                 Load load = Load.connect(List.of(server.address()), 1)) {
             assertThatThrownBy(() -> load.run(List.of(times(10, GET)), 1, Load.UNTIL_EXHAUSTED))
                     .isInstanceOf(LoadFailure.class)
@@ -142,32 +143,33 @@ final class LoadTest {
     }
 
     @Test
-    void aServerMayHangUpOnceAllIsAnswered() throws Exception {
+    void aServerMayCloseAnIdleConnection() throws Exception {
         // The server closes one connection after three replies, while the other continues.
-        try (var patient = ScriptedServer.start((_, xid, request) -> ScriptedServer.right(xid, request));
+        try (var patient = ScriptedServer.start((_, xid, request) -> ScriptedServer.correctReply(xid, request));
                 var closing = ScriptedServer.hangingUpAfter(3);
                 Load load = Load.connect(List.of(patient.address(), closing.address()), 2)) {
-            Tally tally = load.run(List.of(times(5000, GET), times(3, GET)), 1, Load.UNTIL_EXHAUSTED);
-            assertThat(tally.operations()).isEqualTo(5003);
+            LoadStats stats = load.run(List.of(times(5000, GET), times(3, GET)), 1, Load.UNTIL_EXHAUSTED);
+            assertThat(stats.operations()).isEqualTo(5003);
         }
     }
 
     @Test
-    void aRateIsKeptAndNoMore() throws Exception {
-        try (var server = ScriptedServer.start((_, xid, request) -> ScriptedServer.right(xid, request));
+    void aFixedRateSendsExactlyTheDueRequests() throws Exception {
+        try (var server = ScriptedServer.start((_, xid, request) -> ScriptedServer.correctReply(xid, request));
                 Load load = Load.connect(List.of(server.address()), 4)) {
-            List<Work> works =
-                    Stream.generate(() -> (Work) gets(0, 0, 0, 100)).limit(4).toList();
-            Tally tally = load.run(works, 100, 1000, TimeUnit.MILLISECONDS.toNanos(200));
+            List<RequestSource> works = Stream.generate(() -> (RequestSource) gets(0, 0, 0, 100))
+                    .limit(4)
+                    .toList();
+            LoadStats stats = load.run(works, 100, 1000, TimeUnit.MILLISECONDS.toNanos(200));
             // Holds on a slow machine too, because overdue requests are still sent.
-            assertThat(tally.operations()).isEqualTo(200);
-            assertThat(tally.errors()).isEmpty();
+            assertThat(stats.operations()).isEqualTo(200);
+            assertThat(stats.errors()).isEmpty();
         }
     }
 
     @Test
-    void aWorkThatHasBegunSomethingEndsIt() throws Exception {
-        try (var server = ScriptedServer.start((_, xid, request) -> ScriptedServer.right(xid, request));
+    void anUnfinishedSequenceIsCompleted() throws Exception {
+        try (var server = ScriptedServer.start((_, xid, request) -> ScriptedServer.correctReply(xid, request));
                 Load load = Load.connect(List.of(server.address()), 1)) {
             var get = new Repeated.Exchange(GET, new byte[0], 4 + 100 + 68);
             var pairs = new Repeated(List.of(get, get), 2);
@@ -176,10 +178,10 @@ final class LoadTest {
     }
 
     @Test
-    void visitorsOpenAndCloseTheirSessions() throws Exception {
-        try (var server = ScriptedServer.start((_, xid, request) -> ScriptedServer.right(xid, request))) {
-            Tally tally = Visits.run(server.address(), 3, TimeUnit.MILLISECONDS.toNanos(50));
-            assertThat(tally.operations()).isGreaterThanOrEqualTo(3).isEqualTo(server.connections());
+    void sessionChurnOpensAndClosesSessions() throws Exception {
+        try (var server = ScriptedServer.start((_, xid, request) -> ScriptedServer.correctReply(xid, request))) {
+            LoadStats stats = SessionChurn.run(server.address(), 3, TimeUnit.MILLISECONDS.toNanos(50));
+            assertThat(stats.operations()).isGreaterThanOrEqualTo(3).isEqualTo(server.connections());
         }
     }
 }

@@ -24,7 +24,7 @@ final class LockingTest {
     private int asked;
 
     private Request next() {
-        ByteBuffer out = ByteBuffer.allocate(Work.LONGEST_FRAME_BYTES);
+        ByteBuffer out = ByteBuffer.allocate(RequestSource.MAX_FRAME_BYTES);
         assertThat(client.next(++asked, out)).isTrue();
         out.flip();
         byte[] frame = new byte[out.getInt()];
@@ -66,31 +66,31 @@ final class LockingTest {
     }
 
     @Test
-    void othersWaitForTheOneBefore() {
+    void aWaiterWatchesItsPredecessor() {
         watchTheSecond();
         assertThat(answer(EXISTS)).isTrue();
         assertThat(client.next(9, ByteBuffer.allocate(0))).isFalse();
-        client.notified();
+        client.onWatchEvent();
         assertThat(next()).isEqualTo(new Request.Watchable(OpCode.GET_CHILDREN, "/lock", false));
     }
 
     @Test
     void theWatchMayFireBeforeItsAnswer() {
         watchTheSecond();
-        client.notified();
+        client.onWatchEvent();
         assertThat(answer(EXISTS)).isTrue();
         assertThat(next()).isEqualTo(new Request.Watchable(OpCode.GET_CHILDREN, "/lock", false));
     }
 
     @Test
-    void theOneBeforeMayHaveGoneBeforeItIsWatched() {
+    void thePredecessorMayBeDeletedBeforeItIsWatched() {
         watchTheSecond();
         assertThat(client.acceptsError(asked, ErrorCode.NO_NODE.code())).isTrue();
         assertThat(next()).isEqualTo(new Request.Watchable(OpCode.GET_CHILDREN, "/lock", false));
     }
 
     @Test
-    void aQueueWithoutTheOwnZnodeIsNoAnswer() {
+    void aListingWithoutTheClientsZnodeIsRejected() {
         enqueueAsThird();
         assertThat(answer(new Response.Names(List.of("lock-0000000004")))).isFalse();
     }

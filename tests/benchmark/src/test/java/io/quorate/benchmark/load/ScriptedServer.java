@@ -65,14 +65,15 @@ final class ScriptedServer implements AutoCloseable {
     /// Replies correctly to `count` requests of a connection, and then closes it.
     static ScriptedServer hangingUpAfter(int count) throws IOException {
         var server = new ScriptedServer(
-                new ServerSocket(0, 50, InetAddress.getLoopbackAddress()), (_, xid, request) -> right(xid, request));
+                new ServerSocket(0, 50, InetAddress.getLoopbackAddress()),
+                (_, xid, request) -> correctReply(xid, request));
         server.most = count;
         server.threads.execute(server::accept);
         return server;
     }
 
     /// The correct reply.
-    static ServerMessage.Reply right(int xid, Request request) {
+    static ServerMessage.Reply correctReply(int xid, Request request) {
         Response body = switch (request) {
             case Request.Create create -> new Response.Path(create.path());
             case Request.SetData _ -> new Response.StatOnly(stat());
@@ -111,7 +112,7 @@ final class ScriptedServer implements AutoCloseable {
             var in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
             var out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
             in.readNBytes(in.readInt());
-            say(
+            send(
                     new ServerMessage.Handshake(
                             new ConnectResponse(30_000, new SessionId(1), new byte[16], true, false)),
                     out);
@@ -124,7 +125,7 @@ final class ScriptedServer implements AutoCloseable {
                 if (reply == null) {
                     return;
                 }
-                say(reply, out);
+                send(reply, out);
             }
             out.flush();
         } catch (IOException e) {
@@ -132,7 +133,7 @@ final class ScriptedServer implements AutoCloseable {
         }
     }
 
-    private static void say(ServerMessage message, DataOutputStream out) throws IOException {
+    private static void send(ServerMessage message, DataOutputStream out) throws IOException {
         var writer = new JuteWriter();
         int begin = writer.beginBuffer();
         ClientCodec.writeMessage(message, writer);

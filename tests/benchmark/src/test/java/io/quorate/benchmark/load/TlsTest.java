@@ -28,11 +28,11 @@ final class TlsTest {
     }
 
     private ScriptedServer server() throws IOException {
-        return ScriptedServer.start(keys, (_, xid, request) -> ScriptedServer.right(xid, request));
+        return ScriptedServer.start(keys, (_, xid, request) -> ScriptedServer.correctReply(xid, request));
     }
 
-    private static List<Work> each(int clients, int times, Request request) {
-        return Stream.<Work>generate(
+    private static List<RequestSource> each(int clients, int times, Request request) {
+        return Stream.<RequestSource>generate(
                         () -> new Script(Collections.nCopies(times, request).iterator()))
                 .limit(clients)
                 .toList();
@@ -43,15 +43,15 @@ final class TlsTest {
         try (var server = server();
                 Load load = Load.connect(List.of(new Endpoint(server.address().address(), keys)), 3)) {
             var get = new Request.Watchable(OpCode.GET_DATA, "/a", false);
-            Tally tally = load.run(each(3, 1000, get), 20, Load.UNTIL_EXHAUSTED);
-            assertThat(tally.operations()).isEqualTo(3000);
-            assertThat(tally.errors()).isEmpty();
+            LoadStats stats = load.run(each(3, 1000, get), 20, Load.UNTIL_EXHAUSTED);
+            assertThat(stats.operations()).isEqualTo(3000);
+            assertThat(stats.errors()).isEmpty();
         }
     }
 
     /// More bytes are in flight than the socket's buffer holds.
     @Test
-    void whatASocketDoesNotTakeLeavesLater() throws Exception {
+    void bytesBeyondTheSocketBufferAreSentLater() throws Exception {
         try (var server = server();
                 Load load = Load.connect(List.of(new Endpoint(server.address().address(), keys)), 1)) {
             var set = new Request.SetData("/a", new byte[30_000], -1);
@@ -61,16 +61,16 @@ final class TlsTest {
     }
 
     @Test
-    void visitorsShakeHandsEachTime() throws Exception {
+    void eachNewSessionDoesAHandshake() throws Exception {
         try (var server = server()) {
-            Tally tally = Visits.run(new Endpoint(server.address().address(), keys), 2, 1);
-            assertThat(tally.operations()).isEqualTo(2);
+            LoadStats stats = SessionChurn.run(new Endpoint(server.address().address(), keys), 2, 1);
+            assertThat(stats.operations()).isEqualTo(2);
             assertThat(server.connections()).isEqualTo(2);
         }
     }
 
     @Test
-    void whoSpeaksWithoutIsNotServed() throws Exception {
+    void aPlaintextClientIsRejected() throws Exception {
         try (var server = server()) {
             assertThatThrownBy(() -> Load.connect(List.of(server.address()), 1)).isInstanceOf(Exception.class);
         }

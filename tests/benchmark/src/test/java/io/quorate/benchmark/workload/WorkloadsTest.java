@@ -7,9 +7,9 @@ import io.quorate.benchmark.floor.FlushedLog;
 import io.quorate.benchmark.load.Endpoint;
 import io.quorate.benchmark.load.Generator;
 import io.quorate.benchmark.load.Load;
+import io.quorate.benchmark.load.LoadStats;
+import io.quorate.benchmark.load.RequestSource;
 import io.quorate.benchmark.load.Script;
-import io.quorate.benchmark.load.Tally;
-import io.quorate.benchmark.load.Work;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -34,8 +34,8 @@ final class WorkloadsTest {
 
     static Stream<Traffic> traffics() {
         return Workloads.all().stream()
-                .filter(Steady.class::isInstance)
-                .map(workload -> ((Steady) workload).traffic())
+                .filter(SteadyLoad.class::isInstance)
+                .map(workload -> ((SteadyLoad) workload).traffic())
                 .filter(traffic -> !traffic.needsTree())
                 .distinct();
     }
@@ -52,13 +52,13 @@ final class WorkloadsTest {
                 return null;
             });
             try (Generator clients = Generator.connect(List.of(Endpoint.plain(server.address())), 3, 2)) {
-                List<Work> works = IntStream.range(0, 3)
+                List<RequestSource> works = IntStream.range(0, 3)
                         .mapToObj(client -> traffic.work(new Traffic.Place("/a-", client, 3)))
                         .toList();
-                Tally tally =
-                        clients.run(works, Math.min(5, traffic.mostInFlight()), TimeUnit.MILLISECONDS.toNanos(50));
-                assertThat(tally.errors()).isEmpty();
-                assertThat(tally.operations()).isGreaterThanOrEqualTo(15);
+                LoadStats stats =
+                        clients.run(works, Math.min(5, traffic.maxInFlight()), TimeUnit.MILLISECONDS.toNanos(50));
+                assertThat(stats.errors()).isEmpty();
+                assertThat(stats.operations()).isGreaterThanOrEqualTo(15);
                 List<Script> undone = works.stream()
                         .map(work -> new Script(traffic.undo(work).iterator()))
                         .toList();

@@ -1,6 +1,6 @@
 package io.quorate.simulation.client;
 
-import io.quorate.simulation.world.Chance;
+import io.quorate.simulation.world.RandomStreams;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -9,9 +9,9 @@ import java.util.List;
 public final class Clients {
     private final List<SimulatedClient> clients = new ArrayList<>();
 
-    public Clients(int count, Surroundings world, Chance chance) {
+    public Clients(int count, ClientEnvironment world, RandomStreams randomStreams) {
         for (int i = 1; i <= count; i++) {
-            clients.add(new SimulatedClient(i, world, chance.stream("client " + i)));
+            clients.add(new SimulatedClient(i, world, randomStreams.stream("client " + i)));
         }
     }
 
@@ -24,8 +24,8 @@ public final class Clients {
     }
 
     /// Whether every client is connected with a session and has no outstanding requests.
-    public boolean areAtRest() {
-        return clients.stream().allMatch(SimulatedClient::isAtRest);
+    public boolean areIdle() {
+        return clients.stream().allMatch(SimulatedClient::isIdle);
     }
 
     /// Makes one client sync and read, if it is connected.
@@ -34,13 +34,13 @@ public final class Clients {
     }
 
     /// Makes all clients reconnect quickly from now on.
-    public void hurry() {
-        clients.forEach(SimulatedClient::hurry);
+    public void reconnectQuickly() {
+        clients.forEach(SimulatedClient::reconnectQuickly);
     }
 
     /// Makes every client sync and read, which exposes any missing watch events.
-    public void askOnceMore() {
-        clients.forEach(SimulatedClient::askOnceMore);
+    public void syncAll() {
+        clients.forEach(SimulatedClient::syncRoot);
     }
 
     /// Makes one client perform an operation, chosen by `choice` and the client's state. A client that is

@@ -11,10 +11,10 @@ import java.util.random.RandomGenerator;
 final class ExtensionRequests {
     private static final int NO_LIMIT = -1;
 
-    private final Knowledge knowledge;
+    private final ClientMemory memory;
 
-    ExtensionRequests(Knowledge knowledge) {
-        this.knowledge = knowledge;
+    ExtensionRequests(ClientMemory memory) {
+        this.memory = memory;
     }
 
     Request any(RandomGenerator random) {
@@ -27,7 +27,7 @@ final class ExtensionRequests {
         return switch (random.nextInt(9)) {
             case 0 -> new Request.RemoveRecursive(path, limit(random));
             case 1, 2 -> new Request.TryRemove(path, version(path, random));
-            case 3 -> new Request.CheckNotExists(path, random.nextInt(3) == 0 ? knowledge.versionOf(path) : -1);
+            case 3 -> new Request.CheckNotExists(path, random.nextInt(3) == 0 ? memory.versionOf(path) : -1);
             case 4 -> new Request.CheckStat(path, version(path, random), stat(path, random));
             case 5 -> create(Paths.prefix(random), 2 + random.nextInt(2), random);
             default -> create(path, random.nextInt(5) == 0 ? random.nextInt(6) : 0, random);
@@ -45,7 +45,7 @@ final class ExtensionRequests {
     }
 
     private int version(String path, RandomGenerator random) {
-        return random.nextInt(4) == 0 ? knowledge.versionOf(path) : -1;
+        return random.nextInt(4) == 0 ? memory.versionOf(path) : -1;
     }
 
     private Stat stat(String path, RandomGenerator random) {

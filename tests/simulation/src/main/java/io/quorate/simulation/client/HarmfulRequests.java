@@ -11,27 +11,27 @@ import java.util.random.RandomGenerator;
 /// by one or in a multi, and quota limits without a subtree.
 final class HarmfulRequests {
     private static final String LINK = "/deep";
-    private static final List<String> LIMITS_OF_NOTHING = List.of(
+    private static final List<String> LIMITS_WITHOUT_SUBTREE = List.of(
             "/zookeeper/zookeeper_limits", "/zookeeper/quota/zookeeper_limits", "/zookeeper/quota/ /zookeeper_limits");
 
-    private final int levels;
+    private final int maxDepth;
 
-    /// @param levels the maximum tree depth that a ZooKeeper server survives
-    HarmfulRequests(int levels) {
-        this.levels = levels;
+    /// @param maxDepth the maximum tree depth that a ZooKeeper server survives
+    HarmfulRequests(int maxDepth) {
+        this.maxDepth = maxDepth;
     }
 
     Request any(RandomGenerator random) {
         String top = Paths.any(random);
         int above = (int) top.chars().filter(c -> c == '/').count();
-        int most = levels + 1 - above;
+        int maxLinks = maxDepth + 1 - above;
         return switch (random.nextInt(8)) {
-            case 0, 1 -> create(top + LINK.repeat(1 + random.nextInt(most)));
-            case 2, 3 -> chain(top, random.nextInt(most), most);
-            case 4 -> chain(top, 0, 1 + random.nextInt(most));
-            case 5, 6 -> new Request.Delete(top + LINK.repeat(1 + random.nextInt(most)), -1);
+            case 0, 1 -> create(top + LINK.repeat(1 + random.nextInt(maxLinks)));
+            case 2, 3 -> chain(top, random.nextInt(maxLinks), maxLinks);
+            case 4 -> chain(top, 0, 1 + random.nextInt(maxLinks));
+            case 5, 6 -> new Request.Delete(top + LINK.repeat(1 + random.nextInt(maxLinks)), -1);
             default -> {
-                String limits = LIMITS_OF_NOTHING.get(random.nextInt(LIMITS_OF_NOTHING.size()));
+                String limits = LIMITS_WITHOUT_SUBTREE.get(random.nextInt(LIMITS_WITHOUT_SUBTREE.size()));
                 yield random.nextBoolean() ? create(limits) : new Request.Delete(limits, -1);
             }
         };

@@ -9,7 +9,7 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.client.ConnectRequest;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.ServerMessage;
-import io.quorate.simulation.world.Roster;
+import io.quorate.simulation.world.OperatorView;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -22,35 +22,35 @@ public final class Operator {
     private static final int NUMBER = 0;
 
     private static final int ATTEMPTS = 5;
-    private static final int PATIENCE_TICKS = 10;
+    private static final int TIMEOUT_TICKS = 10;
     private static final int SESSION_TICKS = 5;
     private static final String CONFIG = "/zookeeper/config";
 
-    private final Surroundings world;
-    private final Roster roster;
+    private final ClientEnvironment world;
+    private final OperatorView operatorView;
     private final RandomGenerator random;
     private long connections;
 
-    public Operator(Surroundings world, Roster roster, RandomGenerator random) {
+    public Operator(ClientEnvironment world, OperatorView operatorView, RandomGenerator random) {
         this.world = world;
-        this.roster = roster;
+        this.operatorView = operatorView;
         this.random = random;
     }
 
-    public Roster roster() {
-        return roster;
+    public OperatorView operatorView() {
+        return operatorView;
     }
 
     /// @param wanted builds the request once a session is open
-    public void ask(Supplier<Request.Reconfig> wanted) {
+    public void reconfigure(Supplier<Request.Reconfig> wanted) {
         new Attempt(wanted, ATTEMPTS).begin();
     }
 
-    private final class Attempt implements Line.Owner {
+    private final class Attempt implements RecordedConnection.Listener {
         private final Supplier<Request.Reconfig> wanted;
         private final int attemptsLeft;
         private int xid;
-        private boolean over;
+        private boolean done;
 
         Attempt(Supplier<Request.Reconfig> wanted, int attemptsLeft) {
             this.wanted = wanted;
@@ -61,36 +61,36 @@ public final class Operator {
             ServerId server = world.servers().get(random.nextInt(world.servers().size()));
             ConnectRequest request = new ConnectRequest(
                     0, Zxid.ZERO, SESSION_TICKS * world.tickMillis(), SessionId.NONE, new byte[16], true, false);
-            Line line = new Line(world, this, NUMBER, server, request, ++connections);
-            world.timeline().after(TimeUnit.MILLISECONDS.toNanos((long) PATIENCE_TICKS * world.tickMillis()), () -> {
-                if (!over) {
+            RecordedConnection line = new RecordedConnection(world, this, NUMBER, server, request, ++connections);
+            world.scheduler().after(TimeUnit.MILLISECONDS.toNanos((long) TIMEOUT_TICKS * world.tickMillis()), () -> {
+                if (!done) {
                     line.close();
-                    lost(line);
+                    onConnectionLost(line);
                 }
             });
         }
 
         @Override
-        public void welcomed(Line line, ServerMessage.Handshake handshake) {
-            if (!roster.areMembersWhole()) {
+        public void onHandshake(RecordedConnection line, ServerMessage.Handshake handshake) {
+            if (!operatorView.allMembersHaveHistory()) {
                 line.close();
-                lost(line);
+                onConnectionLost(line);
                 return;
             }
-            line.ask(Line.AUTH_XID, new Request.Auth(0, "digest", "super:super".getBytes(UTF_8)));
-            line.ask(++xid, new Request.Watchable(OpCode.GET_DATA, CONFIG, random.nextInt(8) == 0));
-            line.ask(++xid, wanted.get());
+            line.send(RecordedConnection.AUTH_XID, new Request.Auth(0, "digest", "super:super".getBytes(UTF_8)));
+            line.send(++xid, new Request.Watchable(OpCode.GET_DATA, CONFIG, random.nextInt(8) == 0));
+            line.send(++xid, wanted.get());
             if (random.nextBoolean()) {
-                line.ask(++xid, new Request.Watchable(OpCode.GET_DATA, CONFIG, false));
+                line.send(++xid, new Request.Watchable(OpCode.GET_DATA, CONFIG, false));
             }
-            line.ask(++xid, new Request.Bare(OpCode.CLOSE_SESSION));
+            line.send(++xid, new Request.Bare(OpCode.CLOSE_SESSION));
         }
 
         @Override
-        public void answered(Line line, @Nullable Request request, ServerMessage.Reply reply) {
+        public void onReply(RecordedConnection line, @Nullable Request request, ServerMessage.Reply reply) {
             if (request instanceof Request.Reconfig) {
-                over = true;
-                world.tally().count(Names.answered(request, reply.error()));
+                done = true;
+                world.counters().count(CounterNames.answered(request, reply.error()));
             }
             if (request != null && request.op() == OpCode.CLOSE_SESSION) {
                 line.close();
@@ -98,16 +98,16 @@ public final class Operator {
         }
 
         @Override
-        public void notified(Line line, ServerMessage.Notification notification) {
-            world.tally().count("client events for operators");
+        public void onEvent(RecordedConnection line, ServerMessage.Notification notification) {
+            world.counters().count("client events for operators");
         }
 
         @Override
-        public void lost(Line line) {
-            if (!over && attemptsLeft > 1) {
-                over = true;
+        public void onConnectionLost(RecordedConnection line) {
+            if (!done && attemptsLeft > 1) {
+                done = true;
                 long pause = 1 + random.nextLong(TimeUnit.MILLISECONDS.toNanos(world.tickMillis()));
-                world.timeline().after(pause, new Attempt(wanted, attemptsLeft - 1)::begin);
+                world.scheduler().after(pause, new Attempt(wanted, attemptsLeft - 1)::begin);
             }
         }
     }

@@ -7,7 +7,7 @@ import java.util.random.RandomGenerator;
 /// The small set of paths that all clients use, so that their operations conflict.
 final class Paths {
     /// The name prefix of sequential znodes.
-    static final String NUMBERED = "n-";
+    static final String SEQUENTIAL_PREFIX = "n-";
 
     private static final List<String> ALL = all();
     private static final List<String> PARENTS = List.of("/a", "/b", "/c", "/d", "/a/x", "/b/x", "/c/y");
@@ -46,13 +46,13 @@ final class Paths {
         return switch (random.nextInt(3)) {
             case 0 -> all;
             case 1 -> all + "/x";
-            default -> all + "/" + NUMBERED + "0000000005";
+            default -> all + "/" + SEQUENTIAL_PREFIX + "0000000005";
         };
     }
 
     /// A path prefix for a sequential create.
     static String prefix(RandomGenerator random) {
         String parent = PARENTS.get(random.nextInt(PARENTS.size()));
-        return parent + "/" + NUMBERED;
+        return parent + "/" + SEQUENTIAL_PREFIX;
     }
 }

@@ -11,7 +11,7 @@ import io.quorate.protocol.client.ConnectResponse;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
 import io.quorate.protocol.client.ServerMessage;
-import io.quorate.simulation.report.Tally;
+import io.quorate.simulation.report.Counters;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
 
 /// A simulated application with its client library: one session at a time, with failover between servers. It
 /// knows only what servers have sent to it.
-final class SimulatedClient implements Line.Owner {
-    private static final int MANY_OUTSTANDING = 24;
-    private static final int MANY_POSTPONED = 8;
+final class SimulatedClient implements RecordedConnection.Listener {
+    private static final int MAX_OUTSTANDING = 24;
+    private static final int MAX_POSTPONED = 8;
     private static final long CONNECTIONS_PER_CLIENT = 1L << 32;
     private static final int LARGE_ZNODES = 4;
 
@@ -32,17 +32,17 @@ final class SimulatedClient implements Line.Owner {
     private static final int ONE_IN_LARGE = 30;
 
     private final int number;
-    private final Surroundings world;
+    private final ClientEnvironment world;
     private final RandomGenerator random;
     private final int wantedTimeoutMillis;
-    private final WatchBook watches = new WatchBook();
-    private final List<Request.Auth> proofs = new ArrayList<>();
+    private final ClientWatches watches = new ClientWatches();
+    private final List<Request.Auth> authRequests = new ArrayList<>();
 
     /// Operations that wait for a connection.
     private final ArrayDeque<Long> postponed = new ArrayDeque<>();
 
-    private Knowledge knowledge = new Knowledge();
-    private Repertoire repertoire;
+    private ClientMemory memory = new ClientMemory();
+    private RequestGenerator generator;
 
     private SessionId session = SessionId.NONE;
     private byte[] password = new byte[16];
@@ -50,20 +50,20 @@ final class SimulatedClient implements Line.Owner {
     private Zxid seen = Zxid.ZERO;
     private int xid;
     private long connections;
-    private boolean hurries;
-    private @Nullable Line line;
+    private boolean reconnectsQuickly;
+    private @Nullable RecordedConnection line;
 
     /// The previous connection, left open when the client moved to another server.
-    private @Nullable Line former;
+    private @Nullable RecordedConnection previous;
 
-    SimulatedClient(int number, Surroundings world, RandomGenerator random) {
+    SimulatedClient(int number, ClientEnvironment world, RandomGenerator random) {
         this.number = number;
         this.world = world;
         this.random = random;
         int[] ticks = {2, 3, 5, 10, 20};
         wantedTimeoutMillis = ticks[random.nextInt(ticks.length)] * world.tickMillis();
         timeoutMillis = wantedTimeoutMillis;
-        repertoire = new Repertoire(knowledge, watches, world.extensions(), world.levels());
+        generator = new RequestGenerator(memory, watches, world.extensions(), world.maxDepth());
     }
 
     // ---- connecting
@@ -73,17 +73,17 @@ final class SimulatedClient implements Line.Owner {
     }
 
     /// Whether the client is connected with a session and has no outstanding requests.
-    boolean isAtRest() {
-        return line != null && line.isAtRest();
+    boolean isIdle() {
+        return line != null && line.isIdle();
     }
 
     /// From now on, always reconnects quickly.
-    void hurry() {
-        hurries = true;
+    void reconnectQuickly() {
+        reconnectsQuickly = true;
     }
 
     private void connectAfter(long delayNanos) {
-        world.timeline().after(delayNanos, () -> {
+        world.scheduler().after(delayNanos, () -> {
             if (line == null) {
                 connect();
             }
@@ -92,29 +92,29 @@ final class SimulatedClient implements Line.Owner {
 
     private void connect() {
         ConnectRequest request = new ConnectRequest(0, seen, wantedTimeoutMillis, session, password, true, false);
-        Line dialled = new Line(world, this, number, anyServer(), request, nextConnection());
-        line = dialled;
-        tend(dialled);
+        RecordedConnection opened = new RecordedConnection(world, this, number, anyServer(), request, nextConnection());
+        line = opened;
+        monitor(opened);
     }
 
     /// Checks a connection three times per timeout: pings if it is idle, and closes it if the server is silent
     /// too long.
-    private void tend(Line tended) {
-        world.timeline().after(thirdOfTimeout(), () -> {
-            if (line != tended) {
+    private void monitor(RecordedConnection monitored) {
+        world.scheduler().after(thirdOfTimeout(), () -> {
+            if (line != monitored) {
                 return;
             }
-            long now = world.timeline().nowNanos();
-            if (now - tended.heardNanos() >= 2 * thirdOfTimeout()) {
+            long now = world.scheduler().nowNanos();
+            if (now - monitored.receivedNanos() >= 2 * thirdOfTimeout()) {
                 count("connections timed out");
-                tended.close();
-                gone(true);
+                monitored.close();
+                scheduleReconnect(true);
                 return;
             }
-            if (tended.isOpen() && now - tended.saidNanos() >= thirdOfTimeout()) {
-                tended.ping();
+            if (monitored.isOpen() && now - monitored.sentNanos() >= thirdOfTimeout()) {
+                monitored.ping();
             }
-            tend(tended);
+            monitor(monitored);
         });
     }
 
@@ -123,22 +123,22 @@ final class SimulatedClient implements Line.Owner {
     }
 
     /// Schedules a reconnect: usually soon, sometimes only after the session has expired.
-    private void gone(boolean inVain) {
+    private void scheduleReconnect(boolean afterFailure) {
         line = null;
         long timeoutNanos = TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
-        int patience = random.nextInt(20);
-        if (hurries) {
+        int draw = random.nextInt(20);
+        if (reconnectsQuickly) {
             connectAfter(random.nextLong(timeoutNanos / 20));
-        } else if (!inVain && patience == 0) {
+        } else if (!afterFailure && draw == 0) {
             connectAfter(timeoutNanos + random.nextLong(timeoutNanos));
         } else {
             connectAfter(
-                    random.nextLong(inVain ? timeoutNanos / 2 : patience < 5 ? timeoutNanos / 4 : timeoutNanos / 20));
+                    random.nextLong(afterFailure ? timeoutNanos / 2 : draw < 5 ? timeoutNanos / 4 : timeoutNanos / 20));
         }
     }
 
     @Override
-    public void welcomed(Line from, ServerMessage.Handshake handshake) {
+    public void onHandshake(RecordedConnection from, ServerMessage.Handshake handshake) {
         if (from != line) {
             return;
         }
@@ -147,17 +147,17 @@ final class SimulatedClient implements Line.Owner {
             count("sessions expired");
             from.close();
             forgetSession();
-            gone(false);
+            scheduleReconnect(false);
             return;
         }
         count(session.equals(SessionId.NONE) ? "sessions created" : "sessions resumed");
         session = response.session();
         password = response.password();
         timeoutMillis = response.timeoutMillis();
-        proofs.forEach(proof -> from.ask(Line.AUTH_XID, proof));
-        Request.SetWatches again = watches.again(seen);
+        authRequests.forEach(authRequest -> from.send(RecordedConnection.AUTH_XID, authRequest));
+        Request.SetWatches again = watches.setWatches(seen);
         if (again != null) {
-            from.ask(++xid, again);
+            from.send(++xid, again);
         }
         for (int left = postponed.size(); left > 0; left--) {
             operate(postponed.removeFirst());
@@ -166,36 +166,36 @@ final class SimulatedClient implements Line.Owner {
 
     /// Resets all state, like an application that creates a new client.
     private void forgetSession() {
-        if (former != null) {
-            former.close();
-            former = null;
+        if (previous != null) {
+            previous.close();
+            previous = null;
         }
         session = SessionId.NONE;
         password = new byte[16];
         seen = Zxid.ZERO;
-        proofs.clear();
+        authRequests.clear();
         watches.clear();
-        knowledge = new Knowledge();
-        repertoire = new Repertoire(knowledge, watches, world.extensions(), world.levels());
+        memory = new ClientMemory();
+        generator = new RequestGenerator(memory, watches, world.extensions(), world.maxDepth());
     }
 
     @Override
-    public void lost(Line from) {
-        if (from == former) {
-            former = null;
+    public void onConnectionLost(RecordedConnection from) {
+        if (from == previous) {
+            previous = null;
         } else if (from == line) {
             boolean neverOpen = !from.wasOpen();
             count(neverOpen ? "connections refused" : "connections lost");
-            gone(neverOpen);
+            scheduleReconnect(neverOpen);
         }
     }
 
     // ---- operations
 
     void operate(long choice) {
-        Line current = line;
-        if (current == null || !current.isOpen() || current.outstanding() > MANY_OUTSTANDING) {
-            if (postponed.size() < MANY_POSTPONED) {
+        RecordedConnection current = line;
+        if (current == null || !current.isOpen() || current.outstanding() > MAX_OUTSTANDING) {
+            if (postponed.size() < MAX_POSTPONED) {
                 postponed.add(choice);
             } else {
                 count("operations dropped");
@@ -208,7 +208,7 @@ final class SimulatedClient implements Line.Owner {
             writeLarge(current, chosen);
         } else if (what < 8) {
             for (int left = 3 + chosen.nextInt(8); left > 0; left--) {
-                ask(current, chosen);
+                sendRandomRequest(current, chosen);
             }
         } else if (what < 18) {
             syncAndRead(current, chosen);
@@ -216,86 +216,87 @@ final class SimulatedClient implements Line.Owner {
             move(current, chosen);
         } else if (what < 24) {
             current.close();
-            gone(false);
+            scheduleReconnect(false);
         } else if (what < 25) {
-            current.ask(++xid, new Request.Bare(OpCode.CLOSE_SESSION));
+            current.send(++xid, new Request.Bare(OpCode.CLOSE_SESSION));
         } else if (what < 26) {
-            knock();
+            tryWrongPassword();
         } else {
-            ask(current, chosen);
+            sendRandomRequest(current, chosen);
         }
     }
 
     /// Writes one of a few large znodes.
-    private void writeLarge(Line to, RandomGenerator chosen) {
+    private void writeLarge(RecordedConnection to, RandomGenerator chosen) {
         String path = "/large-" + chosen.nextInt(LARGE_ZNODES);
         byte[] data = new byte[world.largeBytes() / 2 + chosen.nextInt(world.largeBytes())];
         chosen.nextBytes(data);
-        to.ask(++xid, new Request.Create(OpCode.CREATE, path, null, List.copyOf(Acl.OPEN), 0, 0));
-        to.ask(++xid, new Request.SetData(path, data, -1));
+        to.send(++xid, new Request.Create(OpCode.CREATE, path, null, List.copyOf(Acl.OPEN), 0, 0));
+        to.send(++xid, new Request.SetData(path, data, -1));
     }
 
     void sync() {
         if (line != null && line.isOpen()) {
-            askOnceMore();
+            syncRoot();
         }
     }
 
     /// Sends a sync and a read. The replies must reflect all earlier writes and follow their watch events.
-    void askOnceMore() {
+    void syncRoot() {
         if (line != null) {
-            line.ask(++xid, new Request.PathOnly(OpCode.SYNC, "/"));
-            line.ask(++xid, new Request.Watchable(OpCode.GET_CHILDREN2, "/", false));
+            line.send(++xid, new Request.PathOnly(OpCode.SYNC, "/"));
+            line.send(++xid, new Request.Watchable(OpCode.GET_CHILDREN2, "/", false));
         }
     }
 
-    private void ask(Line to, RandomGenerator chosen) {
-        Request request = repertoire.next(chosen);
+    private void sendRandomRequest(RecordedConnection to, RandomGenerator chosen) {
+        Request request = generator.next(chosen);
         if (request instanceof Request.Auth auth) {
-            proofs.add(auth);
-            to.ask(Line.AUTH_XID, auth);
+            authRequests.add(auth);
+            to.send(RecordedConnection.AUTH_XID, auth);
         } else {
-            to.ask(++xid, request);
+            to.send(++xid, request);
         }
     }
 
-    private void syncAndRead(Line to, RandomGenerator chosen) {
+    private void syncAndRead(RecordedConnection to, RandomGenerator chosen) {
         String path = Paths.any(chosen);
-        to.ask(++xid, new Request.PathOnly(OpCode.SYNC, path));
-        to.ask(++xid, new Request.Watchable(OpCode.GET_DATA, path, chosen.nextInt(3) == 0));
+        to.send(++xid, new Request.PathOnly(OpCode.SYNC, path));
+        to.send(++xid, new Request.Watchable(OpCode.GET_DATA, path, chosen.nextInt(3) == 0));
     }
 
     /// Moves to another server, but keeps the old connection open and sends a few more requests on it.
-    private void move(Line from, RandomGenerator chosen) {
+    private void move(RecordedConnection from, RandomGenerator chosen) {
         count("sessions moved");
-        if (former != null) {
-            former.close();
+        if (previous != null) {
+            previous.close();
         }
-        former = from;
+        previous = from;
         connect();
         for (int left = chosen.nextInt(4); left > 0; left--) {
-            ask(from, chosen);
+            sendRandomRequest(from, chosen);
         }
         long stayNanos = chosen.nextLong(TimeUnit.MILLISECONDS.toNanos(timeoutMillis));
-        world.timeline().after(stayNanos, () -> {
-            if (former == from) {
+        world.scheduler().after(stayNanos, () -> {
+            if (previous == from) {
                 if (chosen.nextBoolean()) {
-                    ask(from, chosen);
+                    sendRandomRequest(from, chosen);
                 }
                 from.close();
-                former = null;
+                previous = null;
             }
         });
     }
 
     /// Tries to resume this session with a wrong password. The session must not be affected.
-    private void knock() {
+    private void tryWrongPassword() {
         count("handshakes with a wrong password");
         byte[] guess = password.clone();
         guess[random.nextInt(guess.length)] ^= 1;
         ConnectRequest request = new ConnectRequest(0, Zxid.ZERO, wantedTimeoutMillis, session, guess, true, false);
-        Line door = new Line(world, new Stranger(), number, anyServer(), request, nextConnection());
-        world.timeline().after(thirdOfTimeout(), door::close);
+        RecordedConnection attempt = new RecordedConnection(
+                world, new WrongPasswordClient(), number, anyServer(), request, nextConnection());
+        world.scheduler().after(thirdOfTimeout(), attempt::close);
     }
 
     private ServerId anyServer() {
@@ -309,43 +310,43 @@ final class SimulatedClient implements Line.Owner {
     // ---- replies
 
     @Override
-    public void answered(Line from, @Nullable Request request, ServerMessage.Reply reply) {
+    public void onReply(RecordedConnection from, @Nullable Request request, ServerMessage.Reply reply) {
         if (reply.zxid().isAfter(seen)) {
             seen = reply.zxid();
         }
-        if (request == null || reply.xid() == Line.PING_XID) {
+        if (request == null || reply.xid() == RecordedConnection.PING_XID) {
             return;
         }
-        world.tally().count(Names.answered(request, reply.error()));
+        world.counters().count(CounterNames.answered(request, reply.error()));
         if (reply.body() instanceof Response.Multi(var results)) {
             boolean whole = results.stream().allMatch(result -> result.error() == ErrorCode.OK);
             count(whole ? "multis that succeeded" : "multis with an error");
         }
-        knowledge.answered(request, reply.error(), reply.body());
+        memory.onReply(request, reply.error(), reply.body());
         if (from == line) {
-            watches.answered(request, reply.error());
+            watches.onReply(request, reply.error());
             if (request.op() == OpCode.CLOSE_SESSION) {
                 from.close();
                 forgetSession();
-                gone(false);
+                scheduleReconnect(false);
             }
         }
     }
 
     @Override
-    public void notified(Line from, ServerMessage.Notification notification) {
+    public void onEvent(RecordedConnection from, ServerMessage.Notification notification) {
         count(
                 notification.zxid().equals(Zxid.UNKNOWN)
                         ? "events caught up " + notification.type()
                         : "events " + notification.type());
         if (from == line) {
-            watches.notified(notification.type(), notification.path());
+            watches.onEvent(notification.type(), notification.path());
         }
     }
 
     private void count(String what) {
-        Tally tally = world.tally();
-        tally.count("client " + what);
+        Counters counters = world.counters();
+        counters.count("client " + what);
     }
 
     @Override

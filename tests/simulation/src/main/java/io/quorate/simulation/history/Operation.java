@@ -9,24 +9,28 @@ import org.jspecify.annotations.Nullable;
 
 /// One client request, and its txn if that is known.
 final class Operation {
-    private final Conversation conversation;
+    private final ConnectionHistory connectionHistory;
     private final int xid;
     private final Request request;
-    private final Zxid floor;
+    private final Zxid minZxid;
     private final int writeNumber;
     private final List<Identity> identities;
-    private Commits.@Nullable Commit commit;
+    private CommittedTxns.@Nullable Commit commit;
 
-    /// @param floor the newest zxid that any client had seen when the request was sent
+    /// @param minZxid the newest zxid that any client had seen when the request was sent
     /// @param writeNumber the index among the writes of its connection, from 0; -1 if the request creates no
     ///     txn
     /// @param identities the identities from the connection's earlier auth requests
     Operation(
-            Conversation conversation, Entry.Invoked invoked, Zxid floor, int writeNumber, List<Identity> identities) {
-        this.conversation = conversation;
+            ConnectionHistory connectionHistory,
+            ClientEvent.RequestSent invoked,
+            Zxid minZxid,
+            int writeNumber,
+            List<Identity> identities) {
+        this.connectionHistory = connectionHistory;
         this.xid = invoked.xid();
         this.request = invoked.request();
-        this.floor = floor;
+        this.minZxid = minZxid;
         this.writeNumber = writeNumber;
         this.identities = identities;
     }
@@ -37,8 +41,8 @@ final class Operation {
         return request.op().kind() == OpCode.Kind.WRITE && !mayBeRefusedAtOnce;
     }
 
-    Conversation conversation() {
-        return conversation;
+    ConnectionHistory connectionHistory() {
+        return connectionHistory;
     }
 
     int xid() {
@@ -49,8 +53,8 @@ final class Operation {
         return request;
     }
 
-    Zxid floor() {
-        return floor;
+    Zxid minZxid() {
+        return minZxid;
     }
 
     boolean isWrite() {
@@ -66,16 +70,16 @@ final class Operation {
     }
 
     /// The request's txn; null until it is known.
-    Commits.@Nullable Commit commit() {
+    CommittedTxns.@Nullable Commit commit() {
         return commit;
     }
 
-    void committed(Commits.Commit by) {
+    void committed(CommittedTxns.Commit by) {
         commit = by;
     }
 
     @Override
     public String toString() {
-        return request + " (xid " + xid + ") of " + conversation;
+        return request + " (xid " + xid + ") of " + connectionHistory;
     }
 }

@@ -3,5 +3,5 @@ package io.quorate.simulation.history;
 /// Records client events in the order of time.
 public interface Recorder {
     /// @throws io.quorate.simulation.report.Violation if the entry violates an invariant
-    void record(Entry entry);
+    void record(ClientEvent entry);
 }

@@ -5,7 +5,7 @@ import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.Txn;
-import io.quorate.simulation.report.Violation;
+import io.quorate.simulation.report.InvariantViolation;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +18,7 @@ final class SessionHistory {
     private final Map<Integer, Operation> writes = new HashMap<>();
     private int connections;
     private int movedTo;
-    private Zxid begunBy = new Zxid(Long.MAX_VALUE);
+    private Zxid createdBy = new Zxid(Long.MAX_VALUE);
     private Zxid closedBy = new Zxid(Long.MAX_VALUE);
 
     SessionHistory(SessionId id) {
@@ -33,12 +33,12 @@ final class SessionHistory {
     }
 
     /// The zxid of the createSession txn; the maximum zxid if there is none.
-    Zxid begunBy() {
-        return begunBy;
+    Zxid createdBy() {
+        return createdBy;
     }
 
-    void begunBy(Zxid zxid) {
-        begunBy = zxid;
+    void createdBy(Zxid zxid) {
+        createdBy = zxid;
     }
 
     /// The zxid of the closeSession txn; the maximum zxid if there is none.
@@ -46,7 +46,7 @@ final class SessionHistory {
         return closedBy;
     }
 
-    void asked(Operation write) {
+    void onWrite(Operation write) {
         Operation former = writes.putIfAbsent(write.xid(), write);
         if (former != null) {
             throw new IllegalArgumentException(write + " has the xid of " + former);
@@ -57,11 +57,11 @@ final class SessionHistory {
     ///
     /// @return the client's request; null if the ensemble itself created or closed the session
     @Nullable
-    Operation committed(Commits.Commit commit) {
+    Operation committed(CommittedTxns.Commit commit) {
         if (commit.txn() instanceof Txn.CloseSession) {
             closedBy = commit.zxid();
         } else if (commit.txn() instanceof Txn.CreateSession) {
-            begunBy(commit.zxid());
+            createdBy(commit.zxid());
         }
         int cxid = commit.header().cxid();
         if (cxid == 0) {
@@ -69,27 +69,27 @@ final class SessionHistory {
         }
         Operation write = writes.get(cxid);
         if (write == null) {
-            throw new Violation(
+            throw new InvariantViolation(
                     "I-AMBIGUOUS", "no client requested %s of session %s, xid %s: %s", commit.zxid(), id, cxid, commit);
         }
-        Commits.Commit former = write.commit();
+        CommittedTxns.Commit former = write.commit();
         if (former != null) {
-            throw new Violation("I-AMBIGUOUS", "%s was executed twice, as %s and %s", write, former, commit);
+            throw new InvariantViolation("I-AMBIGUOUS", "%s was executed twice, as %s and %s", write, former, commit);
         }
         write.committed(commit);
         if (!commit.zxid().isAfter(closedBy)) {
             // After the session is closed, writes have no effect and some may be skipped.
-            inOrder(write, commit);
+            checkFifo(write, commit);
         }
-        isAfterWhatWasKnown(write, commit);
-        hasNotMoved(write, commit);
+        checkRealTimeOrder(write, commit);
+        checkNotMoved(write, commit);
         return write;
     }
 
-    private static void inOrder(Operation write, Commits.Commit commit) {
-        int expected = write.conversation().writesCommitted();
+    private static void checkFifo(Operation write, CommittedTxns.Commit commit) {
+        int expected = write.connectionHistory().writesCommitted();
         if (write.writeNumber() != expected) {
-            throw new Violation(
+            throw new InvariantViolation(
                     "I-FIFO",
                     "%s became txn %s as write %s of its connection, but only %s earlier writes are committed",
                     write,
@@ -97,26 +97,26 @@ final class SessionHistory {
                     write.writeNumber() + 1,
                     expected);
         }
-        write.conversation().writeCommitted();
+        write.connectionHistory().writeCommitted();
     }
 
-    private static void isAfterWhatWasKnown(Operation write, Commits.Commit commit) {
-        if (!commit.zxid().isAfter(write.floor())) {
-            throw new Violation(
+    private static void checkRealTimeOrder(Operation write, CommittedTxns.Commit commit) {
+        if (!commit.zxid().isAfter(write.minZxid())) {
+            throw new InvariantViolation(
                     "I-WRITES-LIN",
                     "%s became txn %s, but a client had seen %s before the request was sent",
                     write,
                     commit.zxid(),
-                    write.floor());
+                    write.minZxid());
         }
     }
 
     /// Once a write on a newer connection is accepted, writes on older connections must be rejected. Only
     /// closeSession is accepted on any connection.
-    private void hasNotMoved(Operation write, Commits.Commit commit) {
-        int through = write.conversation().ordinal();
+    private void checkNotMoved(Operation write, CommittedTxns.Commit commit) {
+        int through = write.connectionHistory().ordinal();
         if (through < movedTo && commit.succeeded() && write.request().op() != OpCode.CLOSE_SESSION) {
-            throw new Violation(
+            throw new InvariantViolation(
                     "I-MOVED",
                     "%s succeeded as txn %s although the session has moved to its connection %s",
                     write,

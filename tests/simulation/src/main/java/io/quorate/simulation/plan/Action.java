@@ -5,17 +5,17 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /// An action that is performed `atMillis` after the start of a run.
-public record Action(long atMillis, Deed deed, List<Long> arguments) {
+public record Action(long atMillis, ActionType actionType, List<Long> arguments) {
     public Action {
-        if (!deed.takes(arguments.size())) {
-            throw new IllegalArgumentException(
-                    "'" + deed.word() + "' has " + arguments.size() + " arguments, expected '" + deed.usage() + "'");
+        if (!actionType.takes(arguments.size())) {
+            throw new IllegalArgumentException("'" + actionType.keyword() + "' has " + arguments.size()
+                    + " arguments, expected '" + actionType.usage() + "'");
         }
         arguments = List.copyOf(arguments);
     }
 
-    public static Action at(long millis, Deed deed, long... arguments) {
-        return new Action(millis, deed, Arrays.stream(arguments).boxed().toList());
+    public static Action at(long millis, ActionType actionType, long... arguments) {
+        return new Action(millis, actionType, Arrays.stream(arguments).boxed().toList());
     }
 
     public long argument(int index) {
@@ -33,12 +33,12 @@ public record Action(long atMillis, Deed deed, List<Long> arguments) {
             throw new IllegalArgumentException("'" + line + "' is not an action, expected 'millis action arguments'");
         }
         List<Long> arguments = Arrays.stream(words).skip(2).map(Long::parseLong).toList();
-        return new Action(Long.parseLong(words[0]), Deed.of(words[1]), arguments);
+        return new Action(Long.parseLong(words[0]), ActionType.of(words[1]), arguments);
     }
 
     @Override
     public String toString() {
         String tail = arguments.stream().map(number -> " " + number).collect(Collectors.joining());
-        return atMillis + " " + deed.word() + tail;
+        return atMillis + " " + actionType.keyword() + tail;
     }
 }

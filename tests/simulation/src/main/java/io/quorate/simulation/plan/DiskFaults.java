@@ -6,57 +6,61 @@ final class DiskFaults {
     private static final long BOOT_MILLIS = 1500;
 
     /// A slowdown factor with which no flush completes before the disk is repaired.
-    private static final int HANGING = 1_000_000;
+    private static final int STALLED = 1_000_000;
 
     private DiskFaults() {}
 
     /// A third of the slow disks stall completely.
-    static void slowDisk(Draft draft, long at) {
-        int server = draft.anyone();
-        int times = 3 + draft.random().nextInt(100);
-        draft.add(at, Deed.SLOW_DISK, server, times % 3 == 0 ? HANGING : times);
-        draft.add(at + draft.aWhile(), Deed.REPAIR_DISK, server);
+    static void slowDisk(PlanBuilder builder, long at) {
+        int server = builder.serverOrLeader();
+        int times = 3 + builder.random().nextInt(100);
+        builder.add(at, ActionType.SLOW_DISK, server, times % 3 == 0 ? STALLED : times);
+        builder.add(at + builder.faultDuration(), ActionType.REPAIR_DISK, server);
     }
 
-    static void failDisk(Draft draft, long at) {
-        int server = draft.anyone();
-        draft.add(at, Deed.FAIL_DISK, server, 1 + draft.random().nextInt(20));
-        long repaired = at + draft.aWhile();
-        draft.add(repaired, Deed.REPAIR_DISK, server);
-        draft.add(repaired + draft.millis(3), Deed.START, server);
+    static void failDisk(PlanBuilder builder, long at) {
+        int server = builder.serverOrLeader();
+        builder.add(at, ActionType.FAIL_DISK, server, 1 + builder.random().nextInt(20));
+        long repaired = at + builder.faultDuration();
+        builder.add(repaired, ActionType.REPAIR_DISK, server);
+        builder.add(repaired + builder.millis(3), ActionType.START, server);
     }
 
-    static void fillDisk(Draft draft, long at) {
-        int server = draft.anyone();
-        draft.add(at, Deed.FILL_DISK, server, draft.random().nextInt(8000));
-        long repaired = at + draft.aWhile();
-        draft.add(repaired, Deed.REPAIR_DISK, server);
-        draft.add(repaired + draft.millis(3), Deed.START, server);
+    static void fillDisk(PlanBuilder builder, long at) {
+        int server = builder.serverOrLeader();
+        builder.add(at, ActionType.FILL_DISK, server, builder.random().nextInt(8000));
+        long repaired = at + builder.faultDuration();
+        builder.add(repaired, ActionType.REPAIR_DISK, server);
+        builder.add(repaired + builder.millis(3), ActionType.START, server);
     }
 
-    static void flip(Draft draft, long at) {
-        damage(draft, at, Deed.FLIP);
+    static void flip(PlanBuilder builder, long at) {
+        damage(builder, at, ActionType.FLIP);
     }
 
-    static void wipe(Draft draft, long at) {
-        damage(draft, at, Deed.WIPE);
+    static void wipe(PlanBuilder builder, long at) {
+        damage(builder, at, ActionType.WIPE);
     }
 
     /// If the server refuses to start, it gets an empty disk. If it starts, a purge follows, which must not
     /// count a damaged snapshot as retained.
-    private static void damage(Draft draft, long at, Deed deed) {
-        int server = draft.someServer();
-        draft.add(at, Deed.POWER, server);
-        long later = at + draft.aWhile();
-        draft.add(later, deed, server);
-        draft.add(later + 1, Deed.START, server);
-        draft.add(later + BOOT_MILLIS + draft.millis(3), Deed.PURGE, server, 1);
-        long last = later + 1 + 5L * draft.setting().tickMillis() + draft.aWhile();
-        draft.add(last, Deed.REPLACE_DISK, server);
-        draft.add(last + 1, Deed.START, server);
+    private static void damage(PlanBuilder builder, long at, ActionType actionType) {
+        int server = builder.anyServer();
+        builder.add(at, ActionType.POWER, server);
+        long later = at + builder.faultDuration();
+        builder.add(later, actionType, server);
+        builder.add(later + 1, ActionType.START, server);
+        builder.add(later + BOOT_MILLIS + builder.millis(3), ActionType.PURGE, server, 1);
+        long last = later + 1 + 5L * builder.setting().tickMillis() + builder.faultDuration();
+        builder.add(last, ActionType.REPLACE_DISK, server);
+        builder.add(last + 1, ActionType.START, server);
     }
 
-    static void purge(Draft draft, long at) {
-        draft.add(at, Deed.PURGE, draft.anyone(), 1 + draft.random().nextInt(4));
+    static void purge(PlanBuilder builder, long at) {
+        builder.add(
+                at,
+                ActionType.PURGE,
+                builder.serverOrLeader(),
+                1 + builder.random().nextInt(4));
     }
 }

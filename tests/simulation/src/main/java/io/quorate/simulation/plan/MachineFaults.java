@@ -6,105 +6,110 @@ import io.quorate.simulation.world.CrashPoint;
 final class MachineFaults {
     private MachineFaults() {}
 
-    static void kill(Draft draft, long at) {
-        int server = draft.anyone();
-        draft.add(at, Deed.KILL, server);
-        draft.add(at + draft.aWhile(), Deed.START, server);
+    static void kill(PlanBuilder builder, long at) {
+        int server = builder.serverOrLeader();
+        builder.add(at, ActionType.KILL, server);
+        builder.add(at + builder.faultDuration(), ActionType.START, server);
     }
 
-    static void power(Draft draft, long at) {
-        int server = draft.anyone();
-        draft.add(at, Deed.POWER, server);
-        draft.add(at + draft.aWhile(), Deed.START, server);
+    static void power(PlanBuilder builder, long at) {
+        int server = builder.serverOrLeader();
+        builder.add(at, ActionType.POWER, server);
+        builder.add(at + builder.faultDuration(), ActionType.START, server);
     }
 
-    static void powerInside(Draft draft, long at) {
-        int server = draft.anyone();
-        draft.add(
+    static void powerInside(PlanBuilder builder, long at) {
+        int server = builder.serverOrLeader();
+        builder.add(
                 at,
-                Deed.POWER_INSIDE,
+                ActionType.POWER_INSIDE,
                 server,
-                1 + draft.random().nextInt(draft.random().nextBoolean() ? 6 : 60));
-        long back = at + draft.aWhile();
-        draft.add(back, Deed.POWER, server);
-        draft.add(back + 1, Deed.START, server);
+                1 + builder.random().nextInt(builder.random().nextBoolean() ? 6 : 60));
+        long back = at + builder.faultDuration();
+        builder.add(back, ActionType.POWER, server);
+        builder.add(back + 1, ActionType.START, server);
     }
 
     /// A power failure during startup, or during the following election or synchronization.
-    static void powerInsideStart(Draft draft, long at) {
-        int server = draft.anyone();
-        draft.add(at, draft.random().nextBoolean() ? Deed.KILL : Deed.POWER, server);
-        long start = at + 1 + draft.aWhile();
-        draft.add(start, Deed.POWER_INSIDE, server, 1 + draft.random().nextInt(40));
-        draft.add(start, Deed.START, server);
-        long back = start + 1 + draft.aWhile();
-        draft.add(back, Deed.POWER, server);
-        draft.add(back + 1, Deed.START, server);
+    static void powerInsideStart(PlanBuilder builder, long at) {
+        int server = builder.serverOrLeader();
+        builder.add(at, builder.random().nextBoolean() ? ActionType.KILL : ActionType.POWER, server);
+        long start = at + 1 + builder.faultDuration();
+        builder.add(start, ActionType.POWER_INSIDE, server, 1 + builder.random().nextInt(40));
+        builder.add(start, ActionType.START, server);
+        long back = start + 1 + builder.faultDuration();
+        builder.add(back, ActionType.POWER, server);
+        builder.add(back + 1, ActionType.START, server);
     }
 
     /// A kill during a disk operation: the next process still sees the unsynced data. A power failure may
     /// follow.
-    static void killInside(Draft draft, long at) {
-        int server = draft.anyone();
-        draft.add(
+    static void killInside(PlanBuilder builder, long at) {
+        int server = builder.serverOrLeader();
+        builder.add(
                 at,
-                Deed.KILL_INSIDE,
+                ActionType.KILL_INSIDE,
                 server,
-                1 + draft.random().nextInt(draft.random().nextBoolean() ? 6 : 60));
-        long start = at + 1 + draft.aWhile();
-        draft.add(start, Deed.KILL, server);
-        draft.add(start + 1, Deed.START, server);
-        if (draft.random().nextBoolean()) {
-            long back = start + 2 + draft.aWhile();
-            draft.add(back, Deed.POWER, server);
-            draft.add(back + 1, Deed.START, server);
+                1 + builder.random().nextInt(builder.random().nextBoolean() ? 6 : 60));
+        long start = at + 1 + builder.faultDuration();
+        builder.add(start, ActionType.KILL, server);
+        builder.add(start + 1, ActionType.START, server);
+        if (builder.random().nextBoolean()) {
+            long back = start + 2 + builder.faultDuration();
+            builder.add(back, ActionType.POWER, server);
+            builder.add(back + 1, ActionType.START, server);
         }
     }
 
     /// The server may reach the crash point much later, so several restarts are scheduled.
-    static void crashAt(Draft draft, long at) {
-        int server = draft.anyone();
-        crashAt(draft, at, server, draft.random().nextInt(CrashPoint.COUNT));
+    static void crashAt(PlanBuilder builder, long at) {
+        int server = builder.serverOrLeader();
+        crashAt(builder, at, server, builder.random().nextInt(CrashPoint.COUNT));
         long time = at;
         for (int i = 0; i < 3; i++) {
-            time += 1 + draft.aWhile();
-            draft.add(time, Deed.START, server);
+            time += 1 + builder.faultDuration();
+            builder.add(time, ActionType.START, server);
         }
     }
 
     /// Half of the crashes happen during one of the disk operations that follow the point.
-    static void crashAt(Draft draft, long at, int server, int point) {
-        draft.add(
+    static void crashAt(PlanBuilder builder, long at, int server, int point) {
+        builder.add(
                 at,
-                Deed.CRASH_AT,
+                ActionType.CRASH_AT,
                 server,
                 point,
-                draft.random().nextBoolean()
-                        ? draft.random().nextInt(2)
-                        : 2 + draft.random().nextInt(12));
+                builder.random().nextBoolean()
+                        ? builder.random().nextInt(2)
+                        : 2 + builder.random().nextInt(12));
     }
 
-    static void powerAll(Draft draft, long at) {
-        draft.add(at, Deed.POWER_ALL);
-        for (int server = 1; server <= draft.setting().machines(); server++) {
-            draft.add(at + (draft.random().nextInt(4) == 0 ? draft.aWhile() : draft.millis(2)), Deed.START, server);
+    static void powerAll(PlanBuilder builder, long at) {
+        builder.add(at, ActionType.POWER_ALL);
+        for (int server = 1; server <= builder.setting().machines(); server++) {
+            builder.add(
+                    at + (builder.random().nextInt(4) == 0 ? builder.faultDuration() : builder.millis(2)),
+                    ActionType.START,
+                    server);
         }
     }
 
-    static void freeze(Draft draft, long at) {
-        draft.add(at, Deed.FREEZE, draft.anyone(), draft.aWhile());
+    static void freeze(PlanBuilder builder, long at) {
+        builder.add(at, ActionType.FREEZE, builder.serverOrLeader(), builder.faultDuration());
     }
 
     /// Clock drift, a clock jump, or a backward jump followed by a restart.
-    static void clocks(Draft draft, long at) {
-        int server = draft.someServer();
-        switch (draft.random().nextInt(3)) {
-            case 0 -> draft.add(at, Deed.CLOCK_DRIFT, server, draft.random().nextLong(-2000, 2000));
-            case 1 -> draft.add(at, Deed.CLOCK_JUMP, server, draft.random().nextLong(-100_000, 100_000));
+    static void clocks(PlanBuilder builder, long at) {
+        int server = builder.anyServer();
+        switch (builder.random().nextInt(3)) {
+            case 0 ->
+                builder.add(at, ActionType.CLOCK_DRIFT, server, builder.random().nextLong(-2000, 2000));
+            case 1 ->
+                builder.add(at, ActionType.CLOCK_JUMP, server, builder.random().nextLong(-100_000, 100_000));
             default -> {
-                draft.add(at, Deed.CLOCK_JUMP, server, -draft.random().nextLong(400_000));
-                draft.add(at, Deed.KILL, server);
-                draft.add(at + draft.millis(3), Deed.START, server);
+                builder.add(at, ActionType.CLOCK_JUMP, server, -builder.random().nextLong(400_000));
+                builder.add(at, ActionType.KILL, server);
+                builder.add(at + builder.millis(3), ActionType.START, server);
             }
         }
     }

@@ -9,247 +9,251 @@ import java.util.stream.LongStream;
 
 /// Adds reconfigurations, and faults during them, to a plan.
 final class MembershipChanges {
-    private static final int MOST_VOTERS = 5;
-    private static final long OBSERVED = 100;
+    private static final int MAX_VOTERS = 5;
+    private static final long OBSERVER_OFFSET = 100;
 
-    private static final List<CrashPoint> DURING = List.of(
-            CrashPoint.CONFIGURATIONS_ORDERED,
+    private static final List<CrashPoint> POINTS_DURING_RECONFIG = List.of(
+            CrashPoint.CONFIGURATIONS_REQUESTED,
             CrashPoint.COMMIT_AND_ACTIVATE,
             CrashPoint.PROPOSAL,
             CrashPoint.ACK,
             CrashPoint.NEW_LEADER,
             CrashPoint.UP_TO_DATE);
 
-    private static final List<CrashPoint> RETURNING = List.of(
-            CrashPoint.INSTALLATION_ORDERED,
+    private static final List<CrashPoint> POINTS_DURING_SYNC = List.of(
+            CrashPoint.INSTALLATION_REQUESTED,
             CrashPoint.SNAPSHOT_INSTALLED,
-            CrashPoint.CONFIGURATIONS_ORDERED,
+            CrashPoint.CONFIGURATIONS_REQUESTED,
             CrashPoint.NEW_LEADER,
             CrashPoint.UP_TO_DATE);
 
     private MembershipChanges() {}
 
     /// A spare machine joins, sometimes as an observer first.
-    static void join(Draft draft, long at) {
-        Membership membership = draft.setting().membership();
+    static void join(PlanBuilder builder, long at) {
+        Membership membership = builder.setting().membership();
         if (membership.spares() == 0) {
-            role(draft, at);
+            changeRole(builder, at);
             return;
         }
-        RandomGenerator random = draft.random();
-        int server = draft.setting().machines() - random.nextInt(membership.spares());
-        draft.add(at, Deed.INSTALL, server);
-        long later = at + draft.millis(10);
+        RandomGenerator random = builder.random();
+        int server = builder.setting().machines() - random.nextInt(membership.spares());
+        builder.add(at, ActionType.INSTALL, server);
+        long later = at + builder.millis(10);
         if (random.nextBoolean()) {
-            draft.add(later, Deed.ADD_OBSERVER, server);
-            later += draft.millis(10);
+            builder.add(later, ActionType.ADD_OBSERVER, server);
+            later += builder.millis(10);
         }
-        draft.add(later, Deed.ADD_VOTER, server);
+        builder.add(later, ActionType.ADD_VOTER, server);
     }
 
     /// A server is removed. It usually keeps running for a while, and is sometimes added again.
-    static void leave(Draft draft, long at) {
-        int server = draft.random().nextInt(3) == 0 ? 0 : draft.someServer();
-        draft.add(at, Deed.REMOVE, server);
-        if (draft.random().nextBoolean()) {
-            long gone = at + draft.millis(5);
-            draft.add(gone, Deed.KILL, server == 0 ? draft.someServer() : server);
-            draft.add(gone + draft.aWhile(), Deed.START, server == 0 ? draft.someServer() : server);
+    static void leave(PlanBuilder builder, long at) {
+        int server = builder.random().nextInt(3) == 0 ? 0 : builder.anyServer();
+        builder.add(at, ActionType.REMOVE, server);
+        if (builder.random().nextBoolean()) {
+            long gone = at + builder.millis(5);
+            builder.add(gone, ActionType.KILL, server == 0 ? builder.anyServer() : server);
+            builder.add(gone + builder.faultDuration(), ActionType.START, server == 0 ? builder.anyServer() : server);
         }
-        if (server != 0 && draft.random().nextBoolean()) {
-            draft.add(at + draft.millis(20), Deed.ADD_VOTER, server);
+        if (server != 0 && builder.random().nextBoolean()) {
+            builder.add(at + builder.millis(20), ActionType.ADD_VOTER, server);
         }
     }
 
-    static void role(Draft draft, long at) {
-        int server = draft.anyone();
-        draft.add(at, draft.random().nextBoolean() ? Deed.ADD_VOTER : Deed.ADD_OBSERVER, server);
-        if (draft.random().nextBoolean()) {
-            draft.add(at + draft.millis(10), Deed.ADD_VOTER, server);
+    static void changeRole(PlanBuilder builder, long at) {
+        int server = builder.serverOrLeader();
+        builder.add(at, builder.random().nextBoolean() ? ActionType.ADD_VOTER : ActionType.ADD_OBSERVER, server);
+        if (builder.random().nextBoolean()) {
+            builder.add(at + builder.millis(10), ActionType.ADD_VOTER, server);
         }
     }
 
     /// A server gets a new address: first the reconfiguration, then a restart. The server may restart before it
     /// has saved the new configuration.
-    static void move(Draft draft, long at) {
-        if (draft.random().nextBoolean()) {
-            changePorts(draft, at);
+    static void move(PlanBuilder builder, long at) {
+        if (builder.random().nextBoolean()) {
+            changePorts(builder, at);
             return;
         }
-        int server = draft.someServer();
-        draft.add(at, Deed.MOVE, server);
-        long restart = at + draft.millis(4);
-        draft.add(restart, Deed.KILL, server);
-        draft.add(restart + draft.millis(3), Deed.START, server);
+        int server = builder.anyServer();
+        builder.add(at, ActionType.MOVE, server);
+        long restart = at + builder.millis(4);
+        builder.add(restart, ActionType.KILL, server);
+        builder.add(restart + builder.millis(3), ActionType.START, server);
     }
 
     /// Some or all servers get new ports. One server may be down and miss the change.
-    private static void changePorts(Draft draft, long at) {
-        RandomGenerator random = draft.random();
-        int servers = draft.setting().servers();
+    private static void changePorts(PlanBuilder builder, long at) {
+        RandomGenerator random = builder.random();
+        int servers = builder.setting().servers();
         if (random.nextInt(3) == 0) {
-            int away = draft.someServer();
-            draft.add(at, Deed.KILL, away);
-            draft.add(at + draft.aWhile(), Deed.START, away);
+            int away = builder.anyServer();
+            builder.add(at, ActionType.KILL, away);
+            builder.add(at + builder.faultDuration(), ActionType.START, away);
         }
         long[] some = LongStream.rangeClosed(1, servers)
                 .filter(_ -> random.nextInt(4) > 0)
                 .toArray();
-        draft.add(at + 1, Deed.PORTS, some.length == 0 ? new long[] {0} : some);
+        builder.add(at + 1, ActionType.PORTS, some.length == 0 ? new long[] {0} : some);
     }
 
     /// Replaces the whole member list.
-    static void replace(Draft draft, long at) {
-        RandomGenerator random = draft.random();
-        int machines = draft.setting().machines();
-        for (int i = 0; i < draft.setting().membership().spares(); i++) {
-            draft.add(at, Deed.INSTALL, machines - i);
+    static void replace(PlanBuilder builder, long at) {
+        RandomGenerator random = builder.random();
+        int machines = builder.setting().machines();
+        for (int i = 0; i < builder.setting().membership().spares(); i++) {
+            builder.add(at, ActionType.INSTALL, machines - i);
         }
-        int voters = 1 + random.nextInt(Math.min(MOST_VOTERS, machines));
+        int voters = 1 + random.nextInt(Math.min(MAX_VOTERS, machines));
         int first = random.nextInt(machines);
         List<Long> list = new ArrayList<>();
         list.add(random.nextInt(3) == 0 ? 1L + random.nextInt(3) : 0L);
         for (int i = 0; i < voters + (voters < machines ? random.nextInt(2) : 0); i++) {
-            list.add((i < voters ? 0 : OBSERVED) + 1 + (first + i) % machines);
+            list.add((i < voters ? 0 : OBSERVER_OFFSET) + 1 + (first + i) % machines);
         }
-        draft.add(
-                at + draft.millis(10),
-                Deed.MEMBERS,
+        builder.add(
+                at + builder.millis(10),
+                ActionType.MEMBERS,
                 list.stream().mapToLong(Long::longValue).toArray());
     }
 
     /// A server crashes during a reconfiguration.
-    static void interrupted(Draft draft, long at) {
-        RandomGenerator random = draft.random();
-        int server = random.nextInt(2) == 0 ? 0 : draft.someServer();
-        int point = DURING.get(random.nextInt(DURING.size())).number();
-        MachineFaults.crashAt(draft, at, server, point);
-        change(draft, at + 1);
+    static void crashDuringChange(PlanBuilder builder, long at) {
+        RandomGenerator random = builder.random();
+        int server = random.nextInt(2) == 0 ? 0 : builder.anyServer();
+        int point = POINTS_DURING_RECONFIG
+                .get(random.nextInt(POINTS_DURING_RECONFIG.size()))
+                .number();
+        MachineFaults.crashAt(builder, at, server, point);
+        change(builder, at + 1);
         long time = at;
         for (int i = 0; i < 3; i++) {
-            time += 1 + draft.aWhile();
-            draft.add(time, Deed.START, server);
+            time += 1 + builder.faultDuration();
+            builder.add(time, ActionType.START, server);
         }
     }
 
     /// The leader proposes a reconfiguration that reaches few servers or none.
-    static void orphaned(Draft draft, long at) {
-        if (draft.random().nextBoolean()) {
-            draft.add(at, Deed.PARTITION, 0, draft.someServer());
+    static void uncommittedChange(PlanBuilder builder, long at) {
+        if (builder.random().nextBoolean()) {
+            builder.add(at, ActionType.PARTITION, 0, builder.anyServer());
         } else {
-            draft.add(at, Deed.CUT_OFF_AT, 0, CrashPoint.CONFIGURATIONS_ORDERED.number());
+            builder.add(at, ActionType.CUT_OFF_AT, 0, CrashPoint.CONFIGURATIONS_REQUESTED.number());
         }
-        if (draft.random().nextBoolean()) {
-            change(draft, at + draft.millis(1));
+        if (builder.random().nextBoolean()) {
+            change(builder, at + builder.millis(1));
         } else {
-            promote(draft, at + draft.millis(1));
+            promote(builder, at + builder.millis(1));
         }
-        long end = at + draft.millis(draft.setting().syncLimitTicks()) + 1;
-        if (draft.random().nextBoolean()) {
-            draft.add(end, draft.random().nextBoolean() ? Deed.KILL : Deed.POWER, 0);
+        long end = at + builder.millis(builder.setting().syncLimitTicks()) + 1;
+        if (builder.random().nextBoolean()) {
+            builder.add(end, builder.random().nextBoolean() ? ActionType.KILL : ActionType.POWER, 0);
         }
-        draft.add(end + draft.millis(5), Deed.HEAL);
-        draft.add(end + draft.aWhile(), Deed.START, 0);
+        builder.add(end + builder.millis(5), ActionType.HEAL);
+        builder.add(end + builder.faultDuration(), ActionType.START, 0);
     }
 
     /// An observer becomes a voter.
-    private static void promote(Draft draft, long at) {
-        int observers = draft.setting().membership().observers();
+    private static void promote(PlanBuilder builder, long at) {
+        int observers = builder.setting().membership().observers();
         int server = observers == 0
-                ? draft.someServer()
-                : draft.setting().servers() + 1 + draft.random().nextInt(observers);
-        draft.add(at, Deed.ADD_VOTER, server);
+                ? builder.anyServer()
+                : builder.setting().servers() + 1 + builder.random().nextInt(observers);
+        builder.add(at, ActionType.ADD_VOTER, server);
     }
 
     /// A server misses a reconfiguration, and crashes again while it catches up.
-    static void missed(Draft draft, long at) {
-        int server = draft.someServer();
-        draft.add(at, Deed.KILL, server);
-        change(draft, at + 1);
-        long back = at + draft.aWhile();
+    static void missedChange(PlanBuilder builder, long at) {
+        int server = builder.anyServer();
+        builder.add(at, ActionType.KILL, server);
+        change(builder, at + 1);
+        long back = at + builder.faultDuration();
         MachineFaults.crashAt(
-                draft,
+                builder,
                 back,
                 server,
-                RETURNING.get(draft.random().nextInt(RETURNING.size())).number());
+                POINTS_DURING_SYNC
+                        .get(builder.random().nextInt(POINTS_DURING_SYNC.size()))
+                        .number());
         for (int i = 0; i < 3; i++) {
-            draft.add(back, Deed.START, server);
-            back += 1 + draft.aWhile();
+            builder.add(back, ActionType.START, server);
+            back += 1 + builder.faultDuration();
         }
     }
 
     /// Some disks are slow during a reconfiguration, then all servers lose power. A joining or leaving server
     /// may then have more txns than the voters.
-    static void halfWritten(Draft draft, long at) {
-        RandomGenerator random = draft.random();
-        int machines = draft.setting().machines();
+    static void powerFailureDuringChange(PlanBuilder builder, long at) {
+        RandomGenerator random = builder.random();
+        int machines = builder.setting().machines();
         for (int server = 1; server <= machines; server++) {
             if (random.nextBoolean()) {
-                draft.add(at, Deed.SLOW_DISK, server, 20 + random.nextInt(200));
+                builder.add(at, ActionType.SLOW_DISK, server, 20 + random.nextInt(200));
             }
         }
-        change(draft, at);
-        long millis = 1 + draft.millis(12);
+        change(builder, at);
+        long millis = 1 + builder.millis(12);
         for (int i = 0; i < 30; i++) {
-            draft.add(at + random.nextLong(millis), Deed.OPERATE, draft.anyClient(), random.nextLong());
+            builder.add(at + random.nextLong(millis), ActionType.OPERATE, builder.anyClient(), random.nextLong());
         }
-        draft.add(at + millis, Deed.REPAIR_DISK, 0);
-        MachineFaults.powerAll(draft, at + millis);
+        builder.add(at + millis, ActionType.REPAIR_DISK, 0);
+        MachineFaults.powerAll(builder, at + millis);
     }
 
     /// The only voter has a slow disk, and crashes while another server is added or replaces it. The other
     /// server may then have more txns.
-    static void fromOne(Draft draft, long at) {
-        RandomGenerator random = draft.random();
-        int only = draft.someServer();
-        int other = draft.anyoneBut(only);
-        draft.add(at, Deed.MEMBERS, 0, only);
-        long later = at + draft.millis(20);
-        draft.add(later, Deed.SLOW_DISK, only, 20 + random.nextInt(200));
+    static void changeOfSingleVoter(PlanBuilder builder, long at) {
+        RandomGenerator random = builder.random();
+        int only = builder.anyServer();
+        int other = builder.serverOtherThan(only);
+        builder.add(at, ActionType.MEMBERS, 0, only);
+        long later = at + builder.millis(20);
+        builder.add(later, ActionType.SLOW_DISK, only, 20 + random.nextInt(200));
         if (random.nextBoolean()) {
-            draft.add(later, Deed.ADD_VOTER, other);
+            builder.add(later, ActionType.ADD_VOTER, other);
         } else {
-            draft.add(later, Deed.MEMBERS, 0, other);
+            builder.add(later, ActionType.MEMBERS, 0, other);
         }
         for (int i = 0; i < 30; i++) {
-            draft.add(later + draft.millis(5), Deed.OPERATE, draft.anyClient(), random.nextLong());
+            builder.add(later + builder.millis(5), ActionType.OPERATE, builder.anyClient(), random.nextLong());
         }
-        draft.add(later + draft.millis(4), Deed.CRASH_AT, only, CrashPoint.LOG_FLUSHED.number(), 0);
-        long back = later + draft.millis(10);
-        draft.add(back, Deed.REPAIR_DISK, only);
-        draft.add(back, Deed.START, only);
+        builder.add(later + builder.millis(4), ActionType.CRASH_AT, only, CrashPoint.LOG_FLUSHED.number(), 0);
+        long back = later + builder.millis(10);
+        builder.add(back, ActionType.REPAIR_DISK, only);
+        builder.add(back, ActionType.START, only);
     }
 
-    private static void change(Draft draft, long at) {
-        switch (draft.random().nextInt(4)) {
-            case 0 -> leave(draft, at);
-            case 1 -> role(draft, at);
-            case 2 -> join(draft, at);
-            default -> replace(draft, at);
+    private static void change(PlanBuilder builder, long at) {
+        switch (builder.random().nextInt(4)) {
+            case 0 -> leave(builder, at);
+            case 1 -> changeRole(builder, at);
+            case 2 -> join(builder, at);
+            default -> replace(builder, at);
         }
     }
 
     /// Several reconfigurations in quick succession.
-    static void burst(Draft draft, long at) {
+    static void burst(PlanBuilder builder, long at) {
         long time = at;
-        for (int i = 2 + draft.random().nextInt(5); i > 0; i--) {
-            change(draft, time);
-            time += draft.millis(4);
+        for (int i = 2 + builder.random().nextInt(5); i > 0; i--) {
+            change(builder, time);
+            time += builder.millis(4);
         }
     }
 
     /// The observers are partitioned from the voters.
-    static void farAway(Draft draft, long at) {
-        Membership membership = draft.setting().membership();
+    static void partitionObservers(PlanBuilder builder, long at) {
+        Membership membership = builder.setting().membership();
         if (membership.observers() == 0) {
-            role(draft, at);
+            changeRole(builder, at);
             return;
         }
         long[] side = new long[membership.observers()];
         for (int i = 0; i < side.length; i++) {
-            side[i] = 1L + draft.setting().servers() + i;
+            side[i] = 1L + builder.setting().servers() + i;
         }
-        draft.add(at, Deed.PARTITION, side);
-        draft.add(at + draft.aWhile(), Deed.HEAL);
+        builder.add(at, ActionType.PARTITION, side);
+        builder.add(at + builder.faultDuration(), ActionType.HEAL);
     }
 }

@@ -4,46 +4,50 @@ package io.quorate.simulation.plan;
 final class NetworkFaults {
     private NetworkFaults() {}
 
-    static void cut(Draft draft, long at) {
-        int from = draft.anyone();
-        draft.add(at, Deed.CUT, from, draft.anyoneBut(from));
-        draft.add(at + draft.aWhile(), Deed.HEAL);
+    static void cut(PlanBuilder builder, long at) {
+        int from = builder.serverOrLeader();
+        builder.add(at, ActionType.CUT, from, builder.serverOtherThan(from));
+        builder.add(at + builder.faultDuration(), ActionType.HEAL);
     }
 
-    static void partition(Draft draft, long at) {
-        long[] side = new long[1 + draft.random().nextInt(draft.setting().machines())];
-        int first = draft.someServer();
+    static void partition(PlanBuilder builder, long at) {
+        long[] side = new long[1 + builder.random().nextInt(builder.setting().machines())];
+        int first = builder.anyServer();
         for (int i = 0; i < side.length; i++) {
-            side[i] = 1L + (first - 1 + i) % draft.setting().machines();
+            side[i] = 1L + (first - 1 + i) % builder.setting().machines();
         }
-        draft.add(at, Deed.PARTITION, side);
-        draft.add(at + draft.aWhile(), Deed.HEAL);
+        builder.add(at, ActionType.PARTITION, side);
+        builder.add(at + builder.faultDuration(), ActionType.HEAL);
     }
 
-    static void slowLink(Draft draft, long at) {
-        int from = draft.anyone();
-        draft.add(
+    static void slowLink(PlanBuilder builder, long at) {
+        int from = builder.serverOrLeader();
+        builder.add(
                 at,
-                Deed.SLOW_LINK,
+                ActionType.SLOW_LINK,
                 from,
-                draft.anyoneBut(from),
-                10 + draft.random().nextInt(500));
-        draft.add(at + draft.aWhile(), Deed.HEAL);
+                builder.serverOtherThan(from),
+                10 + builder.random().nextInt(500));
+        builder.add(at + builder.faultDuration(), ActionType.HEAL);
     }
 
-    static void breakLinks(Draft draft, long at) {
-        int one = draft.anyone();
-        int other = draft.anyoneBut(one);
-        int who = draft.random().nextInt(3);
-        draft.add(at, Deed.BREAK, one, other, who == 0 ? 0 : who == 1 ? one : other);
+    static void breakLinks(PlanBuilder builder, long at) {
+        int one = builder.serverOrLeader();
+        int other = builder.serverOtherThan(one);
+        int who = builder.random().nextInt(3);
+        builder.add(at, ActionType.BREAK, one, other, who == 0 ? 0 : who == 1 ? one : other);
     }
 
-    static void clients(Draft draft, long at) {
-        if (draft.random().nextBoolean()) {
-            draft.add(at, Deed.BREAK_CLIENTS, draft.anyone());
+    static void clients(PlanBuilder builder, long at) {
+        if (builder.random().nextBoolean()) {
+            builder.add(at, ActionType.BREAK_CLIENTS, builder.serverOrLeader());
         } else {
-            draft.add(at, Deed.CUT_CLIENT, 1 + draft.random().nextInt(draft.clients()), draft.anyone());
-            draft.add(at + draft.aWhile(), Deed.HEAL);
+            builder.add(
+                    at,
+                    ActionType.CUT_CLIENT,
+                    1 + builder.random().nextInt(builder.clients()),
+                    builder.serverOrLeader());
+            builder.add(at + builder.faultDuration(), ActionType.HEAL);
         }
     }
 }

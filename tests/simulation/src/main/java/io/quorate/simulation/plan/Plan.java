@@ -1,6 +1,6 @@
 package io.quorate.simulation.plan;
 
-import io.quorate.simulation.world.Setting;
+import io.quorate.simulation.world.EnsembleSettings;
 import java.util.List;
 
 /// The complete input of a run.
@@ -9,7 +9,7 @@ import java.util.List;
 /// @param clients the number of clients
 /// @param calmAtMillis when all faults end and the quiet period begins
 /// @param actions sorted by time
-public record Plan(long seed, Setting setting, int clients, long calmAtMillis, List<Action> actions) {
+public record Plan(long seed, EnsembleSettings setting, int clients, long calmAtMillis, List<Action> actions) {
     public Plan {
         actions = List.copyOf(actions);
     }

@@ -3,10 +3,10 @@ package io.quorate.simulation.plan;
 import io.quorate.replica.EpochLimits;
 import io.quorate.replica.NewSessions;
 import io.quorate.replica.ServiceSettings;
+import io.quorate.simulation.world.EnsembleSettings;
 import io.quorate.simulation.world.Membership;
-import io.quorate.simulation.world.Others;
-import io.quorate.simulation.world.Setting;
-import io.quorate.storage.StorageSettings;
+import io.quorate.simulation.world.ZooKeeperPeers;
+import io.quorate.storage.directory.StorageSettings;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,7 +27,7 @@ public final class PlanText {
     }
 
     private static Map<String, Long> settings(Plan plan) {
-        Setting setting = plan.setting();
+        EnsembleSettings setting = plan.setting();
         StorageSettings storage = setting.storage();
         Map<String, Long> settings = new LinkedHashMap<>();
         settings.put("seed", plan.seed());
@@ -42,8 +42,8 @@ public final class PlanText {
         settings.put("epochHandOver", setting.epoch().handOver());
         settings.put("epochLast", setting.epoch().last());
         settings.put("others", setting.others().servers());
-        settings.put("otherFaults", setting.others().faultBits());
-        settings.put("otherLevels", (long) setting.others().levels());
+        settings.put("otherFaults", setting.others().bugBits());
+        settings.put("otherLevels", (long) setting.others().maxDepth());
         settings.put("recentTxns", (long) setting.recentTxns());
         settings.put("latencyMicros", (long) setting.latencyMicros());
         settings.put("flushMicros", (long) setting.flushMicros());
@@ -60,7 +60,7 @@ public final class PlanText {
         settings.put("reconfigurable", membership.reconfigurable() ? 1L : 0);
         settings.put("observers", (long) membership.observers());
         settings.put("spares", (long) membership.spares());
-        settings.put("observerMasters", membership.masters() ? 1L : 0);
+        settings.put("observerMasters", membership.observerMasters() ? 1L : 0);
         settings.put("groups", (long) membership.groups());
         settings.put("bytesPerSecond", setting.bytesPerSecond());
         return settings;
@@ -104,7 +104,7 @@ public final class PlanText {
                 (int) take(settings, "watchHistoryBytes"),
                 newSessions(take(settings, "localSessions") != 0, take(settings, "upgrades") != 0),
                 take(settings, "readOnlyMode") != 0);
-        Setting setting = new Setting(
+        EnsembleSettings setting = new EnsembleSettings(
                 (int) take(settings, "servers"),
                 (int) take(settings, "tickMillis"),
                 (int) take(settings, "initLimitTicks"),
@@ -118,7 +118,8 @@ public final class PlanText {
                 service,
                 take(settings, "extensions") != 0,
                 storage,
-                Others.of(take(settings, "others"), take(settings, "otherFaults"), (int) take(settings, "otherLevels")),
+                ZooKeeperPeers.of(
+                        take(settings, "others"), take(settings, "otherFaults"), (int) take(settings, "otherLevels")),
                 new Membership(
                         take(settings, "reconfigurable") != 0,
                         (int) take(settings, "observers"),

@@ -17,16 +17,16 @@ final class Extensions {
     private static final Txn NOT_EMPTY = new Txn.Failed(ErrorCode.NOT_EMPTY);
     private static final Txn NO_AUTH = new Txn.Failed(ErrorCode.NO_AUTH);
 
-    private final Draft draft;
-    private final Asker asker;
+    private final TentativeState tentative;
+    private final Requester requester;
 
-    Extensions(Draft draft, Asker asker) {
-        this.draft = draft;
-        this.asker = asker;
+    Extensions(TentativeState tentative, Requester requester) {
+        this.tentative = tentative;
+        this.requester = requester;
     }
 
     /// Whether a write targets the virtual znodes under `/keeper`.
-    static boolean isAboutFeatures(Request request) {
+    static boolean targetsFeatureNodes(Request request) {
         String path = pathOf(request);
         return path != null && (path.equals("/keeper") || path.startsWith("/keeper/"));
     }
@@ -35,7 +35,7 @@ final class Extensions {
         return switch (request) {
             // The final name of a sequential znode is not known yet, so use its parent.
             case Request.Create create
-            when create.path() != null && isNumbered(create.flags()) -> ZnodePath.parent(create.path());
+            when create.path() != null && isSequential(create.flags()) -> ZnodePath.parent(create.path());
             case Request.Create create -> create.path();
             case Request.Delete delete -> delete.path();
             case Request.SetData setData -> setData.path();
@@ -49,12 +49,12 @@ final class Extensions {
         };
     }
 
-    private static boolean isNumbered(int flags) {
+    private static boolean isSequential(int flags) {
         return flags == 2 || flags == 3 || flags == 6;
     }
 
     /// The txns of an operation; a single error txn if it fails.
-    List<Txn> decide(Request request) {
+    List<Txn> prepare(Request request) {
         return switch (request) {
             case Request.CheckNotExists(String path, int version) -> List.of(checkNotExists(path, version));
             case Request.CheckStat(String path, int version, Stat stat) -> List.of(checkStat(path, version, stat));
@@ -65,7 +65,7 @@ final class Extensions {
         };
     }
 
-    private static Txn nothing(String path) {
+    private static Txn noOp(String path) {
         return new Txn.Check(path, 0);
     }
 
@@ -73,15 +73,15 @@ final class Extensions {
         if (path == null || !ZnodePath.isValid(path)) {
             return new Txn.Failed(ErrorCode.BAD_ARGUMENTS);
         }
-        ErrorCode error = objectionToExistence(draft.find(path), version, asker);
-        return error == ErrorCode.OK ? nothing(path) : new Txn.Failed(error);
+        ErrorCode error = checkAbsent(tentative.find(path), version, requester);
+        return error == ErrorCode.OK ? noOp(path) : new Txn.Failed(error);
     }
 
-    static ErrorCode objectionToExistence(@Nullable Entry entry, int version, Asker asker) {
+    static ErrorCode checkAbsent(@Nullable ZnodeVersion entry, int version, Requester requester) {
         if (entry == null) {
             return ErrorCode.OK;
         }
-        if (!Permissions.allow(entry.acl(), Acl.READ, asker.identities())) {
+        if (!Permissions.allow(entry.acl(), Acl.READ, requester.identities())) {
             return ErrorCode.NO_AUTH;
         }
         return version == ANY || version == entry.stat().version() ? ErrorCode.NODE_EXISTS : ErrorCode.OK;
@@ -91,19 +91,19 @@ final class Extensions {
         if (path == null || !ZnodePath.isValid(path)) {
             return new Txn.Failed(ErrorCode.BAD_ARGUMENTS);
         }
-        ErrorCode error = objectionToStat(draft.find(path), version, wanted, asker);
-        return error == ErrorCode.OK ? nothing(path) : new Txn.Failed(error);
+        ErrorCode error = compareStat(tentative.find(path), version, wanted, requester);
+        return error == ErrorCode.OK ? noOp(path) : new Txn.Failed(error);
     }
 
-    static ErrorCode objectionToStat(@Nullable Entry entry, int version, Stat wanted, Asker asker) {
+    static ErrorCode compareStat(@Nullable ZnodeVersion entry, int version, Stat wanted, Requester requester) {
         if (entry == null) {
             return ErrorCode.NO_NODE;
         }
-        if (!Permissions.allow(entry.acl(), Acl.READ, asker.identities())) {
+        if (!Permissions.allow(entry.acl(), Acl.READ, requester.identities())) {
             return ErrorCode.NO_AUTH;
         }
         List<Long> asked = numbers(wanted);
-        List<Long> shown = numbers(entry.shown());
+        List<Long> shown = numbers(entry.clientStat());
         boolean fits = version == ANY || version == entry.stat().version();
         for (int i = 0; i < asked.size(); i++) {
             fits &= asked.get(i) == ANY || asked.get(i).equals(shown.get(i));
@@ -132,69 +132,70 @@ final class Extensions {
         if (asked.flags() == 4) {
             return new Txn.Failed(ErrorCode.BAD_ARGUMENTS);
         }
-        Txn txn = Creation.of(create, asker, draft);
-        if (isNumbered(asked.flags()) && !(txn instanceof Txn.Failed)) {
+        Txn txn = Creates.of(create, requester, tentative);
+        if (isSequential(asked.flags()) && !(txn instanceof Txn.Failed)) {
             return new Txn.Failed(ErrorCode.BAD_ARGUMENTS);
         }
         return asked.path() != null
-                        && !isNumbered(asked.flags())
+                        && !isSequential(asked.flags())
                         && txn instanceof Txn.Failed(ErrorCode error)
                         && error == ErrorCode.NODE_EXISTS
-                ? nothing(asked.path())
+                ? noOp(asked.path())
                 : txn;
     }
 
     private Txn tryRemove(@Nullable String path, int version) {
-        ErrorCode error = objectionToRemoval(path);
+        ErrorCode error = checkRemovable(path);
         if (error != ErrorCode.OK || path == null) {
             return new Txn.Failed(error);
         }
-        Entry entry = draft.find(path);
-        boolean goes = entry != null
+        ZnodeVersion entry = tentative.find(path);
+        boolean removes = entry != null
                 && (version == ANY || version == entry.stat().version())
                 && entry.children().isEmpty();
-        return goes ? new Txn.Delete(OpCode.DELETE, path) : nothing(path);
+        return removes ? new Txn.Delete(OpCode.DELETE, path) : noOp(path);
     }
 
-    private ErrorCode objectionToRemoval(@Nullable String path) {
+    private ErrorCode checkRemovable(@Nullable String path) {
         if (path == null) {
             return ErrorCode.MARSHALLING_ERROR;
         }
         if (!ZnodePath.isValid(path) || ZnodePath.isReserved(path)) {
             return ErrorCode.BAD_ARGUMENTS;
         }
-        Entry parent = draft.find(ZnodePath.parent(path));
-        return parent == null || Permissions.allow(parent.acl(), Acl.DELETE, asker.identities())
+        ZnodeVersion parent = tentative.find(ZnodePath.parent(path));
+        return parent == null || Permissions.allow(parent.acl(), Acl.DELETE, requester.identities())
                 ? ErrorCode.OK
                 : ErrorCode.NO_AUTH;
     }
 
     private List<Txn> removeRecursive(@Nullable String path, int limit) {
-        ErrorCode error = objectionToRemoval(path);
+        ErrorCode error = checkRemovable(path);
         if (error != ErrorCode.OK || path == null) {
             return List.of(new Txn.Failed(error));
         }
         List<Txn> txns = new ArrayList<>();
-        boolean granted = removal(path, txns);
+        boolean granted = addDeletes(path, txns);
         if (Integer.compareUnsigned(txns.size(), limit) > 0) {
             return List.of(NOT_EMPTY);
         }
         if (!granted) {
             return List.of(NO_AUTH);
         }
-        txns.add(nothing(path));
-        return TxnBytes.areTooMany(new Txn.Multi(txns)) ? List.of(NOT_EMPTY) : txns;
+        txns.add(noOp(path));
+        return TxnSizeLimit.isExceededBy(new Txn.Multi(txns)) ? List.of(NOT_EMPTY) : txns;
     }
 
     /// Adds the deletes for a subtree, children first. Returns whether all parents grant DELETE.
-    private boolean removal(String path, List<Txn> txns) {
-        Entry entry = draft.find(path);
+    private boolean addDeletes(String path, List<Txn> txns) {
+        ZnodeVersion entry = tentative.find(path);
         if (entry == null) {
             return true;
         }
-        boolean granted = entry.children().isEmpty() || Permissions.allow(entry.acl(), Acl.DELETE, asker.identities());
+        boolean granted =
+                entry.children().isEmpty() || Permissions.allow(entry.acl(), Acl.DELETE, requester.identities());
         for (String name : entry.children()) {
-            granted &= removal(ZnodePath.child(path, name), txns);
+            granted &= addDeletes(ZnodePath.child(path, name), txns);
         }
         txns.add(new Txn.Delete(OpCode.DELETE, path));
         return granted;

@@ -10,13 +10,14 @@ import org.jspecify.annotations.Nullable;
 /// The virtual znodes under `/keeper`, from which clients learn which extension operations the leader supports.
 final class Features {
     private static final StoredStat TOP = new StoredStat(0, 0, 0, 0, 0, 3, 0, 0, 0);
-    private static final Names CHILDREN = new Names(List.of("api_version", "feature_flags", "max_request_size"));
+    private static final SortedNames CHILDREN =
+            new SortedNames(List.of("api_version", "feature_flags", "max_request_size"));
 
     private Features() {}
 
-    static @Nullable Entry find(String path) {
+    static @Nullable ZnodeVersion find(String path) {
         return switch (path) {
-            case "/keeper" -> new Entry(path, new byte[0], Acl.READ_ONLY, TOP, CHILDREN);
+            case "/keeper" -> new ZnodeVersion(path, new byte[0], Acl.READ_ONLY, TOP, CHILDREN);
             case "/keeper/api_version" -> leaf(path, "2".getBytes(US_ASCII));
             case "/keeper/feature_flags" -> leaf(path, new byte[] {(byte) 0b1111_1111, (byte) 0b1111_1110});
             case "/keeper/max_request_size" -> leaf(path, "1048575".getBytes(US_ASCII));
@@ -29,7 +30,7 @@ final class Features {
         return path.equals("/keeper") ? CHILDREN.size() : 0;
     }
 
-    private static Entry leaf(String path, byte[] data) {
-        return new Entry(path, data, Acl.READ_ONLY, StoredStat.ZERO, Names.NONE);
+    private static ZnodeVersion leaf(String path, byte[] data) {
+        return new ZnodeVersion(path, data, Acl.READ_ONLY, StoredStat.ZERO, SortedNames.NONE);
     }
 }

@@ -28,14 +28,14 @@ final class Permissions {
             }
         }
         for (Acl entry : acl) {
-            if ((entry.permissions() & wanted) != 0 && isAbout(entry.identity(), identities)) {
+            if ((entry.permissions() & wanted) != 0 && matchesAny(entry.identity(), identities)) {
                 return true;
             }
         }
         return false;
     }
 
-    private static boolean isAbout(Identity named, List<Identity> identities) {
+    private static boolean matchesAny(Identity named, List<Identity> identities) {
         if (named.equals(Identity.ANYONE)) {
             return true;
         }

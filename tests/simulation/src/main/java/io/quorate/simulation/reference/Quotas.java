@@ -28,7 +28,7 @@ final class Quotas {
             Deque<String> open = new ArrayDeque<>();
             open.push(top);
             while (!open.isEmpty()) {
-                Entry entry = znodes.find(open.pop());
+                ZnodeVersion entry = znodes.find(open.pop());
                 if (entry != null) {
                     count++;
                     bytes += length(entry.data());
@@ -41,15 +41,16 @@ final class Quotas {
 
     /// Whether the path is a limits znode without a subtree, which servers must reject. A name of spaces counts
     /// as empty.
-    static boolean areLimitsOfNothing(String path) {
+    static boolean isLimitsWithoutSubtree(String path) {
         return path.matches("/zookeeper(/quota)?[/ ]*/zookeeper_limits");
     }
 
     /// Returns QUOTA_EXCEEDED if a write exceeds a hard limit, otherwise OK.
-    static ErrorCode objection(String path, int more, byte @Nullable [] before, byte @Nullable [] after, Draft draft) {
+    static ErrorCode check(
+            String path, int more, byte @Nullable [] before, byte @Nullable [] after, TentativeState tentative) {
         // In a multi, the write must exceed the limit both with and without the earlier operations.
-        boolean tooMuch = exceeds(path, more, before, after, draft)
-                && exceeds(path, more, before, after, new Draft(draft.state()));
+        boolean tooMuch = exceeds(path, more, before, after, tentative)
+                && exceeds(path, more, before, after, new TentativeState(tentative.state()));
         return tooMuch ? ErrorCode.QUOTA_EXCEEDED : ErrorCode.OK;
     }
 
@@ -59,7 +60,7 @@ final class Quotas {
         if (top == null || znodes.find(SYSTEM + top + USAGE) == null) {
             return false;
         }
-        Entry limits = znodes.find(SYSTEM + top + LIMITS);
+        ZnodeVersion limits = znodes.find(SYSTEM + top + LIMITS);
         Usage usage = Usage.of(top, znodes);
         long moreBytes = length(after) - length(before);
         boolean tooMany = more != 0 && exceeds(limit("countHardLimit", limits), usage.count + more);
@@ -71,7 +72,7 @@ final class Quotas {
         return limit > -1 && wanted > limit;
     }
 
-    private static long limit(String name, @Nullable Entry limits) {
+    private static long limit(String name, @Nullable ZnodeVersion limits) {
         byte[] data = limits == null ? null : limits.data();
         Matcher found = Pattern.compile(name + "=(-?\\d+)").matcher(data == null ? "" : new String(data, UTF_8));
         return found.find() ? Long.parseLong(found.group(1)) : -1;
@@ -81,11 +82,11 @@ final class Quotas {
     static void refresh(String path, Znodes znodes) {
         boolean isUsage = path.startsWith(SYSTEM + "/") && path.endsWith(USAGE);
         String top = isUsage ? path.substring(SYSTEM.length(), path.length() - USAGE.length()) : quotaOf(path, znodes);
-        Entry shown = top == null || top.isEmpty() ? null : znodes.find(SYSTEM + top + USAGE);
+        ZnodeVersion shown = top == null || top.isEmpty() ? null : znodes.find(SYSTEM + top + USAGE);
         if (top != null && shown != null) {
             Usage usage = Usage.of(top, znodes);
             String text = "count=" + usage.count + ",bytes=" + usage.bytes;
-            znodes.put(shown.path(), shown.withBareData(text.getBytes(UTF_8)));
+            znodes.put(shown.path(), shown.withDataOnly(text.getBytes(UTF_8)));
         }
     }
 

@@ -19,14 +19,14 @@ final class Reads {
     private static final String USAGE = "/zookeeper_stats";
 
     private final State state;
-    private final Asker asker;
+    private final Requester requester;
 
-    Reads(State state, Asker asker) {
+    Reads(State state, Requester requester) {
         this.state = state;
-        this.asker = asker;
+        this.requester = requester;
     }
 
-    Answer answer(Request request) {
+    ExpectedReply answer(Request request) {
         return switch (request) {
             case Request.Watchable(OpCode op, String path, boolean watch) -> watchable(op, path, watch);
             case Request.PathOnly(OpCode op, String path) -> pathOnly(op, path);
@@ -34,90 +34,90 @@ final class Reads {
             case Request.ListRecursive(String path, int limit) -> recursive(path, limit);
             case Request.CheckNotExists(String path, int version) ->
                 ZnodePath.isValid(path) && path != null
-                        ? verdict(Extensions.objectionToExistence(find(path), version, asker))
-                        : Answer.failed(ErrorCode.BAD_ARGUMENTS);
+                        ? emptyOrError(Extensions.checkAbsent(find(path), version, requester))
+                        : ExpectedReply.failed(ErrorCode.BAD_ARGUMENTS);
             case Request.CheckStat(String path, int version, Stat wanted) ->
                 ZnodePath.isValid(path) && path != null
-                        ? verdict(Extensions.objectionToStat(find(path), version, wanted, asker))
-                        : Answer.failed(ErrorCode.BAD_ARGUMENTS);
+                        ? emptyOrError(Extensions.compareStat(find(path), version, wanted, requester))
+                        : ExpectedReply.failed(ErrorCode.BAD_ARGUMENTS);
             case Request.Multi(OpCode op, List<Request> operations) when op == OpCode.MULTI_READ -> multi(operations);
             case Request.Bare(OpCode op) when op == OpCode.WHO_AM_I -> whoAmI();
             case Request.WatchSelection(OpCode op, String _, int mode) when op == OpCode.ADD_WATCH -> addWatch(mode);
-            case Request.Malformed _ -> Answer.failed(ErrorCode.MARSHALLING_ERROR);
-            default -> Answer.failed(ErrorCode.UNIMPLEMENTED);
+            case Request.Malformed _ -> ExpectedReply.failed(ErrorCode.MARSHALLING_ERROR);
+            default -> ExpectedReply.failed(ErrorCode.UNIMPLEMENTED);
         };
     }
 
-    private static Answer verdict(ErrorCode error) {
-        return error == ErrorCode.OK ? Answer.of(new Response.Empty()) : Answer.failed(error);
+    private static ExpectedReply emptyOrError(ErrorCode error) {
+        return error == ErrorCode.OK ? ExpectedReply.of(new Response.Empty()) : ExpectedReply.failed(error);
     }
 
-    private @Nullable Entry find(String path) {
-        return state.shown(path);
+    private @Nullable ZnodeVersion find(String path) {
+        return state.findVisible(path);
     }
 
-    private static String named(String path) {
+    private static String rootIfEmpty(String path) {
         return path.isEmpty() ? ZnodePath.ROOT : path;
     }
 
-    private Answer filtered(Request.FilteredList list) {
+    private ExpectedReply filtered(Request.FilteredList list) {
         String path = list.path();
         if (path == null) {
-            return Answer.failed(ErrorCode.MARSHALLING_ERROR);
+            return ExpectedReply.failed(ErrorCode.MARSHALLING_ERROR);
         }
         if (list.filter() > 2) {
-            return Answer.failed(ErrorCode.BAD_ARGUMENTS);
+            return ExpectedReply.failed(ErrorCode.BAD_ARGUMENTS);
         }
-        Entry parent = find(path);
+        ZnodeVersion parent = find(path);
         if (parent == null) {
-            return Answer.failed(ErrorCode.NO_NODE);
+            return ExpectedReply.failed(ErrorCode.NO_NODE);
         }
-        List<Entry> children = new ArrayList<>();
+        List<ZnodeVersion> children = new ArrayList<>();
         for (String name : parent.children()) {
-            Entry child = find(ZnodePath.child(named(path), name));
+            ZnodeVersion child = find(ZnodePath.child(rootIfEmpty(path), name));
             if (child != null) {
                 children.add(child);
             }
         }
-        boolean tells = list.filter() > 0 || list.withStats() || list.withData();
-        if (!may(parent, Acl.READ) || (tells && children.stream().anyMatch(child -> !may(child, Acl.READ)))) {
-            return Answer.failed(ErrorCode.NO_AUTH);
+        boolean exposesChildren = list.filter() > 0 || list.withStats() || list.withData();
+        if (!may(parent, Acl.READ) || (exposesChildren && children.stream().anyMatch(child -> !may(child, Acl.READ)))) {
+            return ExpectedReply.failed(ErrorCode.NO_AUTH);
         }
         children.removeIf(child -> list.filter() > 0 && child.isEphemeral() != (list.filter() == 2));
         List<String> names =
                 children.stream().map(child -> ZnodePath.name(child.path())).toList();
         if (list.op() == OpCode.FILTERED_LIST) {
-            return about(path, new Response.NamesAndStat(names, parent.shown()));
+            return replyFor(path, new Response.NamesAndStat(names, parent.clientStat()));
         }
         List<Stat> stats = new ArrayList<>();
         List<byte @Nullable []> data = new ArrayList<>();
-        for (Entry child : children) {
+        for (ZnodeVersion child : children) {
             if (list.withStats()) {
-                stats.add(child.shown());
+                stats.add(child.clientStat());
             }
             if (list.withData()) {
                 data.add(child.data());
             }
         }
-        return about(path, new Response.Listing(names, parent.shown(), stats, data));
+        return replyFor(path, new Response.Listing(names, parent.clientStat(), stats, data));
     }
 
-    private Answer recursive(@Nullable String path, int limit) {
+    private ExpectedReply recursive(@Nullable String path, int limit) {
         if (path == null) {
-            return Answer.failed(ErrorCode.MARSHALLING_ERROR);
+            return ExpectedReply.failed(ErrorCode.MARSHALLING_ERROR);
         }
-        Entry top = find(path);
+        ZnodeVersion top = find(path);
         if (top == null || !may(top, Acl.READ)) {
-            return Answer.failed(top == null ? ErrorCode.NO_NODE : ErrorCode.NO_AUTH);
+            return ExpectedReply.failed(top == null ? ErrorCode.NO_NODE : ErrorCode.NO_AUTH);
         }
         List<String> all = new ArrayList<>();
-        List<String> level = List.of(named(path));
+        List<String> level = List.of(rootIfEmpty(path));
         while (!level.isEmpty()) {
             List<String> next = new ArrayList<>();
             for (String parent : level) {
-                Entry entry = find(parent);
+                ZnodeVersion entry = find(parent);
                 for (String name : entry == null ? List.<String>of() : entry.children()) {
-                    Entry child = find(ZnodePath.child(parent, name));
+                    ZnodeVersion child = find(ZnodePath.child(parent, name));
                     if (child != null && may(child, Acl.READ)) {
                         next.add(child.path());
                     }
@@ -126,13 +126,13 @@ final class Reads {
             all.addAll(next);
             level = next;
         }
-        long most = Math.min(Integer.toUnsignedLong(limit), all.size());
-        return Answer.of(new Response.Names(all.subList(0, (int) most)));
+        long count = Math.min(Integer.toUnsignedLong(limit), all.size());
+        return ExpectedReply.of(new Response.Names(all.subList(0, (int) count)));
     }
 
     /// The reply to a request for a page of children; null if `path` is not a page path. In the simulation, all
     /// children fit into one page.
-    private @Nullable Answer page(OpCode op, String path, boolean watch) {
+    private @Nullable ExpectedReply page(OpCode op, String path, boolean watch) {
         String mark = "/zookeeper_children";
         boolean first = path.endsWith(mark);
         String after = first ? "" : ZnodePath.name(path);
@@ -141,110 +141,111 @@ final class Reads {
             return null;
         }
         String parent = marked.substring(0, marked.length() - mark.length());
-        Entry entry = find(parent.isEmpty() ? "/" : parent);
+        ZnodeVersion entry = find(parent.isEmpty() ? "/" : parent);
         if (entry == null || !may(entry, Acl.READ)) {
-            return Answer.failed(entry == null ? ErrorCode.NO_NODE : ErrorCode.NO_AUTH);
+            return ExpectedReply.failed(entry == null ? ErrorCode.NO_NODE : ErrorCode.NO_AUTH);
         }
         if (watch) {
-            return Answer.failed(ErrorCode.BAD_ARGUMENTS);
+            return ExpectedReply.failed(ErrorCode.BAD_ARGUMENTS);
         }
         List<String> names = entry.children().stream()
                 .filter(name -> name.compareTo(after) > 0)
                 .toList();
         return op == OpCode.GET_CHILDREN
-                ? Answer.of(new Response.Names(names))
-                : about(entry.path(), new Response.NamesAndStat(names, entry.shown()));
+                ? ExpectedReply.of(new Response.Names(names))
+                : replyFor(entry.path(), new Response.NamesAndStat(names, entry.clientStat()));
     }
 
-    private Answer watchable(OpCode op, @Nullable String path, boolean watch) {
+    private ExpectedReply watchable(OpCode op, @Nullable String path, boolean watch) {
         if (path == null) {
-            return Answer.failed(ErrorCode.MARSHALLING_ERROR);
+            return ExpectedReply.failed(ErrorCode.MARSHALLING_ERROR);
         }
         if (op == OpCode.EXISTS && path.indexOf('\0') >= 0) {
-            return Answer.failed(ErrorCode.BAD_ARGUMENTS);
+            return ExpectedReply.failed(ErrorCode.BAD_ARGUMENTS);
         }
-        Entry entry = find(path);
+        ZnodeVersion entry = find(path);
         boolean lists = op == OpCode.GET_CHILDREN || op == OpCode.GET_CHILDREN2;
-        Answer page = entry == null && lists ? page(op, path, watch) : null;
+        ExpectedReply page = entry == null && lists ? page(op, path, watch) : null;
         if (page != null) {
             return page;
         }
         if (entry == null) {
-            return Answer.failed(ErrorCode.NO_NODE);
+            return ExpectedReply.failed(ErrorCode.NO_NODE);
         }
         if (!may(entry, Acl.READ)) {
-            return Answer.failed(ErrorCode.NO_AUTH);
+            return ExpectedReply.failed(ErrorCode.NO_AUTH);
         }
         return switch (op) {
-            case EXISTS -> about(path, new Response.StatOnly(entry.shown()));
-            case GET_DATA -> about(path, new Response.Data(entry.data(), entry.shown()));
-            case GET_CHILDREN -> Answer.of(new Response.Names(entry.children()));
-            case GET_CHILDREN2 -> about(path, new Response.NamesAndStat(entry.children(), entry.shown()));
-            default -> Answer.failed(ErrorCode.UNIMPLEMENTED);
+            case EXISTS -> replyFor(path, new Response.StatOnly(entry.clientStat()));
+            case GET_DATA -> replyFor(path, new Response.Data(entry.data(), entry.clientStat()));
+            case GET_CHILDREN -> ExpectedReply.of(new Response.Names(entry.children()));
+            case GET_CHILDREN2 -> replyFor(path, new Response.NamesAndStat(entry.children(), entry.clientStat()));
+            default -> ExpectedReply.failed(ErrorCode.UNIMPLEMENTED);
         };
     }
 
-    private Answer pathOnly(OpCode op, @Nullable String path) {
+    private ExpectedReply pathOnly(OpCode op, @Nullable String path) {
         return switch (op) {
             case GET_ACL -> acl(path);
             case GET_ALL_CHILDREN_NUMBER -> descendants(path);
             case GET_EPHEMERALS -> ephemerals(path);
-            case SYNC -> Answer.of(new Response.Path(path));
-            default -> Answer.failed(ErrorCode.UNIMPLEMENTED);
+            case SYNC -> ExpectedReply.of(new Response.Path(path));
+            default -> ExpectedReply.failed(ErrorCode.UNIMPLEMENTED);
         };
     }
 
-    private Answer acl(@Nullable String path) {
+    private ExpectedReply acl(@Nullable String path) {
         if (path == null) {
-            return Answer.failed(ErrorCode.MARSHALLING_ERROR);
+            return ExpectedReply.failed(ErrorCode.MARSHALLING_ERROR);
         }
-        Entry entry = find(path);
+        ZnodeVersion entry = find(path);
         if (entry == null) {
-            return Answer.failed(ErrorCode.NO_NODE);
+            return ExpectedReply.failed(ErrorCode.NO_NODE);
         }
         if (!may(entry, Acl.READ | Acl.ADMIN)) {
-            return Answer.failed(ErrorCode.NO_AUTH);
+            return ExpectedReply.failed(ErrorCode.NO_AUTH);
         }
         List<Acl> acl = may(entry, Acl.ADMIN) ? entry.acl() : Permissions.shownToReader(entry.acl());
-        return about(path, new Response.AclAndStat(acl, entry.shown()));
+        return replyFor(path, new Response.AclAndStat(acl, entry.clientStat()));
     }
 
-    private Answer descendants(@Nullable String path) {
+    private ExpectedReply descendants(@Nullable String path) {
         if (path == null) {
-            return Answer.failed(ErrorCode.MARSHALLING_ERROR);
+            return ExpectedReply.failed(ErrorCode.MARSHALLING_ERROR);
         }
-        Entry entry = find(path);
+        ZnodeVersion entry = find(path);
         if (entry == null) {
-            return Answer.failed(ErrorCode.NO_NODE);
+            return ExpectedReply.failed(ErrorCode.NO_NODE);
         }
         return may(entry, Acl.READ)
-                ? Answer.of(new Response.Count(Math.max(state.below(named(path)).size() - 1, Features.below(path))))
-                : Answer.failed(ErrorCode.NO_AUTH);
+                ? ExpectedReply.of(new Response.Count(
+                        Math.max(state.below(rootIfEmpty(path)).size() - 1, Features.below(path))))
+                : ExpectedReply.failed(ErrorCode.NO_AUTH);
     }
 
-    private Answer ephemerals(@Nullable String prefix) {
-        List<String> mine = state.ephemeralsOf(asker.session());
+    private ExpectedReply ephemerals(@Nullable String prefix) {
+        List<String> mine = state.ephemeralsOf(requester.session());
         boolean all = prefix == null || prefix.isBlank();
-        return Answer.of(new Response.Names(
+        return ExpectedReply.of(new Response.Names(
                 all
                         ? mine
                         : mine.stream().filter(path -> path.startsWith(prefix)).toList()));
     }
 
-    private Answer whoAmI() {
-        return Answer.of(new Response.Identities(asker.identities().stream()
+    private ExpectedReply whoAmI() {
+        return ExpectedReply.of(new Response.Identities(requester.identities().stream()
                 .map(identity -> new Identity(identity.scheme(), Permissions.userName(identity)))
                 .toList()));
     }
 
-    private static Answer addWatch(int mode) {
+    private static ExpectedReply addWatch(int mode) {
         if (mode != 0 && mode != 1) {
-            return Answer.failed(ErrorCode.MARSHALLING_ERROR);
+            return ExpectedReply.failed(ErrorCode.MARSHALLING_ERROR);
         }
-        return Answer.of(new Response.WatchAdded());
+        return ExpectedReply.of(new Response.WatchAdded());
     }
 
-    private Answer multi(List<Request> operations) {
+    private ExpectedReply multi(List<Request> operations) {
         List<Response.Result> results = new ArrayList<>();
         boolean local = false;
         for (Request operation : operations) {
@@ -252,25 +253,25 @@ final class Reads {
                     && (op == OpCode.GET_DATA || op == OpCode.GET_CHILDREN)
                     && path != null;
             if (!legal) {
-                return Answer.failed(ErrorCode.MARSHALLING_ERROR);
+                return ExpectedReply.failed(ErrorCode.MARSHALLING_ERROR);
             }
             // A multiRead ignores the watch flags.
-            Answer answer = watchable(operation.op(), ((Request.Watchable) operation).path(), false);
+            ExpectedReply answer = watchable(operation.op(), ((Request.Watchable) operation).path(), false);
             local |= answer.local();
             results.add(
                     answer.error() == ErrorCode.OK
                             ? new Response.Result(operation.op(), ErrorCode.OK, answer.response())
                             : Response.Result.failed(answer.error()));
         }
-        return new Answer(ErrorCode.OK, new Response.Multi(results), local);
+        return new ExpectedReply(ErrorCode.OK, new Response.Multi(results), local);
     }
 
-    private boolean may(Entry entry, int permission) {
-        return Permissions.allow(entry.acl(), permission, asker.identities());
+    private boolean may(ZnodeVersion entry, int permission) {
+        return Permissions.allow(entry.acl(), permission, requester.identities());
     }
 
-    private static Answer about(String path, Response response) {
+    private static ExpectedReply replyFor(String path, Response response) {
         boolean local = path.equals(CONFIG) || (path.startsWith(QUOTA) && path.endsWith(USAGE));
-        return new Answer(ErrorCode.OK, response, local);
+        return new ExpectedReply(ErrorCode.OK, response, local);
     }
 }

@@ -21,7 +21,7 @@ final class Reconfigurations {
 
     private static final String VERSION = "version";
 
-    private static final Set<ErrorCode> UNTIMELY = Set.of(
+    private static final Set<ErrorCode> LEADER_STATE_ERRORS = Set.of(
             ErrorCode.SESSION_MOVED,
             ErrorCode.SESSION_EXPIRED,
             ErrorCode.RECONFIG_IN_PROGRESS,
@@ -40,28 +40,29 @@ final class Reconfigurations {
     }
 
     /// @param known the active configuration
-    static @Nullable String problemWith(Request.Reconfig asked, Asker asker, String known, TxnHeader header, Txn txn) {
+    static @Nullable String problemWith(
+            Request.Reconfig asked, Requester requester, String known, TxnHeader header, Txn txn) {
         return switch (txn) {
             case Txn.Failed(ErrorCode error) ->
-                mayFail(asked, asker, error) ? null : asked + " of " + asker + " failed with " + error;
+                mayFail(asked, requester, error) ? null : asked + " of " + requester + " failed with " + error;
             case Txn.SetData(OpCode type, String path, byte[] text, int version)
             when type == OpCode.RECONFIG && path.equals(CONFIG) && text != null && version == -1 ->
-                mayDoEverything(asker)
+                isSuperUser(requester)
                         ? problemWith(asked, known, header, lines(new String(text, UTF_8)))
-                        : asker + " may not do " + asked;
-            default -> asked + " became " + Wording.of(txn);
+                        : requester + " may not do " + asked;
+            default -> asked + " became " + DebugText.of(txn);
         };
     }
 
-    private static boolean mayFail(Request.Reconfig asked, Asker asker, ErrorCode error) {
-        return UNTIMELY.contains(error)
+    private static boolean mayFail(Request.Reconfig asked, Requester requester, ErrorCode error) {
+        return LEADER_STATE_ERRORS.contains(error)
                 || (error == ErrorCode.BAD_VERSION && asked.configVersion() != -1)
-                || (error == ErrorCode.NO_AUTH && !mayDoEverything(asker));
+                || (error == ErrorCode.NO_AUTH && !isSuperUser(requester));
     }
 
     /// Whether the caller is the simulation's super user.
-    private static boolean mayDoEverything(Asker asker) {
-        return asker.identities().stream()
+    private static boolean isSuperUser(Requester requester) {
+        return requester.identities().stream()
                 .anyMatch(identity -> identity.scheme().equals("super")
                         || (identity.scheme().equals("digest") && identity.id().startsWith("super:")));
     }
@@ -69,7 +70,7 @@ final class Reconfigurations {
     private static @Nullable String problemWith(
             Request.Reconfig asked, String known, TxnHeader header, Map<String, String> made) {
         Map<String, String> before = lines(known);
-        if (!isFor(asked.configVersion(), version(before))) {
+        if (!versionMatches(asked.configVersion(), version(before))) {
             return asked + " was done although the version was " + before.get(VERSION);
         }
         Map<String, String> wanted = new TreeMap<>();
@@ -84,7 +85,7 @@ final class Reconfigurations {
     }
 
     /// The first leader changes the initial configuration's version from 0 to the start of its epoch.
-    private static boolean isFor(long asked, long known) {
+    private static boolean versionMatches(long asked, long known) {
         return asked == -1 || asked == known || (known == 0 && new Zxid(asked).isEpochStart());
     }
 

@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
 public final class Reference {
     private static final int ANY = Integer.MAX_VALUE;
 
-    private final Ledger ledger;
+    private final VersionStore store;
     private final Zxid first;
     private final boolean localSessions;
-    private final int levels;
+    private final int maxDepth;
     private Zxid last;
 
     /// The newest configuration that a new leader has activated, possibly without its txn.
@@ -28,7 +28,7 @@ public final class Reference {
 
     /// Starts with the state of a new server, with an empty `/zookeeper/config`.
     public Reference() {
-        this(Beginnings.fresh(null, 0), Zxid.ZERO, false, ANY);
+        this(InitialStates.fresh(null, 0), Zxid.ZERO, false, ANY);
     }
 
     /// Starts with the state of a new server.
@@ -42,20 +42,20 @@ public final class Reference {
     /// Starts with the state of a new server.
     ///
     /// @param localSessions whether sessions without a createSession txn may send requests
-    /// @param levels the maximum tree depth
-    public Reference(byte[] config, long configVersion, boolean localSessions, int levels) {
-        this(Beginnings.fresh(config, configVersion), Zxid.ZERO, localSessions, levels);
+    /// @param maxDepth the maximum tree depth
+    public Reference(byte[] config, long configVersion, boolean localSessions, int maxDepth) {
+        this(InitialStates.fresh(config, configVersion), Zxid.ZERO, localSessions, maxDepth);
     }
 
     /// Starts with a snapshot. Earlier states are unknown.
     public Reference(SnapshotSource snapshot) {
-        this(Beginnings.of(snapshot), snapshot.zxid(), false, ANY);
+        this(InitialStates.of(snapshot), snapshot.zxid(), false, ANY);
     }
 
-    private Reference(Ledger ledger, Zxid first, boolean localSessions, int levels) {
-        this.ledger = ledger;
+    private Reference(VersionStore store, Zxid first, boolean localSessions, int maxDepth) {
+        this.store = store;
         this.localSessions = localSessions;
-        this.levels = levels;
+        this.maxDepth = maxDepth;
         this.first = first;
         this.last = first;
     }
@@ -67,7 +67,7 @@ public final class Reference {
         if (!header.zxid().isAfter(last)) {
             throw new IllegalStateException(header + " was committed after " + last);
         }
-        ledger.commit(header, txn);
+        store.commit(header, txn);
         last = header.zxid();
     }
 
@@ -88,7 +88,7 @@ public final class Reference {
 
     /// Whether a txn with this zxid was committed.
     public boolean knows(Zxid zxid) {
-        return ledger.step(zxid.value()) != null;
+        return store.step(zxid.value()) != null;
     }
 
     /// The state after all txns up to and including `zxid`.
@@ -99,89 +99,92 @@ public final class Reference {
             throw new IllegalStateException(
                     "The state at " + zxid + " is not known, only from " + first + " to " + last);
         }
-        return new State(ledger, zxid);
+        return new State(store, zxid);
     }
 
     /// The changes of a txn that can trigger watches, in order; empty if there is no such txn.
     public List<Change> changesOf(Zxid zxid) {
-        Ledger.Step step = ledger.step(zxid.value());
+        VersionStore.Step step = store.step(zxid.value());
         return step == null ? List.of() : step.changes();
     }
 
     /// The paths of all znodes that a txn changed, including parents, and znodes that a multi created and
     /// deleted again.
     public List<String> touchedBy(Zxid zxid) {
-        Ledger.Step step = ledger.step(zxid.value());
+        VersionStore.Step step = store.step(zxid.value());
         return step == null ? List.of() : step.touched();
     }
 
     /// The events that a txn triggers for a single watch, in order, before ACL checks.
     public List<WatchEvent> eventsFor(WatchKind kind, String path, Zxid zxid) {
-        return noticesFor(List.of(new Watch(kind, path)), zxid).events();
+        return matchWatches(List.of(new Watch(kind, path)), zxid).events();
     }
 
     /// The events that a txn triggers for a connection's watches, and the watches that remain.
-    public Notices noticesFor(Collection<Watch> watches, Zxid zxid) {
-        return Watching.of(watches, changesOf(zxid));
+    public WatchMatches matchWatches(Collection<Watch> watches, Zxid zxid) {
+        return WatchMatcher.of(watches, changesOf(zxid));
     }
 
     /// The expected txn for a write that directly follows `before`. Never predicts SESSION_MOVED, because only
     /// the leader knows where a session is connected.
-    public Verdict judge(Request request, Asker asker, Zxid before) {
-        return Verdict.of(new Writes(at(before), asker, Long.MAX_VALUE, localSessions, levels).decide(request));
+    public ExpectedWrite expectedWrite(Request request, Requester requester, Zxid before) {
+        return ExpectedWrite.of(
+                new Writes(at(before), requester, Long.MAX_VALUE, localSessions, maxDepth).prepare(request));
     }
 
     /// The expected reply to a read in the state at `zxid`. Ignores watches.
-    public Answer read(Request request, Asker asker, Zxid zxid) {
-        return read(request, asker, at(zxid));
+    public ExpectedReply read(Request request, Requester requester, Zxid zxid) {
+        return read(request, requester, at(zxid));
     }
 
     /// The expected reply to a read in a state that may be uncommitted.
-    public static Answer read(Request request, Asker asker, State state) {
-        return new Reads(state, asker).answer(request);
+    public static ExpectedReply read(Request request, Requester requester, State state) {
+        return new Reads(state, requester).answer(request);
     }
 
     /// The expected reply to a write after its txn is applied.
-    public Answer answerTo(Request request, TxnHeader header, Txn txn) {
-        return new Answers(before(header.zxid()), header).to(request, txn);
+    public ExpectedReply replyTo(Request request, TxnHeader header, Txn txn) {
+        return new WriteReplies(before(header.zxid()), header).to(request, txn);
     }
 
     /// Checks that a txn is correct for its request at its position in the history, and that the reply is
     /// correct.
     ///
-    /// @param heard the reply that the client received; null if unknown
+    /// @param actual the reply that the client received; null if unknown
     /// @return a description of the error; null if there is none
     public @Nullable String problemWith(
-            Request request, Asker asker, TxnHeader header, Txn txn, @Nullable Heard heard) {
+            Request request, Requester requester, TxnHeader header, Txn txn, @Nullable ActualReply actual) {
         if (request instanceof Request.Reconfig reconfig) {
-            Entry known = before(header.zxid()).find(Reconfigurations.CONFIG);
-            String problem = Reconfigurations.problemWith(reconfig, asker, inForce(known), header, txn);
+            ZnodeVersion known = before(header.zxid()).find(Reconfigurations.CONFIG);
+            String problem = Reconfigurations.problemWith(reconfig, requester, activeConfig(known), header, txn);
             if (problem != null) {
                 return problem;
             }
-        } else if (!isLeadersWord(txn)) {
-            Txn expected = new Writes(before(header.zxid()), asker, header.timeMillis(), localSessions, levels)
-                    .decide(request);
-            if (!Sameness.of(expected, txn)) {
-                return sentence("%s of %s became %s at %s; expected %s", request, asker, txn, header, expected);
+        } else if (!isSessionMoved(txn)) {
+            Txn expected = new Writes(before(header.zxid()), requester, header.timeMillis(), localSessions, maxDepth)
+                    .prepare(request);
+            if (!Equivalence.equal(expected, txn)) {
+                return format("%s of %s became %s at %s; expected %s", request, requester, txn, header, expected);
             }
         }
-        Answer due = answerTo(request, header, txn);
-        return heard == null || due.permits(heard.error(), heard.response())
+        ExpectedReply expectedReply = replyTo(request, header, txn);
+        return actual == null || expectedReply.matches(actual.error(), actual.response())
                 ? null
-                : sentence("%s of %s at %s was answered with %s; expected %s", request, asker, header, heard, due);
+                : format(
+                        "%s of %s at %s was answered with %s; expected %s",
+                        request, requester, header, actual, expectedReply);
     }
 
-    private String inForce(@Nullable Entry known) {
+    private String activeConfig(@Nullable ZnodeVersion known) {
         byte[] data = known == null ? null : known.data();
         return Reconfigurations.newer(data == null ? "" : new String(data, StandardCharsets.UTF_8), completed);
     }
 
-    private static String sentence(String form, Object... things) {
-        return form.formatted(Stream.of(things).map(Wording::of).toArray());
+    private static String format(String form, Object... things) {
+        return form.formatted(Stream.of(things).map(DebugText::of).toArray());
     }
 
-    private static boolean isLeadersWord(Txn txn) {
+    private static boolean isSessionMoved(Txn txn) {
         return txn instanceof Txn.Failed(ErrorCode error) && error == ErrorCode.SESSION_MOVED;
     }
 

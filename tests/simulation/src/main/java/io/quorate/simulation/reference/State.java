@@ -12,11 +12,11 @@ import org.jspecify.annotations.Nullable;
 
 /// A view of the tree and the sessions after one txn. Cheap to create, and not affected by later commits.
 public final class State {
-    private final Ledger ledger;
+    private final VersionStore store;
     private final Zxid zxid;
 
-    State(Ledger ledger, Zxid zxid) {
-        this.ledger = ledger;
+    State(VersionStore store, Zxid zxid) {
+        this.store = store;
         this.zxid = zxid;
     }
 
@@ -24,45 +24,45 @@ public final class State {
         return zxid;
     }
 
-    public @Nullable Entry find(String path) {
-        return ledger.find(path, zxid.value());
+    public @Nullable ZnodeVersion find(String path) {
+        return store.find(path, zxid.value());
     }
 
     /// The znode that clients see at a path, including the virtual znodes under `/keeper`.
-    public @Nullable Entry shown(String path) {
+    public @Nullable ZnodeVersion findVisible(String path) {
         // The empty path is an alias of the root.
-        Entry entry = find(path.isEmpty() ? ZnodePath.ROOT : path);
+        ZnodeVersion entry = find(path.isEmpty() ? ZnodePath.ROOT : path);
         return entry == null ? Features.find(path) : entry;
     }
 
     /// Each session with its timeout in milliseconds.
     public SortedMap<SessionId, Integer> sessions() {
-        return ledger.sessionsAt(zxid.value());
+        return store.sessionsAt(zxid.value());
     }
 
     /// Whether a txn has closed the session.
     boolean hasEnded(SessionId session) {
-        return ledger.hasEnded(session, zxid.value());
+        return store.hasEnded(session, zxid.value());
     }
 
     /// The paths of the ephemerals of a session, sorted.
     public List<String> ephemeralsOf(SessionId session) {
-        return ledger.ephemeralsOf(session, zxid.value());
+        return store.ephemeralsOf(session, zxid.value());
     }
 
     /// The paths of all containers, sorted.
     public List<String> containers() {
-        return ledger.containersAt(zxid.value());
+        return store.containersAt(zxid.value());
     }
 
     /// The paths of all TTL znodes, sorted.
     public List<String> ttls() {
-        return ledger.ttlsAt(zxid.value());
+        return store.ttlsAt(zxid.value());
     }
 
     /// The tree digest, as in a `TxnDigest`.
     public long digest() {
-        return ledger.digestAt(zxid.value());
+        return store.digestAt(zxid.value());
     }
 
     /// Every path, parents before children. Walks the whole tree.
@@ -77,7 +77,7 @@ public final class State {
         waiting.push(top);
         while (!waiting.isEmpty()) {
             String path = waiting.pop();
-            Entry entry = find(path);
+            ZnodeVersion entry = find(path);
             if (entry != null) {
                 paths.add(path);
                 entry.children().reversed().forEach(name -> waiting.push(ZnodePath.child(path, name)));

@@ -3,13 +3,13 @@ package io.quorate.simulation.reference;
 /// A watch on a path.
 public record Watch(WatchKind kind, String path) {
     /// Whether a change of the znode at `changed` triggers this watch.
-    boolean hearsOf(String changed) {
-        return kind.hearsOfZnode() && (path.equals(changed) || isAbove(changed));
+    boolean firesFor(String changed) {
+        return kind.firesForZnode() && (path.equals(changed) || isAbove(changed));
     }
 
     /// Whether creating or deleting a child of `parent` triggers this watch.
-    boolean hearsOfChildrenOf(String parent) {
-        return kind.hearsOfChildren() && path.equals(parent);
+    boolean firesForChildrenOf(String parent) {
+        return kind.firesForChildren() && path.equals(parent);
     }
 
     private boolean isAbove(String changed) {

@@ -23,12 +23,12 @@ public enum WatchKind {
     }
 
     /// Whether changes of the znode itself trigger the watch.
-    boolean hearsOfZnode() {
+    boolean firesForZnode() {
         return this != CHILD;
     }
 
     /// Whether creating or deleting a child triggers the watch.
-    boolean hearsOfChildren() {
+    boolean firesForChildren() {
         return this == CHILD || this == PERSISTENT;
     }
 }

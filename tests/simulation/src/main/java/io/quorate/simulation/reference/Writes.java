@@ -16,71 +16,72 @@ import org.jspecify.annotations.Nullable;
 final class Writes {
     private static final int ANY_VERSION = -1;
 
-    private final Draft draft;
-    private final Asker asker;
+    private final TentativeState tentative;
+    private final Requester requester;
     private final long timeMillis;
     private final boolean localSessions;
-    private final int levels;
+    private final int maxDepth;
 
     /// @param timeMillis the leader's wall clock; only the expiry of TTL znodes depends on it
     /// @param localSessions whether sessions without a createSession txn may write
-    /// @param levels the maximum tree depth
-    Writes(State before, Asker asker, long timeMillis, boolean localSessions, int levels) {
-        this.draft = new Draft(before);
-        this.asker = asker;
+    /// @param maxDepth the maximum tree depth
+    Writes(State before, Requester requester, long timeMillis, boolean localSessions, int maxDepth) {
+        this.tentative = new TentativeState(before);
+        this.requester = requester;
         this.timeMillis = timeMillis;
         this.localSessions = localSessions;
-        this.levels = levels;
+        this.maxDepth = maxDepth;
     }
 
-    Txn decide(Request request) {
-        SessionId session = asker.session();
+    Txn prepare(Request request) {
+        SessionId session = requester.session();
         boolean asksForSession = request instanceof Request.CreateSession;
         boolean byServer = request instanceof Request.DeleteContainer && session.equals(SessionId.NONE);
-        if (!asksForSession && !byServer && !mayAsk(request)) {
+        if (!asksForSession && !byServer && !mayWrite(request)) {
             return new Txn.Failed(ErrorCode.SESSION_EXPIRED);
         }
         Txn txn = switch (request) {
             case Request.Multi multi -> multi(multi);
             case Request.Check _, Request.CheckNotExists _, Request.CheckStat _ ->
                 new Txn.Failed(ErrorCode.UNIMPLEMENTED);
-            default -> alone(parts(request));
+            default -> asSingleTxn(parts(request));
         };
-        return TxnBytes.areTooMany(txn) ? new Txn.Failed(ErrorCode.MARSHALLING_ERROR) : txn;
+        return TxnSizeLimit.isExceededBy(txn) ? new Txn.Failed(ErrorCode.MARSHALLING_ERROR) : txn;
     }
 
     /// A local session may write, but its closeSession creates no txn.
-    private boolean mayAsk(Request request) {
-        SessionId session = asker.session();
+    private boolean mayWrite(Request request) {
+        SessionId session = requester.session();
         boolean mayBeLocal = localSessions
                 && request.op() != OpCode.CLOSE_SESSION
-                && !draft.state().hasEnded(session);
-        return draft.hasSession(session) || mayBeLocal;
+                && !tentative.state().hasEnded(session);
+        return tentative.hasSession(session) || mayBeLocal;
     }
 
     /// A single check txn is wrapped in a multi.
-    private static Txn alone(List<Txn> parts) {
+    private static Txn asSingleTxn(List<Txn> parts) {
         boolean bare = parts.size() == 1 && !(parts.getFirst() instanceof Txn.Check);
         return bare ? parts.getFirst() : new Txn.Multi(parts);
     }
 
     /// The txns of one operation.
     private List<Txn> parts(Request request) {
-        if (Extensions.isAboutFeatures(request)) {
+        if (Extensions.targetsFeatureNodes(request)) {
             return List.of(new Txn.Failed(ErrorCode.BAD_ARGUMENTS));
         }
-        List<Txn> parts =
-                request.op().isExtension() ? new Extensions(draft, asker).decide(request) : List.of(single(request));
+        List<Txn> parts = request.op().isExtension()
+                ? new Extensions(tentative, requester).prepare(request)
+                : List.of(single(request));
         return parts.stream().anyMatch(this::isTooDeep) ? List.of(new Txn.Failed(ErrorCode.BAD_ARGUMENTS)) : parts;
     }
 
     private boolean isTooDeep(Txn txn) {
-        return txn instanceof Txn.Create create && create.path().split("/", -1).length - 1 > levels;
+        return txn instanceof Txn.Create create && create.path().split("/", -1).length - 1 > maxDepth;
     }
 
     private Txn single(Request request) {
         return switch (request) {
-            case Request.Create create -> Creation.of(create, asker, draft);
+            case Request.Create create -> Creates.of(create, requester, tentative);
             case Request.Delete(String path, int version) -> delete(path, version);
             case Request.SetData setData -> setData(setData);
             case Request.SetAcl setAcl -> setAcl(setAcl);
@@ -89,7 +90,7 @@ final class Writes {
             case Request.CreateSession(int timeoutMillis) -> new Txn.CreateSession(timeoutMillis);
             case Request.DeleteContainer(String path) -> deleteContainer(path);
             case Request.Bare(OpCode op)
-            when op == OpCode.CLOSE_SESSION -> TxnBytes.closing(draft.ephemeralsOf(asker.session()));
+            when op == OpCode.CLOSE_SESSION -> TxnSizeLimit.closeSession(tentative.ephemeralsOf(requester.session()));
             case Request.Malformed _ -> new Txn.Failed(ErrorCode.MARSHALLING_ERROR);
             default -> new Txn.Failed(ErrorCode.UNIMPLEMENTED);
         };
@@ -99,14 +100,15 @@ final class Writes {
         if (multi.op() != OpCode.MULTI) {
             return new Txn.Failed(ErrorCode.UNIMPLEMENTED);
         }
-        if (!multi.operations().stream().allMatch(Writes::mayBeMember)) {
+        if (!multi.operations().stream().allMatch(Writes::isAllowedInMulti)) {
             return new Txn.Failed(ErrorCode.MARSHALLING_ERROR);
         }
         List<List<Txn>> members = new ArrayList<>();
         boolean failed = false;
         // The zxid here is a placeholder: no operation can depend on it.
-        Application application = new Application(
-                draft, new TxnHeader(asker.session(), 0, draft.state().zxid().next(), timeMillis));
+        TxnApplication application = new TxnApplication(
+                tentative,
+                new TxnHeader(requester.session(), 0, tentative.state().zxid().next(), timeMillis));
         for (Request operation : multi.operations()) {
             if (failed) {
                 members.add(List.of(new Txn.Failed(ErrorCode.RUNTIME_INCONSISTENCY)));
@@ -114,7 +116,7 @@ final class Writes {
             }
             List<Txn> parts = parts(
                     operation instanceof Request.Create create && !create.op().isExtension()
-                            ? Creation.inMulti(create)
+                            ? Creates.inMulti(create)
                             : operation);
             failed = parts.getFirst() instanceof Txn.Failed;
             parts.forEach(application::apply);
@@ -127,7 +129,7 @@ final class Writes {
         return new Txn.Multi(txns);
     }
 
-    private static boolean mayBeMember(Request operation) {
+    private static boolean isAllowedInMulti(Request operation) {
         return switch (operation) {
             case Request.Create create -> create.path() != null;
             case Request.Delete delete -> delete.path() != null;
@@ -148,14 +150,14 @@ final class Writes {
         if (!path.contains("/") || path.indexOf('\0') >= 0 || ZnodePath.isReserved(path)) {
             return new Txn.Failed(ErrorCode.BAD_ARGUMENTS);
         }
-        Entry parent = draft.find(ZnodePath.parent(path));
+        ZnodeVersion parent = tentative.find(ZnodePath.parent(path));
         if (parent == null) {
             return new Txn.Failed(ErrorCode.NO_NODE);
         }
-        if (!Permissions.allow(parent.acl(), Acl.DELETE, asker.identities())) {
+        if (!Permissions.allow(parent.acl(), Acl.DELETE, requester.identities())) {
             return new Txn.Failed(ErrorCode.NO_AUTH);
         }
-        Entry znode = draft.find(path);
+        ZnodeVersion znode = tentative.find(path);
         if (znode == null) {
             return new Txn.Failed(ErrorCode.NO_NODE);
         }
@@ -169,28 +171,28 @@ final class Writes {
     }
 
     private Txn setData(Request.SetData setData) {
-        Entry znode = found(setData.path());
-        ErrorCode error = objection(setData.path(), znode, Acl.WRITE);
+        ZnodeVersion znode = found(setData.path());
+        ErrorCode error = checkAccess(setData.path(), znode, Acl.WRITE);
         if (error != ErrorCode.OK || znode == null) {
             return new Txn.Failed(error);
         }
-        ErrorCode quota = Quotas.objection(znode.path(), 0, znode.data(), setData.data(), draft);
+        ErrorCode quota = Quotas.check(znode.path(), 0, znode.data(), setData.data(), tentative);
         if (quota != ErrorCode.OK) {
             return new Txn.Failed(quota);
         }
         int version = znode.stat().version();
-        return isNot(setData.version(), version)
+        return versionMismatch(setData.version(), version)
                 ? new Txn.Failed(ErrorCode.BAD_VERSION)
                 : new Txn.SetData(OpCode.SET_DATA, znode.path(), setData.data(), after(version));
     }
 
     private Txn check(@Nullable String path, int version) {
-        Entry znode = found(path);
-        ErrorCode error = objection(path, znode, Acl.READ);
+        ZnodeVersion znode = found(path);
+        ErrorCode error = checkAccess(path, znode, Acl.READ);
         if (error != ErrorCode.OK || znode == null) {
             return new Txn.Failed(error);
         }
-        return isNot(version, znode.stat().version())
+        return versionMismatch(version, znode.stat().version())
                 ? new Txn.Failed(ErrorCode.BAD_VERSION)
                 : new Txn.Check(znode.path(), after(znode.stat().version()));
     }
@@ -199,17 +201,17 @@ final class Writes {
         if (!ZnodePath.isValid(setAcl.path())) {
             return new Txn.Failed(ErrorCode.BAD_ARGUMENTS);
         }
-        List<Acl> acl = Permissions.toStore(setAcl.acl(), asker.identities());
+        List<Acl> acl = Permissions.toStore(setAcl.acl(), requester.identities());
         if (acl == null) {
             return new Txn.Failed(ErrorCode.INVALID_ACL);
         }
-        Entry znode = found(setAcl.path());
-        ErrorCode error = objection(setAcl.path(), znode, Acl.ADMIN);
+        ZnodeVersion znode = found(setAcl.path());
+        ErrorCode error = checkAccess(setAcl.path(), znode, Acl.ADMIN);
         if (error != ErrorCode.OK || znode == null) {
             return new Txn.Failed(error);
         }
         int aversion = znode.stat().aversion();
-        return isNot(setAcl.version(), aversion)
+        return versionMismatch(setAcl.version(), aversion)
                 ? new Txn.Failed(ErrorCode.BAD_VERSION)
                 : new Txn.SetAcl(znode.path(), acl, after(aversion));
     }
@@ -219,34 +221,34 @@ final class Writes {
         if (ZnodePath.isReserved(path)) {
             return new Txn.Failed(ErrorCode.BAD_ARGUMENTS);
         }
-        Entry znode = draft.find(path);
+        ZnodeVersion znode = tentative.find(path);
         if (znode == null) {
             return new Txn.Failed(ErrorCode.NO_NODE);
         }
         if (!znode.children().isEmpty()) {
             return new Txn.Failed(ErrorCode.NOT_EMPTY);
         }
-        boolean mayGo = znode.isContainer()
+        boolean removable = znode.isContainer()
                 || (znode.hasTtl()
                         && timeMillis - znode.stat().mtime() > (znode.stat().ephemeralOwner() & 0xFF_FFFF_FFFFL));
-        return mayGo ? new Txn.Delete(OpCode.DELETE_CONTAINER, path) : new Txn.Failed(ErrorCode.BAD_VERSION);
+        return removable ? new Txn.Delete(OpCode.DELETE_CONTAINER, path) : new Txn.Failed(ErrorCode.BAD_VERSION);
     }
 
-    private @Nullable Entry found(@Nullable String path) {
-        return path == null ? null : draft.find(path);
+    private @Nullable ZnodeVersion found(@Nullable String path) {
+        return path == null ? null : tentative.find(path);
     }
 
-    private ErrorCode objection(@Nullable String path, @Nullable Entry znode, int permission) {
+    private ErrorCode checkAccess(@Nullable String path, @Nullable ZnodeVersion znode, int permission) {
         if (!ZnodePath.isValid(path)) {
             return ErrorCode.BAD_ARGUMENTS;
         }
         if (znode == null) {
             return ErrorCode.NO_NODE;
         }
-        return Permissions.allow(znode.acl(), permission, asker.identities()) ? ErrorCode.OK : ErrorCode.NO_AUTH;
+        return Permissions.allow(znode.acl(), permission, requester.identities()) ? ErrorCode.OK : ErrorCode.NO_AUTH;
     }
 
-    private static boolean isNot(int asked, int version) {
+    private static boolean versionMismatch(int asked, int version) {
         return asked != ANY_VERSION && asked != version;
     }
 

@@ -5,12 +5,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// A mutable state that txns can be applied to.
-sealed interface Znodes permits Ledger, Draft {
+sealed interface Znodes permits VersionStore, TentativeState {
     @Nullable
-    Entry find(String path);
+    ZnodeVersion find(String path);
 
     /// Replaces the znode at `path`; null deletes it.
-    void put(String path, @Nullable Entry entry);
+    void put(String path, @Nullable ZnodeVersion entry);
 
     /// The paths a session owns, sorted.
     List<String> ephemeralsOf(SessionId session);

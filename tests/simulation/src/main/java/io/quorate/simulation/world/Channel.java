@@ -6,57 +6,57 @@ import org.jspecify.annotations.Nullable;
 /// One direction of a connection. Messages arrive in order after a delay, unless the channel breaks first.
 final class Channel {
     /// Returned instead of a byte count if the receiver is not reading.
-    static final long UNREAD = -1;
+    static final long NOT_READING = -1;
 
     /// The size of the sender's socket buffer, which accepts bytes even if the receiver is not reading.
-    private static final long TAKEN_BYTES = 16_000;
+    private static final long SOCKET_BUFFER_BYTES = 16_000;
 
     /// Connects the channel to its two endpoints during long transfers.
-    interface Ends {
+    interface Endpoints {
         /// Whether the receiving process exists.
-        boolean isThere();
+        boolean receiverExists();
 
         /// Whether the receiving process is reading.
-        boolean isRead();
+        boolean receiverIsReading();
 
         /// Tells the sender that some of its queued bytes were transmitted.
-        void taken();
+        void onBytesSent();
 
         /// Tells the receiver that a part of a message has arrived.
-        void begun();
+        void onPartReceived();
     }
 
-    private record Parcel(long arrivesAtNanos, Runnable delivery) {}
+    private record InFlight(long arrivesAtNanos, Runnable delivery) {}
 
     /// A message that is queued because the bandwidth is limited.
-    private static final class Waiting {
+    private static final class Queued {
         final Runnable delivery;
         long bytesLeft;
         boolean begun;
 
-        Waiting(long bytes, Runnable delivery) {
+        Queued(long bytes, Runnable delivery) {
             bytesLeft = bytes;
             this.delivery = delivery;
         }
     }
 
-    private final Timeline timeline;
-    private final Path path;
-    private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
-    private final ArrayDeque<Parcel> underWay = new ArrayDeque<>();
-    private @Nullable Ends ends;
+    private final Scheduler scheduler;
+    private final NetworkPath path;
+    private final ArrayDeque<Queued> waiting = new ArrayDeque<>();
+    private final ArrayDeque<InFlight> inFlight = new ArrayDeque<>();
+    private @Nullable Endpoints ends;
     private long lastArrivalNanos;
-    private boolean awaited;
+    private boolean deliveryScheduled;
     private boolean finished;
     private boolean broken;
 
-    Channel(Timeline timeline, Path path) {
-        this.timeline = timeline;
+    Channel(Scheduler scheduler, NetworkPath path) {
+        this.scheduler = scheduler;
         this.path = path;
     }
 
-    void watchedBy(Ends watching) {
-        ends = watching;
+    void setEndpoints(Endpoints endpoints) {
+        ends = endpoints;
     }
 
     void send(long bytes, Runnable delivery) {
@@ -77,41 +77,41 @@ final class Channel {
     void breakOff() {
         broken = true;
         waiting.clear();
-        underWay.clear();
+        inFlight.clear();
     }
 
     private void add(long bytes, Runnable delivery) {
-        Pipe pipe = path.pipe();
+        BandwidthLimiter pipe = path.pipe();
         if (pipe == null) {
             dispatch(bytes, delivery);
             return;
         }
-        waiting.add(new Waiting(bytes, delivery));
+        waiting.add(new Queued(bytes, delivery));
         if (waiting.size() == 1) {
-            pipe.enter(this);
+            pipe.schedule(this);
         }
     }
 
     private void dispatch(long bytes, Runnable delivery) {
-        lastArrivalNanos = Math.max(lastArrivalNanos, timeline.nowNanos() + path.delayNanos(bytes));
-        underWay.add(new Parcel(lastArrivalNanos, delivery));
-        await();
+        lastArrivalNanos = Math.max(lastArrivalNanos, scheduler.nowNanos() + path.delayNanos(bytes));
+        inFlight.add(new InFlight(lastArrivalNanos, delivery));
+        scheduleDelivery();
     }
 
     // ---- with limited bandwidth
 
     /// Transmits queued bytes, up to the given limit.
     ///
-    /// @return the number of bytes, or {@link #UNREAD}
-    long load(long most) {
-        if (ends != null && !ends.isThere()) {
+    /// @return the number of bytes, or {@link #NOT_READING}
+    long transmit(long maxBytes) {
+        if (ends != null && !ends.receiverExists()) {
             // The bytes are sent but never acknowledged.
             breakOff();
-        } else if (ends != null && !ends.isRead()) {
-            return UNREAD;
+        } else if (ends != null && !ends.receiverIsReading()) {
+            return NOT_READING;
         }
-        long room = most;
-        for (Waiting next : waiting) {
+        long room = maxBytes;
+        for (Queued next : waiting) {
             long some = Math.min(room, next.bytesLeft);
             next.bytesLeft -= some;
             room -= some;
@@ -120,20 +120,20 @@ final class Channel {
                 break;
             }
         }
-        return most - room;
+        return maxBytes - room;
     }
 
     /// Ends a transmission: schedules the delivery of all messages that are complete.
-    void unload() {
+    void endTransmission() {
         while (!waiting.isEmpty() && waiting.getFirst().bytesLeft == 0) {
             dispatch(0, waiting.removeFirst().delivery);
         }
         if (ends != null && !waiting.isEmpty()) {
-            if (waiting.stream().mapToLong(each -> each.bytesLeft).sum() > TAKEN_BYTES) {
-                ends.taken();
+            if (waiting.stream().mapToLong(each -> each.bytesLeft).sum() > SOCKET_BUFFER_BYTES) {
+                ends.onBytesSent();
             }
             if (waiting.getFirst().begun) {
-                dispatch(0, ends::begun);
+                dispatch(0, ends::onPartReceived);
             }
         }
     }
@@ -144,23 +144,23 @@ final class Channel {
 
     // ---- delivery
 
-    private void await() {
-        if (!awaited && !underWay.isEmpty()) {
-            awaited = true;
-            timeline.at(underWay.getFirst().arrivesAtNanos(), this::arrive);
+    private void scheduleDelivery() {
+        if (!deliveryScheduled && !inFlight.isEmpty()) {
+            deliveryScheduled = true;
+            scheduler.at(inFlight.getFirst().arrivesAtNanos(), this::arrive);
         }
     }
 
     private void arrive() {
-        awaited = false;
+        deliveryScheduled = false;
         if (path.isCut()) {
-            awaited = true;
+            deliveryScheduled = true;
             path.onHeal(this::arrive);
             return;
         }
-        while (!underWay.isEmpty() && underWay.getFirst().arrivesAtNanos() <= timeline.nowNanos()) {
-            underWay.removeFirst().delivery().run();
+        while (!inFlight.isEmpty() && inFlight.getFirst().arrivesAtNanos() <= scheduler.nowNanos()) {
+            inFlight.removeFirst().delivery().run();
         }
-        await();
+        scheduleDelivery();
     }
 }

@@ -7,7 +7,7 @@ final class Clock {
 
     private static final long MILLION = 1_000_000L;
 
-    private final Timeline timeline;
+    private final Scheduler scheduler;
     private final long beganNanos;
     private long driftPpm;
 
@@ -18,8 +18,8 @@ final class Clock {
     private long wallOffsetMillis;
 
     /// @param beganNanos the value of the monotonic clock at the start of the run
-    Clock(Timeline timeline, long beganNanos) {
-        this.timeline = timeline;
+    Clock(Scheduler scheduler, long beganNanos) {
+        this.scheduler = scheduler;
         this.beganNanos = beganNanos;
         this.localSinceNanos = beganNanos;
     }
@@ -27,7 +27,7 @@ final class Clock {
     /// @param ppm parts per million by which the clock is too fast
     void drift(long ppm) {
         localSinceNanos = localNanos();
-        rateSinceNanos = timeline.nowNanos();
+        rateSinceNanos = scheduler.nowNanos();
         driftPpm = ppm;
     }
 
@@ -36,7 +36,7 @@ final class Clock {
     }
 
     long localNanos() {
-        long elapsed = timeline.nowNanos() - rateSinceNanos;
+        long elapsed = scheduler.nowNanos() - rateSinceNanos;
         return localSinceNanos + elapsed + elapsed / MILLION * driftPpm;
     }
 
@@ -47,6 +47,6 @@ final class Clock {
     /// Converts local monotonic time to simulation time, rounding up slightly.
     long worldNanos(long localNanos) {
         long ahead = localNanos - localNanos();
-        return timeline.nowNanos() + ahead - ahead / MILLION * driftPpm + MILLION;
+        return scheduler.nowNanos() + ahead - ahead / MILLION * driftPpm + MILLION;
     }
 }

@@ -4,7 +4,7 @@ import io.quorate.model.ServerId;
 import io.quorate.runtime.configuration.DynamicFiles;
 import io.quorate.runtime.configuration.InvalidConfigException;
 import io.quorate.runtime.disk.MembershipFiles;
-import io.quorate.simulation.report.Violation;
+import io.quorate.simulation.report.InvariantViolation;
 import io.quorate.storage.Disk;
 import io.quorate.storage.memory.FaultyDisk;
 import io.quorate.zab.quorum.Configurations;
@@ -32,10 +32,10 @@ final class ConfigFiles {
     }
 
     /// Opens the files for the storage thread of a starting server.
-    MembershipFiles kept() {
+    MembershipFiles open() {
         MembershipFiles files = new MembershipFiles(disk, self, FILE);
         if (exist()) {
-            files.confirm();
+            files.syncDirectory();
         }
         return files;
     }
@@ -57,12 +57,12 @@ final class ConfigFiles {
                 disk.delete(DIRECTORY.resolve(name));
             }
             byte[] text = ("reconfigEnabled=true\n" + config.lines()).getBytes(StandardCharsets.ISO_8859_1);
-            Path unfinished = DIRECTORY.resolve("zoo.cfg.new");
-            try (Disk.Output output = disk.create(unfinished)) {
+            Path temporary = DIRECTORY.resolve("zoo.cfg.new");
+            try (Disk.Output output = disk.create(temporary)) {
                 output.write(text, 0, text.length);
                 output.sync();
             }
-            disk.rename(unfinished, FILE);
+            disk.rename(temporary, FILE);
             disk.syncDirectory(DIRECTORY);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -74,7 +74,7 @@ final class ConfigFiles {
         try {
             return DynamicFiles.read(FILE, this::find);
         } catch (InvalidConfigException e) {
-            throw new Violation(
+            throw new InvariantViolation(
                     "I-CONFIG-FILE",
                     "server %s cannot read its own configuration: %s",
                     self,

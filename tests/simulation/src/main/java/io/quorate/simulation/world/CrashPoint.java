@@ -10,30 +10,30 @@ import java.util.List;
 public enum CrashPoint {
     LEARNER_INFO(PeerMessage.LearnerInfo.class),
     LEADER_INFO(PeerMessage.LeaderInfo.class),
-    EPOCHS_ORDERED(Effect.SaveEpochs.class),
+    EPOCHS_REQUESTED(Effect.SaveEpochs.class),
     EPOCHS_SAVED(Event.EpochsSaved.class),
     ACK_EPOCH(PeerMessage.AckEpoch.class),
     DIFF(PeerMessage.Diff.class),
     TRUNC(PeerMessage.Trunc.class),
-    TRUNCATION_ORDERED(Effect.TruncateLog.class),
+    TRUNCATION_REQUESTED(Effect.TruncateLog.class),
     LOG_TRUNCATED(Event.LogTruncated.class),
     SNAP(PeerMessage.Snap.class),
     SNAPSHOT_RECEIVED(Event.SnapshotReceived.class),
-    INSTALLATION_ORDERED(Effect.InstallSnapshot.class),
+    INSTALLATION_REQUESTED(Effect.InstallSnapshot.class),
     SNAPSHOT_INSTALLED(Event.SnapshotInstalled.class),
     NEW_LEADER(PeerMessage.NewLeader.class),
     UP_TO_DATE(PeerMessage.UpToDate.class),
-    APPEND_ORDERED(Effect.Append.class),
+    APPEND_REQUESTED(Effect.Append.class),
     LOG_FLUSHED(Event.LogFlushed.class),
     PROPOSAL(PeerMessage.Proposal.class),
     ACK(PeerMessage.Ack.class),
     COMMIT(PeerMessage.Commit.class),
-    SNAPSHOT_ORDERED(Effect.TakeSnapshot.class),
+    SNAPSHOT_REQUESTED(Effect.TakeSnapshot.class),
     SNAPSHOT_TAKEN(Event.SnapshotTaken.class),
 
     // Reached only during a reconfiguration.
     COMMIT_AND_ACTIVATE(PeerMessage.CommitAndActivate.class),
-    CONFIGURATIONS_ORDERED(Effect.SaveConfigurations.class);
+    CONFIGURATIONS_REQUESTED(Effect.SaveConfigurations.class);
 
     private static final CrashPoint[] BY_NUMBER = values();
 
@@ -57,7 +57,7 @@ public enum CrashPoint {
     }
 
     boolean isReachedBy(Effect effect) {
-        return kind.isInstance(effect instanceof Effect.Send(var _, var message) ? message : effect);
+        return kind.isInstance(effect instanceof Effect.SendToPeer(var _, var message) ? message : effect);
     }
 
     boolean isReachedBy(Event event) {

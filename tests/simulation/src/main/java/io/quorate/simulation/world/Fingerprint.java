@@ -6,7 +6,7 @@ import io.quorate.replica.Recovered;
 import java.util.List;
 
 /// A hash of a whole run. It changes if any event has a different order, time or result.
-public final class Fingerprint implements Witness {
+public final class Fingerprint implements SimulationListener {
     private long value = 1;
     private long steps;
 

@@ -9,8 +9,8 @@ import io.quorate.replica.Event;
 import io.quorate.replica.LinkId;
 import io.quorate.runtime.disk.MissedTxns;
 import io.quorate.transport.quorum.IncomingSnapshots;
+import io.quorate.transport.quorum.SharedSnapshotEncodings;
 import io.quorate.transport.quorum.SnapshotMessage;
-import io.quorate.transport.quorum.SnapshotReadings;
 import java.io.IOException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -37,36 +37,36 @@ final class LinkEnd {
     static void connect(LinkEnd one, LinkEnd other) {
         one.far = other;
         other.far = one;
-        one.out.watchedBy(one.new Course());
-        other.out.watchedBy(other.new Course());
+        one.out.setEndpoints(one.new TransferProgress());
+        other.out.setEndpoints(other.new TransferProgress());
     }
 
     /// Reports the progress of a long transfer from this end to both ends.
-    private final class Course implements Channel.Ends {
+    private final class TransferProgress implements Channel.Endpoints {
         @Override
-        public boolean isThere() {
-            return !far().owner.isGone();
+        public boolean receiverExists() {
+            return !far().owner.isStopped();
         }
 
         @Override
-        public boolean isRead() {
+        public boolean receiverIsReading() {
             return !far().owner.isFrozen();
         }
 
         @Override
-        public void taken() {
-            moved();
+        public void onBytesSent() {
+            reportProgress();
         }
 
         @Override
-        public void begun() {
-            far().moved();
+        public void onPartReceived() {
+            far().reportProgress();
         }
     }
 
-    private void moved() {
+    private void reportProgress() {
         if (!closed) {
-            owner.post(new Event.BytesMoved(id));
+            owner.post(new Event.TransferProgress(id));
         }
     }
 
@@ -83,14 +83,14 @@ final class LinkEnd {
     }
 
     void send(PeerMessage message) {
-        inTurn(() -> sendNow(message));
+        sendInOrder(() -> sendNow(message));
     }
 
-    private void inTurn(Runnable message) {
+    private void sendInOrder(Runnable message) {
         if (transfer == null) {
             message.run();
         } else {
-            transfer.behind(message);
+            transfer.enqueue(message);
         }
     }
 
@@ -108,7 +108,7 @@ final class LinkEnd {
             JuteReader reader = new JuteReader(bytes, at, size);
             if (atLearner) {
                 PeerMessage.FromLeader message = PeerCodec.readFromLeader(reader);
-                incoming = owner.wires().snapshots().heard(message);
+                incoming = owner.connections().snapshots().onLeaderMessage(message);
                 owner.post(new Event.FromLeader(id, message));
             } else {
                 owner.post(new Event.FromLearner(id, PeerCodec.readFromLearner(reader)));
@@ -118,14 +118,14 @@ final class LinkEnd {
 
     /// Streams txns from the log, as fast as the receiver reads them.
     void sendLog(World world, MissedTxns txns) {
-        inTurn(() -> {
+        sendInOrder(() -> {
             transfer = new LogTransfer(
                     world,
                     owner,
                     txns,
                     (piece, taken) -> out.send(piece.length, () -> {
                         far().arrived(piece);
-                        moved();
+                        reportProgress();
                         taken.run();
                     }),
                     () -> transfer = null,
@@ -134,13 +134,13 @@ final class LinkEnd {
         });
     }
 
-    void sendSnapshot(Effect.SendSnapshot order, boolean breaksOff) {
-        inTurn(() -> sendSnapshotNow(order, breaksOff));
+    void sendSnapshot(Effect.SendSnapshot order, boolean breakHalfway) {
+        sendInOrder(() -> sendSnapshotNow(order, breakHalfway));
     }
 
-    private void sendSnapshotNow(Effect.SendSnapshot order, boolean breaksOff) {
+    private void sendSnapshotNow(Effect.SendSnapshot order, boolean breakHalfway) {
         JuteWriter stream = new JuteWriter();
-        try (var message = new SnapshotMessage(new SnapshotReadings(), order.tree(), order.held())) {
+        try (var message = new SnapshotMessage(new SharedSnapshotEncodings(), order.tree(), order.alreadyReceived())) {
             for (byte[] piece = message.next(); piece != null; piece = message.next()) {
                 stream.writeBytes(piece);
             }
@@ -149,7 +149,7 @@ final class LinkEnd {
             return;
         }
         far().snapshotInFlight = stream.toByteArray();
-        if (breaksOff) {
+        if (breakHalfway) {
             out.send(stream.size() / 2, () -> {
                 far().lost();
                 lost();
@@ -161,10 +161,10 @@ final class LinkEnd {
 
     private void snapshotArrived() {
         if (!closed) {
-            IncomingSnapshots.Transfer whole = Objects.requireNonNull(incoming);
-            whole.feed(snapshotInFlight, 0, snapshotInFlight.length);
+            IncomingSnapshots.Transfer complete = Objects.requireNonNull(incoming);
+            complete.feed(snapshotInFlight, 0, snapshotInFlight.length);
             incoming = null;
-            owner.post(whole.complete(id));
+            owner.post(complete.complete(id));
         }
     }
 
@@ -178,7 +178,7 @@ final class LinkEnd {
     /// Closes this end. The other end notices after it has received all earlier messages.
     void close() {
         end();
-        owner.wires().forget(id);
+        owner.connections().forget(id);
         out.finish(() -> far().lost());
     }
 
@@ -210,7 +210,7 @@ final class LinkEnd {
 
     private void breakSilently() {
         end();
-        owner.wires().forget(id);
+        owner.connections().forget(id);
         out.breakOff();
     }
 }

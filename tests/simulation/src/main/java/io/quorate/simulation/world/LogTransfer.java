@@ -9,60 +9,66 @@ import org.jspecify.annotations.Nullable;
 /// Streams a part of the txn log over a link, reading the next piece when the previous one has arrived. Later
 /// messages are queued until the end. The log files may change during the transfer.
 final class LogTransfer {
-    private static final long BETWEEN_PIECES_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long MAX_PIECE_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     /// Sends one piece, and runs the callback when the piece has arrived.
-    interface Way {
-        void send(byte[] piece, Runnable taken);
+    interface PieceSender {
+        void send(byte[] piece, Runnable onArrival);
     }
 
     private final World world;
     private final ServerProcess sender;
     private final MissedTxns txns;
-    private final Way way;
+    private final PieceSender pieceSender;
     private final Runnable sent;
     private final Runnable failed;
-    private final ArrayDeque<Runnable> behind = new ArrayDeque<>();
-    private boolean over;
+    private final ArrayDeque<Runnable> queued = new ArrayDeque<>();
+    private boolean stopped;
 
     /// @param failed closes the link
-    LogTransfer(World world, ServerProcess sender, MissedTxns txns, Way way, Runnable sent, Runnable failed) {
+    LogTransfer(
+            World world,
+            ServerProcess sender,
+            MissedTxns txns,
+            PieceSender pieceSender,
+            Runnable sent,
+            Runnable failed) {
         this.world = world;
         this.sender = sender;
         this.txns = txns;
-        this.way = way;
+        this.pieceSender = pieceSender;
         this.sent = sent;
         this.failed = failed;
     }
 
     void start() {
-        goOnLater();
+        resumeLater();
     }
 
     /// Queues a message until the transfer is complete.
-    void behind(Runnable message) {
-        behind.add(message);
+    void enqueue(Runnable message) {
+        queued.add(message);
     }
 
     void stop() {
-        over = true;
-        behind.clear();
+        stopped = true;
+        queued.clear();
     }
 
-    private void goOnLater() {
-        long nanos = sender.machine().random().nextLong(BETWEEN_PIECES_NANOS);
-        world.timeline().after(nanos, this::goOn);
+    private void resumeLater() {
+        long nanos = sender.machine().random().nextLong(MAX_PIECE_DELAY_NANOS);
+        world.scheduler().after(nanos, this::resume);
     }
 
-    private void goOn() {
-        if (over || sender.isGone()) {
+    private void resume() {
+        if (stopped || sender.isStopped()) {
             return;
         }
         if (sender.isFrozen()) {
-            world.timeline().at(sender.thawsAtNanos(), this::goOn);
+            world.scheduler().at(sender.frozenUntilNanos(), this::resume);
             return;
         }
-        sender.touchDisk(this::sendNext);
+        sender.useDisk(this::sendNext);
     }
 
     private void sendNext() {
@@ -70,20 +76,20 @@ final class LogTransfer {
         try {
             piece = txns.next();
         } catch (IOException e) {
-            over = true;
+            stopped = true;
             world.count("log unreadable while it was sent");
             sender.post(txns.failed(String.valueOf(e.getMessage())));
             failed.run();
             return;
         }
         if (piece != null) {
-            way.send(piece, this::goOnLater);
+            pieceSender.send(piece, this::resumeLater);
             return;
         }
-        over = true;
+        stopped = true;
         world.count("history sent from the log");
         sender.post(txns.sent());
         sent.run();
-        behind.forEach(Runnable::run);
+        queued.forEach(Runnable::run);
     }
 }

@@ -5,9 +5,9 @@ import io.quorate.model.Zxid;
 import io.quorate.replica.Recovered;
 import io.quorate.replica.Status;
 import io.quorate.runtime.disk.StorageWork;
-import io.quorate.simulation.report.Violation;
-import io.quorate.storage.DataDirectory;
+import io.quorate.simulation.report.InvariantViolation;
 import io.quorate.storage.StorageFailure;
+import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.memory.BitFlip;
 import io.quorate.storage.memory.FaultyDisk;
 import io.quorate.storage.memory.FaultyDisk.PowerLost;
@@ -39,7 +39,7 @@ public final class Machine implements ServerView {
     private final ConfigFiles configFiles;
     private final Clock clock;
     private final RandomGenerator random;
-    private final @Nullable Foreign foreign;
+    private final @Nullable ForeignServer foreign;
     private @Nullable ServerProcess process;
     private boolean starting;
 
@@ -53,9 +53,9 @@ public final class Machine implements ServerView {
     private boolean flipped;
 
     private boolean damaged;
-    private boolean blank;
+    private boolean wiped;
     private int diskSlowness = 1;
-    private boolean diskTrouble;
+    private boolean diskErrors;
     private boolean diskIsRepaired = true;
     private @Nullable StorageFailure refusal;
 
@@ -70,9 +70,9 @@ public final class Machine implements ServerView {
         this.id = id;
         this.foreign = world.foreignAt(id);
         this.configFiles = new ConfigFiles(disk, id);
-        this.random = world.chance().stream("machine " + id);
+        this.random = world.randomStreams().stream("machine " + id);
         installed = world.config().member(id) != null;
-        this.clock = new Clock(world.timeline(), TimeUnit.SECONDS.toNanos(1 + random.nextInt(1_000_000)));
+        this.clock = new Clock(world.scheduler(), TimeUnit.SECONDS.toNanos(1 + random.nextInt(1_000_000)));
     }
 
     @Override
@@ -101,7 +101,7 @@ public final class Machine implements ServerView {
     }
 
     /// The ZooKeeper model on this machine; null for a Quorate server.
-    public @Nullable Foreign foreign() {
+    public @Nullable ForeignServer foreign() {
         return foreign;
     }
 
@@ -125,13 +125,13 @@ public final class Machine implements ServerView {
 
     /// Whether `servers` are a quorum of the newest configuration in this machine's files, even if that is only
     /// proposed. Always true if the files are missing or older than the active configuration.
-    boolean letsDecide(List<ServerId> servers) {
+    boolean isQuorumInFiles(List<ServerId> servers) {
         ConfigFiles files = new ConfigFiles(disk.copy(), id);
         if (!files.exist()) {
             return true;
         }
         EnsembleConfig known = files.read().lastSeen();
-        return known.version() < world.roster().newest().version() || known.isQuorum(servers);
+        return known.version() < world.operatorView().newest().version() || known.isQuorum(servers);
     }
 
     /// The state that a process would recover if it started now. Works on a copy of the disk.
@@ -140,7 +140,7 @@ public final class Machine implements ServerView {
             return foreign.recovered();
         }
         return StorageWork.recover(
-                DataDirectory.open(disk.copy(), DATA, LOGS, ServerProcess.storage(world.setting(), !blank)));
+                DataDirectory.open(disk.copy(), DATA, LOGS, ServerProcess.storage(world.setting(), !wiped)));
     }
 
     /// Why the server refused its last start; null if it started.
@@ -174,7 +174,7 @@ public final class Machine implements ServerView {
     void start() {
         if (process == null && !starting && installed) {
             starting = true;
-            world.timeline().after(BOOT_NANOS / 4 + random.nextLong(BOOT_NANOS), this::boot);
+            world.scheduler().after(BOOT_NANOS / 4 + random.nextLong(BOOT_NANOS), this::boot);
         }
     }
 
@@ -186,16 +186,16 @@ public final class Machine implements ServerView {
         refusal = null;
         disk.restartProcess();
         if (diskIsRepaired) {
-            diskTrouble = false;
+            diskErrors = false;
             repairDisk();
         }
         if (!configure()) {
             return;
         }
         misplaced = false;
-        stopInOperation();
+        armDiskCrash();
         try {
-            ServerProcess begun = ServerProcess.boot(world, this, !blank);
+            ServerProcess begun = ServerProcess.boot(world, this, !wiped);
             process = begun;
             begun.start();
         } catch (StorageFailure failure) {
@@ -217,16 +217,16 @@ public final class Machine implements ServerView {
         }
         if (configFiles.exist()) {
             Configurations found = configFiles.read();
-            if (isAtHome(found.member(id))) {
+            if (hasUsableAddress(found.member(id))) {
                 return true;
             }
-            world.roster().see(found.current());
+            world.operatorView().observe(found.current());
         }
         try {
-            EnsembleConfig written = world.roster().forStart(id);
+            EnsembleConfig written = world.operatorView().initialConfigFor(id);
             configFiles.write(written);
             world.count("configuration written by an operator");
-            world.witness().configured(this, written);
+            world.listeners().configured(this, written);
             return true;
         } catch (UncheckedIOException e) {
             refused(new StorageFailure(StorageFailure.Kind.DIRECTORY, "no disk space for the configuration", e));
@@ -236,10 +236,10 @@ public final class Machine implements ServerView {
 
     /// Whether the server's own entry is usable. A wiped or misplaced server needs the address that the newest
     /// configuration lists.
-    private boolean isAtHome(@Nullable Member own) {
-        Member wanted = world.roster().newest().member(id);
+    private boolean hasUsableAddress(@Nullable Member own) {
+        Member wanted = world.operatorView().newest().member(id);
         return own != null
-                && (!(blank || misplaced)
+                && (!(wiped || misplaced)
                         || wanted == null
                         || wanted.addresses().equals(own.addresses()));
     }
@@ -250,24 +250,24 @@ public final class Machine implements ServerView {
     }
 
     /// Whether the server is running, but not at the address where the others expect it.
-    public boolean isElsewhere() {
-        Member member = world.roster().newest().member(id);
+    public boolean isAtWrongAddress() {
+        Member member = world.operatorView().newest().member(id);
         return process != null
                 && member != null
-                && !process.isAt(member)
-                && (!process.isHere(member) || hasLostTheOthers());
+                && !process.listensAt(member)
+                && (!process.isOnHostOf(member) || reachesNoVoter());
     }
 
     /// Whether the server can reach none of the voters that it knows, because it was down when their ports
     /// changed. A server does not contact observers.
-    private boolean hasLostTheOthers() {
+    private boolean reachesNoVoter() {
         return world.machines().stream()
                 .filter(other -> other != this && configurations().isVoter(other.id()))
-                .noneMatch(other -> Elections.areInTouch(this, other));
+                .noneMatch(other -> ElectionNetwork.canConnect(this, other));
     }
 
     /// Kills the process. If its file still has the old address, the next start rewrites the file.
-    void readdress() {
+    void killForNewAddress() {
         misplaced = true;
         kill("its address has changed");
     }
@@ -275,31 +275,31 @@ public final class Machine implements ServerView {
     void powerOffInOperation(int operation) {
         powerOffInOperation = operation;
         if (process != null) {
-            stopInOperation();
+            armDiskCrash();
         }
     }
 
     void killInOperation(int operation) {
         killInOperation = operation;
         if (process != null) {
-            stopInOperation();
+            armDiskCrash();
         }
     }
 
-    private void stopInOperation() {
+    private void armDiskCrash() {
         if (powerOffInOperation > 0) {
-            disk.loseInsideOperation(powerOffInOperation);
+            disk.losePowerDuringOperation(powerOffInOperation);
         }
         if (killInOperation > 0) {
-            disk.killInsideOperation(killInOperation, random);
+            disk.killDuringOperation(killInOperation, random);
         }
         powerOffInOperation = 0;
         killInOperation = 0;
     }
 
     private void refused(StorageFailure failure) {
-        if (!flipped && !diskTrouble) {
-            throw new Violation(
+        if (!flipped && !diskErrors) {
+            throw new InvariantViolation(
                     "I-RECOVERY",
                     "server %s cannot start from its own disk: %s",
                     id,
@@ -308,14 +308,14 @@ public final class Machine implements ServerView {
         damaged |= flipped;
         refusal = failure;
         world.count("start refused");
-        world.witness().stopped(this, "refused to start: " + failure.getMessage(), false);
+        world.listeners().stopped(this, "refused to start: " + failure.getMessage(), false);
     }
 
     /// Ends all faults of this machine, including scheduled ones.
-    void calm() {
+    void endAllFaults() {
         repairDisk();
-        disk.loseInsideOperation(NEVER);
-        disk.killInsideOperation(NEVER, random);
+        disk.losePowerDuringOperation(NEVER);
+        disk.killDuringOperation(NEVER, random);
         powerOffInOperation = 0;
         killInOperation = 0;
         clock.drift(0);
@@ -343,14 +343,14 @@ public final class Machine implements ServerView {
             world.count("stopped while " + status.state() + " " + status.phase());
             ended.end(powerLost);
             process = null;
-            world.elections().ended(this);
+            world.elections().onStopped(this);
         }
         if (powerLost) {
             disk.crash(random, FaultyDisk.Unsynced.EITHER);
         }
         if (ended != null || wasStarting || powerLost) {
             world.count(powerLost ? "power lost" : "process ended");
-            world.witness().stopped(this, why, powerLost);
+            world.listeners().stopped(this, why, powerLost);
         }
     }
 
@@ -358,21 +358,21 @@ public final class Machine implements ServerView {
 
     /// Replaces the disk with an empty one. The process must not be running.
     void wipe() {
-        stayDown("wipe its disk");
+        requireDown("wipe its disk");
         disk.wipe();
         if (foreign != null) {
             foreign.wipe();
         }
         flipped = false;
         damaged = false;
-        blank = true;
+        wiped = true;
         world.count("disk wiped");
-        world.witness().damaged(this, "its disk was replaced by an empty one");
+        world.listeners().damaged(this, "its disk was replaced by an empty one");
     }
 
     /// Flips one bit on the disk. The process must not be running.
-    void flip() {
-        stayDown("damage its disk");
+    void flipBit() {
+        requireDown("damage its disk");
         if (foreign != null) {
             // The model's disk stores objects, not bytes.
             return;
@@ -382,7 +382,7 @@ public final class Machine implements ServerView {
             flipped = true;
             damaged = true;
             world.count("bit flipped");
-            world.witness().damaged(this, what.toString());
+            world.listeners().damaged(this, what.toString());
         }
     }
 
@@ -392,15 +392,15 @@ public final class Machine implements ServerView {
     }
 
     /// Whether the disk holds a history: it is neither damaged nor wiped, or the server has caught up since.
-    boolean isWhole() {
-        return !damaged && !blank;
+    boolean hasHistory() {
+        return !damaged && !wiped;
     }
 
     /// Called when the server is in sync with a leader, which repairs any damage. If the ensemble has no txns
     /// yet, a wiped disk still counts as empty.
     void caughtUp() {
         damaged = false;
-        blank &= tree().zxid().equals(Zxid.ZERO);
+        wiped &= tree().zxid().equals(Zxid.ZERO);
     }
 
     void slowDisk(int times) {
@@ -408,19 +408,19 @@ public final class Machine implements ServerView {
     }
 
     /// Fails all disk operations from the given one on, and limits the free space.
-    void failDisk(long operation, long roomBytes) {
-        diskTrouble = true;
+    void failDisk(long operation, long freeBytes) {
+        diskErrors = true;
         diskIsRepaired = false;
         if (foreign != null) {
             foreign.setFailing(true);
         }
         disk.failFromOperation(operation);
-        disk.capacity(disk.bytesUsed() + roomBytes);
+        disk.capacity(disk.bytesUsed() + freeBytes);
     }
 
     /// Whether the process may have seen disk errors. A process cannot continue after one.
-    boolean hasDiskTrouble() {
-        return diskTrouble;
+    boolean hasDiskErrors() {
+        return diskErrors;
     }
 
     void repairDisk() {
@@ -453,7 +453,7 @@ public final class Machine implements ServerView {
         return process == null && !starting;
     }
 
-    private void stayDown(String what) {
+    private void requireDown(String what) {
         if (!isDown()) {
             throw new IllegalStateException("server " + id + " is running; cannot " + what);
         }

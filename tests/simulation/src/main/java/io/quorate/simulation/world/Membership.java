@@ -15,13 +15,13 @@ import org.jspecify.annotations.Nullable;
 /// @param reconfigurable whether servers store their configurations on disk and accept reconfigurations
 /// @param observers the initial number of observers; their ids follow those of the voters
 /// @param spares the number of spare machines that may join; their ids follow those of the observers
-/// @param masters whether followers act as observer masters
+/// @param observerMasters whether followers act as observer masters
 /// @param groups the number of weighted voting groups; 0 for a simple majority
-public record Membership(boolean reconfigurable, int observers, int spares, boolean masters, int groups) {
+public record Membership(boolean reconfigurable, int observers, int spares, boolean observerMasters, int groups) {
     /// Only the initial voters, without reconfiguration.
     public static final Membership FIXED = new Membership(false, 0, 0, 0);
 
-    private static final int HEAVIEST = 3;
+    private static final int MAX_WEIGHT = 3;
 
     /// Observers connect to the leader.
     public Membership(boolean reconfigurable, int observers, int spares, int groups) {
@@ -29,7 +29,7 @@ public record Membership(boolean reconfigurable, int observers, int spares, bool
     }
 
     /// The initial configuration.
-    EnsembleConfig first(int voters) {
+    EnsembleConfig initialConfig(int voters) {
         SortedMap<ServerId, Member> members = new TreeMap<>();
         for (long id = 1; id <= voters + observers; id++) {
             Member.Role role = id <= voters ? Member.Role.PARTICIPANT : Member.Role.OBSERVER;
@@ -63,7 +63,7 @@ public record Membership(boolean reconfigurable, int observers, int spares, bool
             long id = member.server().value();
             if (member.votes()) {
                 all.computeIfAbsent(1 + id % groups, _ -> new TreeSet<>()).add(member.server());
-                weights.put(member.server(), id % 5 == 0 ? 0L : id % 3 == 0 ? HEAVIEST : 1L);
+                weights.put(member.server(), id % 5 == 0 ? 0L : id % 3 == 0 ? MAX_WEIGHT : 1L);
             }
         }
         return new WeightedGroups(all, weights);

@@ -2,8 +2,8 @@ package io.quorate.simulation.world;
 
 import io.quorate.replica.Effects;
 import io.quorate.replica.Event;
-import io.quorate.replica.Replica;
 import io.quorate.replica.Status;
+import io.quorate.replica.roles.Replica;
 import io.quorate.tree.Tree;
 
 /// The state machine of a server process.
@@ -19,7 +19,7 @@ public interface ServerLogic {
     Tree tree();
 
     /// Quorate's replica.
-    record Own(Replica replica) implements ServerLogic {
+    record QuorateReplica(Replica replica) implements ServerLogic {
         @Override
         public void start(Event.Tick now, Effects effects) {
             replica.start(now, effects);

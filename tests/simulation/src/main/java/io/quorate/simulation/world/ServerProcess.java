@@ -16,14 +16,14 @@ import io.quorate.replica.MembershipSettings;
 import io.quorate.replica.ObserverSettings;
 import io.quorate.replica.PeerLimits;
 import io.quorate.replica.Recovered;
-import io.quorate.replica.Replica;
 import io.quorate.replica.Settings;
 import io.quorate.replica.SnapshotLimits;
 import io.quorate.replica.SyncLimits;
+import io.quorate.replica.roles.Replica;
 import io.quorate.runtime.disk.StorageWork;
-import io.quorate.storage.DataDirectory;
 import io.quorate.storage.StorageFailure;
-import io.quorate.storage.StorageSettings;
+import io.quorate.storage.directory.DataDirectory;
+import io.quorate.storage.directory.StorageSettings;
 import io.quorate.storage.memory.FaultyDisk.PowerLost;
 import io.quorate.storage.memory.FaultyDisk.ProcessKilled;
 import io.quorate.zab.quorum.Configurations;
@@ -47,10 +47,10 @@ final class ServerProcess {
     private static final long BATCH_NANOS = TimeUnit.MICROSECONDS.toNanos(20);
 
     /// A container that stays unused for this long is removed.
-    private static final long LONGEST_UNUSED_MILLIS = 5000;
+    private static final long MAX_NEVER_USED_MILLIS = 5000;
 
     /// How often the leader checks for expired containers and TTL znodes; far more often than in production.
-    private static final int LOOK_MILLIS = 2000;
+    private static final int CLEANER_INTERVAL_MILLIS = 2000;
 
     private static final int REMOVALS_PER_MINUTE = 1200;
 
@@ -67,9 +67,9 @@ final class ServerProcess {
     private final World world;
     private final Machine machine;
     private final ServerLogic logic;
-    private final Storekeeper storekeeper;
+    private final StorageThreads storageThreads;
     private final Recovered recovered;
-    private final Wires wires;
+    private final ProcessConnections connections;
     private final ArrayDeque<Event> inbox = new ArrayDeque<>();
     private final Effects effects = new Effects();
 
@@ -80,13 +80,13 @@ final class ServerProcess {
     private List<PeerAddress> listening;
 
     /// All addresses of each peer that the server's configurations have listed since it started.
-    private final Map<ServerId, Set<List<PeerAddress>>> places = new HashMap<>();
+    private final Map<ServerId, Set<List<PeerAddress>>> peerAddresses = new HashMap<>();
 
     private Configurations configurations;
     private long frozenUntilNanos;
-    private boolean batchAwaited;
-    private long wakeAwaitedAtNanos = Long.MAX_VALUE;
-    private boolean gone;
+    private boolean batchScheduled;
+    private long wakeScheduledAtNanos = Long.MAX_VALUE;
+    private boolean stopped;
 
     private ServerProcess(
             World world,
@@ -99,13 +99,13 @@ final class ServerProcess {
         Member own = configurations.member(machine.id());
         host = own == null ? null : own.address().host();
         listening = own == null ? List.of() : own.addresses();
-        learnPlaces();
+        recordPeerAddresses();
         this.world = world;
         this.machine = machine;
         this.logic = logic;
         this.recovered = recovered;
-        this.storekeeper = new Storekeeper(world, this, directory);
-        this.wires = new Wires(world, this);
+        this.storageThreads = new StorageThreads(world, this, directory);
+        this.connections = new ProcessConnections(world, this);
     }
 
     /// Recovers from the disk and creates the process.
@@ -113,11 +113,11 @@ final class ServerProcess {
     /// @param mayBeNew whether an empty disk means a new server, rather than a replaced disk
     /// @throws StorageFailure if the server must not start from this disk
     static ServerProcess boot(World world, Machine machine, boolean mayBeNew) {
-        Setting setting = world.setting();
+        EnsembleSettings setting = world.setting();
         Configurations configurations = setting.membership().reconfigurable()
                 ? machine.configFiles().read()
                 : Configurations.of(world.config());
-        Foreign foreign = machine.foreign();
+        ForeignServer foreign = machine.foreign();
         if (foreign != null) {
             ServerLogic logic = foreign.boot(configurations.current());
             return new ServerProcess(world, machine, logic, null, foreign.recovered(), configurations);
@@ -131,39 +131,41 @@ final class ServerProcess {
                 setting.tickMillis(),
                 setting.initLimitTicks(),
                 setting.syncLimitTicks(),
-                PeerLimits.DEFAULT.with(setting.epoch()).with(syncs(setting)),
+                PeerLimits.DEFAULT.with(setting.epoch()).with(syncLimits(setting)),
                 setting.minSessionTimeoutMillis(),
                 setting.maxSessionTimeoutMillis(),
                 new SnapshotLimits(setting.snapCount(), setting.snapSizeBytes()),
                 setting.recentTxns(),
-                WriteContext.USUAL_MAX_TXN_BYTES,
+                WriteContext.DEFAULT_MAX_TXN_BYTES,
                 setting.service(),
                 AUTHENTICATION,
                 new WriteSettings(
-                        true, true, setting.extensions(), true, setting.others().levels()),
-                new CleanerSettings(LOOK_MILLIS, REMOVALS_PER_MINUTE, LONGEST_UNUSED_MILLIS),
+                        true, true, setting.extensions(), true, setting.others().maxDepth()),
+                new CleanerSettings(CLEANER_INTERVAL_MILLIS, REMOVALS_PER_MINUTE, MAX_NEVER_USED_MILLIS),
                 new MembershipSettings(setting.membership().reconfigurable(), false, observers(setting)),
                 machine.random().nextLong());
-        long startMillis = directory.begin(machine.clock().wallMillis());
+        long startMillis = directory.recordStart(machine.clock().wallMillis());
         Replica replica = new Replica(settings, configurations, recovered, startMillis);
-        return new ServerProcess(world, machine, new ServerLogic.Own(replica), directory, recovered, configurations);
+        return new ServerProcess(
+                world, machine, new ServerLogic.QuorateReplica(replica), directory, recovered, configurations);
     }
 
     /// With a small `recentTxns`, the byte limit does not allow caching more txns. Simulated states are so
     /// small that most DIFFs are larger than a snapshot; the high log factor makes leaders send them anyway.
-    private static SyncLimits syncs(Setting setting) {
+    private static SyncLimits syncLimits(EnsembleSettings setting) {
         SyncLimits usual = SyncLimits.DEFAULT;
         long recentBytes = setting.recentTxns() < MANY_TXNS ? 1 : usual.recentBytes();
         return new SyncLimits(false, usual.snapshots(), usual.differences(), recentBytes, LOG_FACTOR);
     }
 
-    private static ObserverSettings observers(Setting setting) {
+    private static ObserverSettings observers(EnsembleSettings setting) {
         ObserverSettings usual = ObserverSettings.DEFAULT;
-        return new ObserverSettings(usual.delayMillis(), setting.membership().masters(), usual.roundDelayMillis());
+        return new ObserverSettings(
+                usual.delayMillis(), setting.membership().observerMasters(), usual.roundDelayMillis());
     }
 
     /// @param mayBeNew whether an empty disk means a new server, rather than a replaced disk
-    static StorageSettings storage(Setting setting, boolean mayBeNew) {
+    static StorageSettings storage(EnsembleSettings setting, boolean mayBeNew) {
         StorageSettings usual = setting.storage();
         if (mayBeNew) {
             return usual;
@@ -187,8 +189,8 @@ final class ServerProcess {
         return logic;
     }
 
-    Wires wires() {
-        return wires;
+    ProcessConnections connections() {
+        return connections;
     }
 
     Configurations configurations() {
@@ -196,20 +198,20 @@ final class ServerProcess {
     }
 
     /// Whether this process listens at the addresses of `member`.
-    boolean isAt(Member member) {
-        return isHere(member) && listening.equals(member.addresses());
+    boolean listensAt(Member member) {
+        return isOnHostOf(member) && listening.equals(member.addresses());
     }
 
     /// Whether this process runs on the host of `member`.
-    boolean isHere(Member member) {
+    boolean isOnHostOf(Member member) {
         return member.address().host().equals(host);
     }
 
     /// Whether this process can reach the election port of `other`.
-    boolean finds(ServerProcess other) {
+    boolean canReach(ServerProcess other) {
         ServerId id = other.machine.id();
         return configurations.member(id) != null
-                && places.getOrDefault(id, Set.of()).stream()
+                && peerAddresses.getOrDefault(id, Set.of()).stream()
                         .anyMatch(place -> other.listening.equals(place)
                                 && place.getFirst().host().equals(other.host));
     }
@@ -220,187 +222,189 @@ final class ServerProcess {
         if (own != null) {
             listening = own.addresses();
         }
-        learnPlaces();
+        recordPeerAddresses();
     }
 
-    private void learnPlaces() {
+    private void recordPeerAddresses() {
         for (EnsembleConfig config : List.of(configurations.current(), configurations.lastSeen())) {
             config.members()
-                    .forEach((id, member) ->
-                            places.computeIfAbsent(id, _ -> new HashSet<>()).add(member.addresses()));
+                    .forEach((id, member) -> peerAddresses
+                            .computeIfAbsent(id, _ -> new HashSet<>())
+                            .add(member.addresses()));
         }
     }
 
-    boolean isGone() {
-        return gone;
+    boolean isStopped() {
+        return stopped;
     }
 
     // ---- the loop
 
     void start() {
-        world.witness().started(machine, recovered);
+        world.listeners().started(machine, recovered);
         Event.Tick now = now();
         logic.start(now, effects);
-        List<Effect> wanted = effects.drain();
-        world.witness().stepped(machine, now, wanted);
-        carryOut(wanted);
-        awaitWake();
+        List<Effect> pending = effects.drain();
+        world.listeners().stepped(machine, now, pending);
+        execute(pending);
+        scheduleWake();
     }
 
     void post(Event event) {
-        if (gone) {
+        if (stopped) {
             return;
         }
-        switch (world.gate().event(machine, event)) {
-            case PASS -> take(event);
-            case LOSE -> {}
+        switch (world.interceptor().event(machine, event)) {
+            case PASS -> enqueue(event);
+            case DROP -> {}
             case KILL_BEFORE -> machine.kill("killed before handling " + event);
             case KILL_AFTER -> {
-                take(event);
+                enqueue(event);
                 batch();
                 machine.kill("killed after handling " + event);
             }
         }
     }
 
-    private void take(Event event) {
+    private void enqueue(Event event) {
         inbox.add(event);
-        awaitBatch(BATCH_NANOS + machine.random().nextLong(BATCH_NANOS));
+        scheduleBatch(BATCH_NANOS + machine.random().nextLong(BATCH_NANOS));
     }
 
-    private void awaitBatch(long delayNanos) {
-        if (!batchAwaited) {
-            batchAwaited = true;
-            long at = Math.max(world.timeline().nowNanos() + delayNanos, frozenUntilNanos);
-            world.timeline().at(at, this::batch);
+    private void scheduleBatch(long delayNanos) {
+        if (!batchScheduled) {
+            batchScheduled = true;
+            long at = Math.max(world.scheduler().nowNanos() + delayNanos, frozenUntilNanos);
+            world.scheduler().at(at, this::batch);
         }
     }
 
     /// Pauses the process. Incoming events are queued.
     void freeze(long nanos) {
-        frozenUntilNanos = Math.max(frozenUntilNanos, world.timeline().nowNanos() + nanos);
+        frozenUntilNanos = Math.max(frozenUntilNanos, world.scheduler().nowNanos() + nanos);
     }
 
     void wake() {
         frozenUntilNanos = 0;
-        batchAwaited = false;
-        awaitBatch(0);
+        batchScheduled = false;
+        scheduleBatch(0);
     }
 
     void diskRepaired() {
-        storekeeper.diskRepaired();
+        storageThreads.diskRepaired();
     }
 
     /// When the current pause ends.
-    long thawsAtNanos() {
+    long frozenUntilNanos() {
         return frozenUntilNanos;
     }
 
     boolean isFrozen() {
-        return world.timeline().nowNanos() < frozenUntilNanos;
+        return world.scheduler().nowNanos() < frozenUntilNanos;
     }
 
     private void batch() {
-        if (gone) {
+        if (stopped) {
             return;
         }
-        batchAwaited = false;
+        batchScheduled = false;
         if (isFrozen()) {
-            awaitBatch(0);
+            scheduleBatch(0);
             return;
         }
         List<Event> events = new ArrayList<>(inbox);
         inbox.clear();
-        List<Effect> wanted = new ArrayList<>();
-        step(now(), wanted);
+        List<Effect> pending = new ArrayList<>();
+        step(now(), pending);
         for (Event event : events) {
-            step(event, wanted);
+            step(event, pending);
         }
-        if (!machine.isWhole() && logic.status().serving()) {
+        if (!machine.hasHistory() && logic.status().serving()) {
             machine.caughtUp();
         }
-        carryOut(wanted);
-        if (!gone) {
-            awaitWake();
+        execute(pending);
+        if (!stopped) {
+            scheduleWake();
         }
     }
 
-    private void step(Event event, List<Effect> wanted) {
+    private void step(Event event, List<Effect> pending) {
         logic.step(event, effects);
         List<Effect> some = effects.drain();
-        world.witness().stepped(machine, event, some);
-        wanted.addAll(some);
+        world.listeners().stepped(machine, event, some);
+        pending.addAll(some);
     }
 
     private Event.Tick now() {
         return new Event.Tick(machine.clock().localNanos(), machine.clock().wallMillis());
     }
 
-    private void awaitWake() {
+    private void scheduleWake() {
         long local = logic.wakeAtNanos();
         if (local == Long.MAX_VALUE) {
             return;
         }
         long at = Math.max(
-                machine.clock().worldNanos(local), world.timeline().nowNanos() + TimeUnit.MILLISECONDS.toNanos(1));
-        if (at < wakeAwaitedAtNanos) {
-            wakeAwaitedAtNanos = at;
-            world.timeline().at(at, () -> wake(at));
+                machine.clock().worldNanos(local), world.scheduler().nowNanos() + TimeUnit.MILLISECONDS.toNanos(1));
+        if (at < wakeScheduledAtNanos) {
+            wakeScheduledAtNanos = at;
+            world.scheduler().at(at, () -> wake(at));
         }
     }
 
     private void wake(long atNanos) {
-        if (gone || wakeAwaitedAtNanos != atNanos) {
+        if (stopped || wakeScheduledAtNanos != atNanos) {
             return;
         }
-        wakeAwaitedAtNanos = Long.MAX_VALUE;
+        wakeScheduledAtNanos = Long.MAX_VALUE;
         if (logic.wakeAtNanos() <= machine.clock().localNanos()) {
-            awaitBatch(0);
+            scheduleBatch(0);
         } else {
-            awaitWake();
+            scheduleWake();
         }
     }
 
     // ---- effects
 
-    private void carryOut(List<Effect> wanted) {
-        for (Effect effect : wanted) {
-            if (gone) {
+    private void execute(List<Effect> pending) {
+        for (Effect effect : pending) {
+            if (stopped) {
                 return;
             }
-            switch (world.gate().effect(machine, effect)) {
-                case PASS -> carryOut(effect);
-                case LOSE -> {}
+            switch (world.interceptor().effect(machine, effect)) {
+                case PASS -> execute(effect);
+                case DROP -> {}
                 case KILL_BEFORE -> machine.kill("killed before " + effect);
                 case KILL_AFTER -> {
-                    carryOut(effect);
+                    execute(effect);
                     machine.kill("killed after " + effect);
                 }
             }
         }
     }
 
-    private void carryOut(Effect effect) {
+    private void execute(Effect effect) {
         switch (effect) {
-            case Effect.Say(var connection, var message) -> wires.say(connection, message);
-            case Effect.HangUp(var connection, var _, var _) -> wires.hangUp(connection);
-            case Effect.Negotiate _, Effect.EndNegotiation _ ->
+            case Effect.SendToClient(var connection, var message) -> connections.sendToClient(connection, message);
+            case Effect.CloseConnection(var connection, var _, var _) -> connections.closeClient(connection);
+            case Effect.EvaluateSaslToken _, Effect.EndSaslExchange _ ->
                 throw new IllegalStateException("the simulation does not support SASL, but a server emits " + effect);
-            case Effect.Notify(var to, var notification) -> world.elections().tell(machine, to, notification);
-            case Effect.DialLeader dial -> world.links().dial(this, dial);
-            case Effect.AcceptLearners(boolean open) -> wires.acceptLearners(open);
-            case Effect.DialObserverMaster dial -> world.links().dial(this, dial);
-            case Effect.AcceptObservers(boolean open) -> wires.acceptObservers(open);
-            case Effect.Send(var link, var message) -> wires.send(link, message);
-            case Effect.SendSnapshot order -> wires.sendSnapshot(order);
-            case Effect.SurveyLog order -> storekeeper.survey(order);
-            case Effect.SendLog order -> wires.sendLog(order.link(), storekeeper.read(order));
-            case Effect.DropLink(var link) -> wires.drop(link);
-            case Effect.StorageOrder order -> {
+            case Effect.SendNotification(var to, var notification) ->
+                world.elections().sendNotification(machine, to, notification);
+            case Effect.ConnectToLeader dial -> world.links().startConnecting(this, dial);
+            case Effect.AcceptLearners(boolean open) -> connections.acceptLearners(open);
+            case Effect.ConnectToObserverMaster dial -> world.links().startConnecting(this, dial);
+            case Effect.AcceptObservers(boolean open) -> connections.acceptObservers(open);
+            case Effect.SendToPeer(var link, var message) -> connections.send(link, message);
+            case Effect.SendSnapshot order -> connections.sendSnapshot(order);
+            case Effect.SearchLog order -> storageThreads.scanLog(order);
+            case Effect.SendLog order -> connections.sendLog(order.link(), storageThreads.read(order));
+            case Effect.CloseLink(var link) -> connections.drop(link);
+            case Effect.StorageCommand order -> {
                 if (order instanceof Effect.SaveConfigurations(Configurations next)) {
                     configured(next);
                 }
-                storekeeper.order(order);
+                storageThreads.submit(order);
             }
             case Effect.Report _ -> {
                 // Only for the log.
@@ -409,11 +413,11 @@ final class ServerProcess {
     }
 
     /// Runs a task that uses the disk. A disk failure ends the process, as in the real server.
-    void touchDisk(Runnable work) {
+    void useDisk(Runnable work) {
         try {
             work.run();
         } catch (StorageFailure failure) {
-            if (!machine.hasDiskTrouble()) {
+            if (!machine.hasDiskErrors()) {
                 throw failure;
             }
             world.count("stopped by a disk error");
@@ -426,21 +430,21 @@ final class ServerProcess {
     }
 
     /// @param newest the zxid of a snapshot that is now on disk
-    void tidied(Zxid newest) {
-        world.witness().tidied(machine, newest);
+    void onFilesChanged(Zxid newest) {
+        world.listeners().filesChanged(machine, newest);
     }
 
     void purge(int retained) {
-        storekeeper.purge(retained);
+        storageThreads.purge(retained);
     }
 
     /// Ends the process and drops its pending work. Peers and clients may or may not notice.
     void end(boolean powerLost) {
-        if (gone) {
+        if (stopped) {
             return;
         }
-        gone = true;
-        storekeeper.end();
-        wires.end(powerLost);
+        stopped = true;
+        storageThreads.end();
+        connections.end(powerLost);
     }
 }

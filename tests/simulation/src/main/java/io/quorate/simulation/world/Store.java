@@ -3,14 +3,14 @@ package io.quorate.simulation.world;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.runtime.disk.StorageWork;
-import io.quorate.storage.DataDirectory;
+import io.quorate.storage.directory.DataDirectory;
 import io.quorate.tree.Tree;
 import java.util.List;
 import java.util.function.Consumer;
 
 /// The persistent storage of a process.
 interface Store {
-    void carryOut(List<? extends Effect.StorageOrder> orders);
+    void execute(List<? extends Effect.StorageCommand> orders);
 
     /// @return whether the snapshot was written
     boolean writeSnapshot(Tree tree);
@@ -18,10 +18,10 @@ interface Store {
     void purge(int retained);
 
     /// Quorate's storage, on a disk that can fail in any operation.
-    record Own(DataDirectory directory, StorageWork work) implements Store {
+    record QuorateStore(DataDirectory directory, StorageWork work) implements Store {
         @Override
-        public void carryOut(List<? extends Effect.StorageOrder> orders) {
-            work.carryOut(orders);
+        public void execute(List<? extends Effect.StorageCommand> orders) {
+            work.execute(orders);
         }
 
         @Override
@@ -36,14 +36,15 @@ interface Store {
     }
 
     /// The storage of a ZooKeeper model.
-    record Others(Foreign foreign, Machine machine, Consumer<Tree> snapshots, Consumer<Event> done) implements Store {
+    record ForeignStore(ForeignServer foreign, Machine machine, Consumer<Tree> snapshots, Consumer<Event> done)
+            implements Store {
         @Override
-        public void carryOut(List<? extends Effect.StorageOrder> orders) {
-            if (!foreign.carryOut(orders, done)) {
+        public void execute(List<? extends Effect.StorageCommand> orders) {
+            if (!foreign.execute(orders, done)) {
                 machine.kill("its disk failed");
                 return;
             }
-            for (Effect.StorageOrder order : orders) {
+            for (Effect.StorageCommand order : orders) {
                 if (order instanceof Effect.TakeSnapshot(Tree tree)) {
                     snapshots.accept(tree);
                 }

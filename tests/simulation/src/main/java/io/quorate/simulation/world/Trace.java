@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 
 /// The most recent events of each server, for failure reports. Lines are formatted only when the trace is
 /// printed.
-public final class Trace implements Witness {
+public final class Trace implements SimulationListener {
     private record Line(long order, long atNanos, ServerId server, Supplier<String> what) {
         @Override
         public String toString() {
@@ -25,7 +25,7 @@ public final class Trace implements Witness {
         }
     }
 
-    private static final int LONGEST_TEXT = 400;
+    private static final int MAX_TEXT_LENGTH = 400;
 
     private final LongSupplier nowNanos;
     private final int linesPerServer;
@@ -78,10 +78,10 @@ public final class Trace implements Witness {
             return;
         }
         Zxid zxid = server.tree().zxid();
-        add(server, () -> "(%s) %s".formatted(zxid, shorten(event)) + told(effects));
+        add(server, () -> "(%s) %s".formatted(zxid, shorten(event)) + formatEffects(effects));
     }
 
-    private static String told(List<Effect> effects) {
+    private static String formatEffects(List<Effect> effects) {
         StringBuilder text = new StringBuilder();
         effects.forEach(effect -> text.append("\n                       -> ").append(shorten(effect)));
         return text.toString();
@@ -89,7 +89,7 @@ public final class Trace implements Witness {
 
     private static String shorten(Object what) {
         String text = what.toString();
-        return text.length() <= LONGEST_TEXT ? text : text.substring(0, LONGEST_TEXT) + " ...";
+        return text.length() <= MAX_TEXT_LENGTH ? text : text.substring(0, MAX_TEXT_LENGTH) + " ...";
     }
 
     @Override
@@ -98,7 +98,7 @@ public final class Trace implements Witness {
     }
 
     @Override
-    public void tidied(ServerView server, Zxid newestSnapshot) {
+    public void filesChanged(ServerView server, Zxid newestSnapshot) {
         add(server, () -> "snapshot written or files purged, newest " + newestSnapshot);
     }
 

@@ -3,7 +3,7 @@ package io.quorate.simulation.world;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.ConnectionId;
-import io.quorate.simulation.report.Tally;
+import io.quorate.simulation.report.Counters;
 import io.quorate.zab.quorum.EnsembleConfig;
 import java.util.Collection;
 import java.util.Collections;
@@ -16,56 +16,60 @@ import org.jspecify.annotations.Nullable;
 
 /// The simulated world of one run: time, randomness, machines and network. {@link #step} advances it, and
 /// {@link Fate} injects faults.
-public final class World implements ClientPorts {
-    private final Setting setting;
-    private final Chance chance;
-    private final Witness witness;
-    private final Foreign.Settlement settlement;
-    private final Timeline timeline = new Timeline();
-    private final Tally tally = new Tally();
+public final class World implements ClientNetwork {
+    private final EnsembleSettings setting;
+    private final RandomStreams randomStreams;
+    private final SimulationListener listeners;
+    private final ForeignServer.Factory foreignServers;
+    private final Scheduler scheduler = new Scheduler();
+    private final Counters counters = new Counters();
     private final EnsembleConfig config;
     private final SortedMap<ServerId, Machine> machines = new TreeMap<>();
-    private final Map<String, Path> paths = new TreeMap<>();
-    private final Links links = new Links(this);
-    private final Elections elections = new Elections(this);
-    private final Roster roster;
-    private Gate gate = new Gate() {};
+    private final Map<String, NetworkPath> paths = new TreeMap<>();
+    private final LearnerConnector links = new LearnerConnector(this);
+    private final ElectionNetwork elections = new ElectionNetwork(this);
+    private final OperatorView operatorView;
+    private Interceptor interceptor = new Interceptor() {};
     private long lastConnection;
 
     /// All servers are stopped at first.
-    public World(Setting setting, Chance chance, Witness witness, Foreign.Settlement settlement) {
-        this.settlement = settlement;
+    public World(
+            EnsembleSettings setting,
+            RandomStreams randomStreams,
+            SimulationListener listeners,
+            ForeignServer.Factory foreignServers) {
+        this.foreignServers = foreignServers;
         this.setting = setting;
-        this.chance = chance;
-        this.witness = witness;
-        config = setting.membership().first(setting.servers());
+        this.randomStreams = randomStreams;
+        this.listeners = listeners;
+        config = setting.membership().initialConfig(setting.servers());
         for (long i = 1; i <= setting.machines(); i++) {
             ServerId id = new ServerId(i);
             machines.put(id, new Machine(this, id));
         }
-        roster = new Roster(this);
+        operatorView = new OperatorView(this);
     }
 
     /// Runs the next scheduled task.
     public void step() {
-        timeline.step();
+        scheduler.step();
     }
 
     /// Runs all tasks that are due until `nanos`.
     public void runUntil(long nanos) {
-        timeline.runUntil(nanos);
+        scheduler.runUntil(nanos);
     }
 
-    public Setting setting() {
+    public EnsembleSettings setting() {
         return setting;
     }
 
-    public Chance chance() {
-        return chance;
+    public RandomStreams randomStreams() {
+        return randomStreams;
     }
 
-    public Timeline timeline() {
-        return timeline;
+    public Scheduler scheduler() {
+        return scheduler;
     }
 
     /// The initial configuration.
@@ -73,12 +77,12 @@ public final class World implements ClientPorts {
         return config;
     }
 
-    public Roster roster() {
-        return roster;
+    public OperatorView operatorView() {
+        return operatorView;
     }
 
-    public Tally tally() {
-        return tally;
+    public Counters counters() {
+        return counters;
     }
 
     /// Sorted by id.
@@ -95,7 +99,7 @@ public final class World implements ClientPorts {
     }
 
     /// The id of {@link #leader}.
-    public ServerId leading() {
+    public ServerId leaderId() {
         return leader().id();
     }
 
@@ -107,53 +111,53 @@ public final class World implements ClientPorts {
                 .orElseGet(() -> machines.firstEntry().getValue());
     }
 
-    public void setGate(Gate gate) {
-        this.gate = gate;
+    public void setInterceptor(Interceptor interceptor) {
+        this.interceptor = interceptor;
     }
 
-    Gate gate() {
-        return gate;
+    Interceptor interceptor() {
+        return interceptor;
     }
 
-    Witness witness() {
-        return witness;
+    SimulationListener listeners() {
+        return listeners;
     }
 
-    Links links() {
+    LearnerConnector links() {
         return links;
     }
 
-    Elections elections() {
+    ElectionNetwork elections() {
         return elections;
     }
 
     @Nullable
-    Foreign foreignAt(ServerId id) {
-        return settlement.at(id, setting);
+    ForeignServer foreignAt(ServerId id) {
+        return foreignServers.at(id, setting);
     }
 
     void count(String what) {
-        tally.count(what);
+        counters.count(what);
     }
 
     // ---- network
 
-    Path path(Machine from, Machine to) {
+    NetworkPath path(Machine from, Machine to) {
         return path("s" + from.id(), "s" + to.id());
     }
 
     /// The network path between two hosts. `s1` is server 1, and `c1` is client 1.
-    Path path(String from, String to) {
+    NetworkPath path(String from, String to) {
         return paths.computeIfAbsent(from + ">" + to, name -> {
-            RandomGenerator random = chance.stream("path " + name);
+            RandomGenerator random = randomStreams.stream("path " + name);
             long latency = TimeUnit.MICROSECONDS.toNanos(setting.latencyMicros());
             long usual = latency / 2 + random.nextLong(latency);
             boolean betweenServers = from.startsWith("s") && to.startsWith("s");
-            return new Path(timeline, random, usual, betweenServers ? setting.bytesPerSecond() : 0);
+            return new NetworkPath(scheduler, random, usual, betweenServers ? setting.bytesPerSecond() : 0);
         });
     }
 
-    Collection<Path> paths() {
+    Collection<NetworkPath> paths() {
         return paths.values();
     }
 
@@ -161,10 +165,11 @@ public final class World implements ClientPorts {
     public Connection connect(int client, ServerId server, Listener listener) {
         String near = "c" + client;
         String far = "s" + server;
-        ClientWire.Channels channels =
-                new ClientWire.Channels(new Channel(timeline, path(near, far)), new Channel(timeline, path(far, near)));
+        ClientConnection.Channels channels = new ClientConnection.Channels(
+                new Channel(scheduler, path(near, far)), new Channel(scheduler, path(far, near)));
         ConnectionId id = new ConnectionId(++lastConnection);
-        ClientWire wire = new ClientWire(machine(server), id, "10.0.0." + (client % 250), channels, listener);
+        ClientConnection wire =
+                new ClientConnection(machine(server), id, "10.0.0." + (client % 250), channels, listener);
         wire.connect();
         return wire;
     }

@@ -21,7 +21,7 @@ import io.quorate.protocol.txn.TxnCodec;
 import io.quorate.protocol.txn.TxnHeader;
 import io.quorate.replica.Effect;
 import io.quorate.replica.LinkId;
-import io.quorate.simulation.world.Misdeed;
+import io.quorate.simulation.world.ZooKeeperBug;
 import io.quorate.simulation.zookeeper.ModelLearner.Stage;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TreeBuilder;
@@ -36,10 +36,10 @@ import java.util.function.Predicate;
 
 /// The broadcast phase of a model leader. Commits a txn once a quorum has it, even if its own disk does not.
 final class ModelBroadcast {
-    private static final int BETWEEN_REPETITIONS = 10;
+    private static final int TXNS_BETWEEN_DUPLICATES = 10;
 
     /// A sync that waits for the earlier proposals and for a round of pings.
-    private record Waiting(LinkId link, Zxid after, Map<LinkId, Long> pings) {}
+    private record PendingSync(LinkId link, Zxid after, Map<LinkId, Long> pings) {}
 
     private final ModelServer server;
     private final ModelHistory history;
@@ -47,7 +47,7 @@ final class ModelBroadcast {
     private final Consumer<ModelLearner> drop;
     private final ModelSessions sessions;
     private final WriteSettings writes;
-    private final ArrayDeque<Waiting> syncs = new ArrayDeque<>();
+    private final ArrayDeque<PendingSync> syncs = new ArrayDeque<>();
     private Zxid committed = Zxid.ZERO;
     private Zxid next = Zxid.ZERO;
     private long pingAtNanos;
@@ -59,7 +59,7 @@ final class ModelBroadcast {
         this.drop = drop;
         sessions = new ModelSessions(server.setting().tickMillis());
         writes = new WriteSettings(
-                true, true, false, true, server.setting().others().levels());
+                true, true, false, true, server.setting().others().maxDepth());
     }
 
     void begin(long epoch) {
@@ -77,8 +77,8 @@ final class ModelBroadcast {
                 dead.add(owner);
             }
         });
-        if (server.has(Misdeed.REMOVES_WITHOUT_TXN) && !dead.isEmpty()) {
-            server.doesWrong(Misdeed.REMOVES_WITHOUT_TXN);
+        if (server.has(ZooKeeperBug.REMOVES_WITHOUT_TXN) && !dead.isEmpty()) {
+            server.reportBug(ZooKeeperBug.REMOVES_WITHOUT_TXN);
             history.changeTree(without(tree, dead));
         } else {
             dead.forEach(this::close);
@@ -102,10 +102,10 @@ final class ModelBroadcast {
 
     // ---- from learners
 
-    void heard(ModelLearner learner, PeerMessage.FromLearner message) {
+    void onMessage(ModelLearner learner, PeerMessage.FromLearner message) {
         switch (message) {
             case PeerMessage.LearnerPing(Zxid _, Map<SessionId, Integer> touched) -> {
-                learner.answered++;
+                learner.pingReplies++;
                 touched.keySet().forEach(session -> sessions.touch(session, server.nowMillis()));
             }
             case PeerMessage.Revalidate(SessionId session, int _) -> {
@@ -113,8 +113,8 @@ final class ModelBroadcast {
                 send(learner.link, new PeerMessage.Revalidated(session, valid));
             }
             case PeerMessage.Forward forward -> forwarded(learner, forward);
-            case PeerMessage.LearnerInfo _, PeerMessage.AckEpoch _, PeerMessage.Ack _, PeerMessage.Unrecognised _ ->
-                throw Invariant.broken("%s is handled elsewhere", message);
+            case PeerMessage.LearnerInfo _, PeerMessage.AckEpoch _, PeerMessage.Ack _, PeerMessage.Unrecognized _ ->
+                throw Invariant.violation("%s is handled elsewhere", message);
         }
     }
 
@@ -124,17 +124,17 @@ final class ModelBroadcast {
             sync(learner);
             return;
         }
-        ErrorCode objection = sessions.objection(forward.session(), request, learner.link, server.nowMillis());
-        Txn txn = objection == ErrorCode.OK
+        ErrorCode rejection = sessions.checkSession(forward.session(), request, learner.link, server.nowMillis());
+        Txn txn = rejection == ErrorCode.OK
                 ? prepare(forward.session(), request, forward.identities())
-                : new Txn.Failed(objection);
+                : new Txn.Failed(rejection);
         if (txn instanceof Txn.CloseSession) {
             sessions.closing(forward.session());
         }
         propose(new TxnHeader(forward.session(), forward.cxid(), next, server.wallMillis()), txn, false);
-        if (server.has(Misdeed.REPEATS_ZXIDS) && next.counter() % BETWEEN_REPETITIONS == 0) {
+        if (server.has(ZooKeeperBug.REPEATS_ZXIDS) && next.counter() % TXNS_BETWEEN_DUPLICATES == 0) {
             // As if one of its own clients had sent a malformed request.
-            server.doesWrong(Misdeed.REPEATS_ZXIDS);
+            server.reportBug(ZooKeeperBug.REPEATS_ZXIDS);
             Zxid before = new Zxid(next.value() - 1);
             TxnHeader header = new TxnHeader(SessionId.NONE, 0, before, server.wallMillis());
             propose(header, new Txn.Failed(ErrorCode.MARSHALLING_ERROR), true);
@@ -148,7 +148,7 @@ final class ModelBroadcast {
                 history.prepared(),
                 server.wallMillis(),
                 AuthSettings.DEFAULT,
-                WriteContext.USUAL_MAX_TXN_BYTES,
+                WriteContext.DEFAULT_MAX_TXN_BYTES,
                 true,
                 writes,
                 WriteWarnings.none());
@@ -158,13 +158,13 @@ final class ModelBroadcast {
     /// @param repeated whether this zxid was already used
     private void propose(TxnHeader header, Txn txn, boolean repeated) {
         Tree after = history.prepared().apply(header, txn).tree();
-        LoggedTxn logged = TxnCodec.seal(header, txn, txn instanceof Txn.Failed ? null : after.digest());
+        LoggedTxn logged = TxnCodec.toLogged(header, txn, txn instanceof Txn.Failed ? null : after.digest());
         if (!repeated) {
             next = next.next();
             history.append(logged);
         }
         for (ModelLearner learner : learners) {
-            if (learner.isAtLeast(Stage.SYNCHRONISING)) {
+            if (learner.isAtLeast(Stage.SYNCHRONIZING)) {
                 send(learner.link, new PeerMessage.Proposal(logged));
             }
         }
@@ -180,14 +180,14 @@ final class ModelBroadcast {
 
     void advance() {
         for (LoggedTxn txn : history.pending()) {
-            if (!isHeld(txn.zxid())) {
+            if (!hasQuorum(txn.zxid())) {
                 break;
             }
             // Reply to a sync before committing any txn that was proposed after it.
-            tellSyncs(waiting -> txn.zxid().isAfter(waiting.after()));
+            replyToSyncs(waiting -> txn.zxid().isAfter(waiting.after()));
             committed = txn.zxid();
             for (ModelLearner learner : learners) {
-                if (learner.isAtLeast(Stage.SYNCHRONISING) && committed.isAfter(learner.base)) {
+                if (learner.isAtLeast(Stage.SYNCHRONIZING) && committed.isAfter(learner.base)) {
                     send(learner.link, new PeerMessage.Commit(committed));
                 }
             }
@@ -197,12 +197,12 @@ final class ModelBroadcast {
                 sessions.closed(txn.header().session());
             }
         });
-        tellSyncs(waiting -> waiting.after().isAtMost(committed) && isConfirmed(waiting));
+        replyToSyncs(waiting -> waiting.after().isAtMost(committed) && isConfirmed(waiting));
     }
 
-    private boolean isHeld(Zxid zxid) {
+    private boolean hasQuorum(Zxid zxid) {
         boolean own = zxid.isAtMost(history.durable());
-        return isQuorum(own, learner -> learner.isAtLeast(Stage.SYNCHRONISED) && zxid.isAtMost(learner.acknowledged));
+        return isQuorum(own, learner -> learner.isAtLeast(Stage.SYNCHRONIZED) && zxid.isAtMost(learner.acknowledged));
     }
 
     private boolean isQuorum(boolean withSelf, Predicate<ModelLearner> which) {
@@ -221,19 +221,19 @@ final class ModelBroadcast {
     // ---- syncs
 
     private void sync(ModelLearner learner) {
-        boolean alone = server.has(Misdeed.SYNCS_ALONE);
-        syncs.add(new Waiting(learner.link, history.last(), alone ? Map.of() : ping()));
+        boolean alone = server.has(ZooKeeperBug.SYNCS_WITHOUT_QUORUM);
+        syncs.add(new PendingSync(learner.link, history.last(), alone ? Map.of() : ping()));
     }
 
-    private boolean isConfirmed(Waiting waiting) {
-        return server.has(Misdeed.SYNCS_ALONE)
+    private boolean isConfirmed(PendingSync waiting) {
+        return server.has(ZooKeeperBug.SYNCS_WITHOUT_QUORUM)
                 || isQuorum(true, learner -> {
                     Long awaited = waiting.pings().get(learner.link);
-                    return awaited != null && learner.answered >= awaited;
+                    return awaited != null && learner.pingReplies >= awaited;
                 });
     }
 
-    private void tellSyncs(Predicate<Waiting> done) {
+    private void replyToSyncs(Predicate<PendingSync> done) {
         while (!syncs.isEmpty() && done.test(syncs.getFirst())) {
             send(syncs.removeFirst().link(), new PeerMessage.Synced());
         }
@@ -246,7 +246,7 @@ final class ModelBroadcast {
         for (ModelLearner learner : learners) {
             if (learner.stage == Stage.ACTIVE) {
                 send(learner.link, new PeerMessage.LeaderPing(history.last()));
-                pings.put(learner.link, ++learner.pinged);
+                pings.put(learner.link, ++learner.pingsSent);
             }
         }
         return pings;
@@ -258,19 +258,19 @@ final class ModelBroadcast {
             return true;
         }
         pingAtNanos = server.nowNanos() + server.ticksNanos(1) / 2;
-        for (SessionId session : sessions.over(server.nowMillis())) {
+        for (SessionId session : sessions.expired(server.nowMillis())) {
             server.emit(new Effect.SessionExpired(session, sessions.timeoutMillis(session)));
             close(session);
         }
         long silent = server.nowNanos() - server.ticksNanos(server.setting().syncLimitTicks());
-        long patience = server.ticksNanos(server.setting().initLimitTicks());
+        long initLimitNanos = server.ticksNanos(server.setting().initLimitTicks());
         for (ModelLearner learner : List.copyOf(learners)) {
-            long limit = learner.stage == Stage.ACTIVE ? silent : silent - patience;
-            if (learner.heardAtNanos < limit) {
+            long limit = learner.stage == Stage.ACTIVE ? silent : silent - initLimitNanos;
+            if (learner.lastContactNanos < limit) {
                 drop.accept(learner);
             }
         }
-        if (!isQuorum(true, learner -> learner.isAtLeast(Stage.SYNCHRONISED))) {
+        if (!isQuorum(true, learner -> learner.isAtLeast(Stage.SYNCHRONIZED))) {
             return false;
         }
         ping();
@@ -282,7 +282,7 @@ final class ModelBroadcast {
     /// Learners do not reply to pings while they synchronize.
     private void pingJoining() {
         learners.stream()
-                .filter(learner -> learner.isAtLeast(Stage.SYNCHRONISING) && learner.stage != Stage.ACTIVE)
+                .filter(learner -> learner.isAtLeast(Stage.SYNCHRONIZING) && learner.stage != Stage.ACTIVE)
                 .forEach(learner -> send(learner.link, new PeerMessage.LeaderPing(history.last())));
     }
 
@@ -291,8 +291,8 @@ final class ModelBroadcast {
     private void renewSyncs() {
         if (!syncs.isEmpty() && !isConfirmed(syncs.getFirst())) {
             Map<LinkId, Long> pings = ping();
-            List<Waiting> renewed = syncs.stream()
-                    .map(waiting -> new Waiting(waiting.link(), waiting.after(), pings))
+            List<PendingSync> renewed = syncs.stream()
+                    .map(waiting -> new PendingSync(waiting.link(), waiting.after(), pings))
                     .toList();
             syncs.clear();
             syncs.addAll(renewed);
@@ -304,6 +304,6 @@ final class ModelBroadcast {
     }
 
     private void send(LinkId link, PeerMessage message) {
-        server.emit(new Effect.Send(link, message));
+        server.emit(new Effect.SendToPeer(link, message));
     }
 }

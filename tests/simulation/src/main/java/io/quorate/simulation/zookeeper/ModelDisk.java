@@ -5,7 +5,7 @@ import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.Recovered;
-import io.quorate.simulation.world.Misdeed;
+import io.quorate.simulation.world.ZooKeeperBug;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TreeBuilder;
 import java.util.ArrayList;
@@ -19,28 +19,28 @@ import java.util.function.Consumer;
 final class ModelDisk {
     private static final int SNAPSHOTS = 4;
 
-    private final Set<Misdeed> faults;
+    private final Set<ZooKeeperBug> bugs;
     private final int recentTxns;
     private final List<LoggedTxn> log = new ArrayList<>();
     private final TreeMap<Zxid, Tree> snapshots = new TreeMap<>();
-    private final List<Tree> awaited = new ArrayList<>();
+    private final List<Tree> pendingSnapshots = new ArrayList<>();
     private long acceptedEpoch;
     private long currentEpoch;
     private boolean failing;
     private boolean hasFailed;
-    private final List<Misdeed> misdeeds = new ArrayList<>();
+    private final List<ZooKeeperBug> triggeredBugs = new ArrayList<>();
 
     /// @param recentTxns how many recent txns recovery returns
-    ModelDisk(Set<Misdeed> faults, int recentTxns) {
-        this.faults = faults;
+    ModelDisk(Set<ZooKeeperBug> bugs, int recentTxns) {
+        this.bugs = bugs;
         this.recentTxns = recentTxns;
-        snapshots.put(Zxid.ZERO, Tree.fresh());
+        snapshots.put(Zxid.ZERO, Tree.initial());
     }
 
     /// The state that a restart recovers.
     Recovered recovered() {
         if (snapshots.isEmpty()) {
-            return new Recovered(Tree.fresh(), List.of(), acceptedEpoch, currentEpoch, false);
+            return new Recovered(Tree.initial(), List.of(), acceptedEpoch, currentEpoch, false);
         }
         Tree tree = snapshots.lastEntry().getValue();
         List<LoggedTxn> recent = new ArrayList<>();
@@ -76,13 +76,13 @@ final class ModelDisk {
 
     /// Drops the pending snapshots.
     void crash() {
-        awaited.clear();
+        pendingSnapshots.clear();
     }
 
     /// The bugs that were triggered since the last call.
-    List<Misdeed> takeMisdeeds() {
-        List<Misdeed> all = List.copyOf(misdeeds);
-        misdeeds.clear();
+    List<ZooKeeperBug> takeTriggeredBugs() {
+        List<ZooKeeperBug> all = List.copyOf(triggeredBugs);
+        triggeredBugs.clear();
         return all;
     }
 
@@ -99,15 +99,15 @@ final class ModelDisk {
     }
 
     /// @return false if the disk failed and the process must exit
-    boolean carryOut(List<? extends Effect.StorageOrder> orders, Consumer<Event> done) {
+    boolean execute(List<? extends Effect.StorageCommand> orders, Consumer<Event> done) {
         if (failing) {
             return survivesFailure();
         }
         boolean unflushed = false;
-        for (Effect.StorageOrder order : orders) {
+        for (Effect.StorageCommand order : orders) {
             if (order instanceof Effect.Append(LoggedTxn txn)) {
                 if (snapshots.isEmpty()) {
-                    snapshots.put(Zxid.ZERO, Tree.fresh());
+                    snapshots.put(Zxid.ZERO, Tree.initial());
                 }
                 log.add(txn);
                 unflushed = true;
@@ -116,7 +116,7 @@ final class ModelDisk {
                     done.accept(new Event.LogFlushed(log.getLast().zxid()));
                     unflushed = false;
                 }
-                carryOut(order, done);
+                execute(order, done);
             }
         }
         if (unflushed) {
@@ -126,14 +126,14 @@ final class ModelDisk {
     }
 
     private boolean survivesFailure() {
-        hasFailed = faults.contains(Misdeed.KEEPS_WHAT_IS_NOT_LOGGED);
+        hasFailed = bugs.contains(ZooKeeperBug.IGNORES_DISK_FAILURE);
         if (hasFailed) {
-            misdeeds.add(Misdeed.KEEPS_WHAT_IS_NOT_LOGGED);
+            triggeredBugs.add(ZooKeeperBug.IGNORES_DISK_FAILURE);
         }
         return hasFailed;
     }
 
-    private void carryOut(Effect.StorageOrder order, Consumer<Event> done) {
+    private void execute(Effect.StorageCommand order, Consumer<Event> done) {
         switch (order) {
             case Effect.SaveEpochs(long accepted, long current) -> {
                 acceptedEpoch = accepted;
@@ -142,18 +142,18 @@ final class ModelDisk {
             }
             case Effect.TruncateLog(Zxid zxid) -> truncate(zxid, done);
             case Effect.InstallSnapshot(Tree tree) -> {
-                if (!faults.contains(Misdeed.KEEPS_LOG_BEHIND_SNAPSHOTS)) {
+                if (!bugs.contains(ZooKeeperBug.KEEPS_LOG_AFTER_SNAP)) {
                     log.clear();
                     snapshots.clear();
                 } else if (!log.isEmpty()) {
-                    misdeeds.add(Misdeed.KEEPS_LOG_BEHIND_SNAPSHOTS);
+                    triggeredBugs.add(ZooKeeperBug.KEEPS_LOG_AFTER_SNAP);
                 }
-                awaited.clear();
+                pendingSnapshots.clear();
                 snapshots.put(tree.zxid(), tree);
                 done.accept(new Event.SnapshotInstalled(tree.zxid()));
             }
-            case Effect.TakeSnapshot(Tree tree) -> awaited.add(tree);
-            case Effect.ReplaceState _, Effect.Append _, Effect.SaveConfigurations _, Effect.SaveReaders _ -> {
+            case Effect.TakeSnapshot(Tree tree) -> pendingSnapshots.add(tree);
+            case Effect.ReplaceState _, Effect.Append _, Effect.SaveConfigurations _, Effect.SavePeerTxnLimits _ -> {
                 // Handled elsewhere, or never used by the model.
             }
         }
@@ -166,20 +166,20 @@ final class ModelDisk {
             return;
         }
         log.removeIf(txn -> txn.zxid().isAfter(end));
-        if (!faults.contains(Misdeed.KEEPS_SNAPSHOTS_OF_WHAT_IS_CUT)) {
+        if (!bugs.contains(ZooKeeperBug.KEEPS_TRUNCATED_SNAPSHOTS)) {
             snapshots.tailMap(end, false).clear();
-            awaited.clear();
+            pendingSnapshots.clear();
         }
         Recovered loaded = recovered();
         Tree tree = loaded.tree();
         if (!tree.zxid().equals(end)) {
-            misdeeds.add(Misdeed.KEEPS_SNAPSHOTS_OF_WHAT_IS_CUT);
+            triggeredBugs.add(ZooKeeperBug.KEEPS_TRUNCATED_SNAPSHOTS);
         }
-        done.accept(new Event.LogTruncated(tree.zxid().equals(end) ? tree : called(end, tree), loaded.recent()));
+        done.accept(new Event.LogTruncated(tree.zxid().equals(end) ? tree : withZxid(end, tree), loaded.recent()));
     }
 
     /// A copy of the tree with another zxid.
-    private static Tree called(Zxid zxid, Tree tree) {
+    private static Tree withZxid(Zxid zxid, Tree tree) {
         TreeBuilder builder = new TreeBuilder();
         tree.sessions().forEach(session -> builder.session(session.getKey(), session.getValue()));
         tree.znodes().forEachRemaining(builder::znode);
@@ -191,7 +191,7 @@ final class ModelDisk {
         if (failing) {
             return survivesFailure();
         }
-        if (!awaited.remove(tree)) {
+        if (!pendingSnapshots.remove(tree)) {
             // The history was truncated or replaced meanwhile.
             return true;
         }

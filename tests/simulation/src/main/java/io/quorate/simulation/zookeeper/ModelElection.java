@@ -23,19 +23,19 @@ final class ModelElection {
     private static final long LAST_REPEAT_NANOS = TimeUnit.SECONDS.toNanos(60);
     private static final int FORMAT = 2;
 
-    private record Heard(Vote vote, ServerState state) {}
+    private record ReceivedVote(Vote vote, ServerState state) {}
 
     private final ServerId self;
     private final EnsembleConfig config;
     private final Consumer<Effect> effects;
-    private final Map<ServerId, Heard> received = new TreeMap<>();
-    private final Map<ServerId, Heard> outside = new TreeMap<>();
+    private final Map<ServerId, ReceivedVote> received = new TreeMap<>();
+    private final Map<ServerId, ReceivedVote> outOfElection = new TreeMap<>();
     private ServerState state = ServerState.LOOKING;
     private long round;
     private Vote initial;
     private Vote proposal;
     private Vote current;
-    private boolean searching;
+    private boolean electing;
     private long repeatNanos;
     private long repeatAtNanos;
     private long decideAtNanos = Long.MAX_VALUE;
@@ -56,23 +56,23 @@ final class ModelElection {
     /// Null during an election.
     @Nullable
     ServerId leader() {
-        return searching ? null : current.leader();
+        return electing ? null : current.leader();
     }
 
     /// @param last the last zxid, or {@link Zxid#UNKNOWN} if the server may not vote
-    void look(Zxid last, long epoch, long nowNanos) {
+    void startElection(Zxid last, long epoch, long nowNanos) {
         state = ServerState.LOOKING;
-        searching = true;
+        electing = true;
         round++;
         received.clear();
-        outside.clear();
+        outOfElection.clear();
         initial = new Vote(self, last, round, epoch);
         current = initial;
         repeatNanos = FIRST_REPEAT_NANOS;
         repeatAtNanos = nowNanos + repeatNanos;
         decideAtNanos = Long.MAX_VALUE;
         propose(initial);
-        count(nowNanos);
+        countVotes(nowNanos);
     }
 
     void adopt(long epoch) {
@@ -80,11 +80,11 @@ final class ModelElection {
     }
 
     long wakeAtNanos() {
-        return searching ? Math.min(repeatAtNanos, decideAtNanos) : Long.MAX_VALUE;
+        return electing ? Math.min(repeatAtNanos, decideAtNanos) : Long.MAX_VALUE;
     }
 
     void timePassed(long nowNanos) {
-        if (!searching) {
+        if (!electing) {
             return;
         }
         if (nowNanos >= decideAtNanos) {
@@ -96,25 +96,25 @@ final class ModelElection {
         }
     }
 
-    void heard(ServerId from, ElectionNotification notification, long nowNanos) {
+    void onNotification(ServerId from, ElectionNotification notification, long nowNanos) {
         Vote vote = notification.vote();
-        boolean asks = notification.state() == ServerState.LOOKING;
-        if (!searching) {
-            if (asks) {
-                tell(from, state, current);
+        boolean isLooking = notification.state() == ServerState.LOOKING;
+        if (!electing) {
+            if (isLooking) {
+                send(from, state, current);
             }
         } else if (!config.isVoter(from) || !config.isVoter(vote.leader())) {
-            tell(from, ServerState.LOOKING, proposal);
-        } else if (asks) {
-            heardLooking(from, vote, nowNanos);
+            send(from, ServerState.LOOKING, proposal);
+        } else if (isLooking) {
+            onLookingVote(from, vote, nowNanos);
         } else if (notification.state() != ServerState.OBSERVING) {
-            heardSettled(from, new Heard(vote, notification.state()));
+            onSettledVote(from, new ReceivedVote(vote, notification.state()));
         }
     }
 
-    private void heardLooking(ServerId from, Vote vote, long nowNanos) {
+    private void onLookingVote(ServerId from, Vote vote, long nowNanos) {
         if (vote.round() < round) {
-            tell(from, ServerState.LOOKING, proposal);
+            send(from, ServerState.LOOKING, proposal);
             return;
         }
         if (initial.zxid().equals(Zxid.UNKNOWN) || vote.zxid().equals(Zxid.UNKNOWN)) {
@@ -124,17 +124,17 @@ final class ModelElection {
             round = vote.round();
             received.clear();
             decideAtNanos = Long.MAX_VALUE;
-            initial = in(round, initial);
+            initial = withRound(round, initial);
             propose(beats(vote, initial) ? vote : initial);
         } else if (beats(vote, proposal)) {
             decideAtNanos = Long.MAX_VALUE;
             propose(vote);
         }
-        received.put(from, new Heard(vote, ServerState.LOOKING));
-        count(nowNanos);
+        received.put(from, new ReceivedVote(vote, ServerState.LOOKING));
+        countVotes(nowNanos);
     }
 
-    private void heardSettled(ServerId from, Heard heard) {
+    private void onSettledVote(ServerId from, ReceivedVote heard) {
         Vote vote = heard.vote();
         if (vote.round() == round) {
             received.put(from, heard);
@@ -143,14 +143,14 @@ final class ModelElection {
                 return;
             }
         }
-        outside.put(from, heard);
-        if (isElected(outside, vote, true)) {
+        outOfElection.put(from, heard);
+        if (isElected(outOfElection, vote, true)) {
             round = vote.round();
             decide(vote);
         }
     }
 
-    private boolean isElected(Map<ServerId, Heard> votes, Vote vote, boolean sameEpoch) {
+    private boolean isElected(Map<ServerId, ReceivedVote> votes, Vote vote, boolean sameEpoch) {
         List<ServerId> agreeing = votes.entrySet().stream()
                 .filter(entry -> entry.getValue().state() != ServerState.LOOKING)
                 .filter(entry -> entry.getValue().vote().leader().equals(vote.leader()))
@@ -160,17 +160,17 @@ final class ModelElection {
         if (!config.isQuorum(agreeing)) {
             return false;
         }
-        Heard leaders = votes.get(vote.leader());
+        ReceivedVote leaders = votes.get(vote.leader());
         return vote.leader().equals(self)
                 ? vote.round() == round
                 : leaders != null && leaders.state() == ServerState.LEADING;
     }
 
-    private void count(long nowNanos) {
+    private void countVotes(long nowNanos) {
         if (initial.zxid().equals(Zxid.UNKNOWN)) {
             return;
         }
-        received.put(self, new Heard(proposal, ServerState.LOOKING));
+        received.put(self, new ReceivedVote(proposal, ServerState.LOOKING));
         List<ServerId> agreeing = received.entrySet().stream()
                 .filter(entry -> entry.getValue().vote().equals(proposal))
                 .map(Map.Entry::getKey)
@@ -181,24 +181,24 @@ final class ModelElection {
     }
 
     private void decide(Vote vote) {
-        searching = false;
+        electing = false;
         decideAtNanos = Long.MAX_VALUE;
-        current = in(round, vote);
+        current = withRound(round, vote);
         state = vote.leader().equals(self) ? ServerState.LEADING : ServerState.FOLLOWING;
     }
 
     private void propose(Vote vote) {
-        proposal = in(round, vote);
+        proposal = withRound(round, vote);
         config.members().keySet().stream()
                 .filter(server -> !server.equals(self) && config.isVoter(server))
-                .forEach(server -> tell(server, ServerState.LOOKING, proposal));
+                .forEach(server -> send(server, ServerState.LOOKING, proposal));
     }
 
-    private void tell(ServerId to, ServerState as, Vote vote) {
-        effects.accept(new Effect.Notify(to, new ElectionNotification(as, vote, FORMAT, config.text())));
+    private void send(ServerId to, ServerState as, Vote vote) {
+        effects.accept(new Effect.SendNotification(to, new ElectionNotification(as, vote, FORMAT, config.text())));
     }
 
-    private static Vote in(long round, Vote vote) {
+    private static Vote withRound(long round, Vote vote) {
         return new Vote(vote.leader(), vote.zxid(), round, vote.peerEpoch());
     }
 

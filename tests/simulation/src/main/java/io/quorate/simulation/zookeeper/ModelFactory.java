@@ -4,9 +4,9 @@ import io.quorate.model.ServerId;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.Recovered;
-import io.quorate.simulation.world.Foreign;
+import io.quorate.simulation.world.EnsembleSettings;
+import io.quorate.simulation.world.ForeignServer;
 import io.quorate.simulation.world.ServerLogic;
-import io.quorate.simulation.world.Setting;
 import io.quorate.tree.Tree;
 import io.quorate.zab.quorum.EnsembleConfig;
 import java.util.List;
@@ -14,21 +14,21 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Creates a ZooKeeper model for each server that the settings mark as one.
-public final class ModelFactory implements Foreign.Settlement {
+public final class ModelFactory implements ForeignServer.Factory {
     @Override
-    public @Nullable Foreign at(ServerId id, Setting setting) {
-        return setting.others().has(id.value()) ? new Settled(id, setting) : null;
+    public @Nullable ForeignServer at(ServerId id, EnsembleSettings setting) {
+        return setting.others().has(id.value()) ? new Model(id, setting) : null;
     }
 
-    private static final class Settled implements Foreign {
+    private static final class Model implements ForeignServer {
         private final ServerId id;
-        private final Setting setting;
+        private final EnsembleSettings setting;
         private final ModelDisk disk;
 
-        Settled(ServerId id, Setting setting) {
+        Model(ServerId id, EnsembleSettings setting) {
             this.id = id;
             this.setting = setting;
-            this.disk = new ModelDisk(setting.others().faults(), setting.recentTxns());
+            this.disk = new ModelDisk(setting.others().bugs(), setting.recentTxns());
         }
 
         @Override
@@ -43,8 +43,8 @@ public final class ModelFactory implements Foreign.Settlement {
         }
 
         @Override
-        public boolean carryOut(List<? extends Effect.StorageOrder> orders, Consumer<Event> done) {
-            return disk.carryOut(orders, done);
+        public boolean execute(List<? extends Effect.StorageCommand> orders, Consumer<Event> done) {
+            return disk.execute(orders, done);
         }
 
         @Override
@@ -63,7 +63,7 @@ public final class ModelFactory implements Foreign.Settlement {
         }
 
         @Override
-        public void begin(Tree past) {
+        public void setInitialState(Tree past) {
             disk.begin(past);
         }
     }

@@ -8,17 +8,17 @@ import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.LinkId;
-import io.quorate.simulation.world.Misdeed;
+import io.quorate.simulation.world.ZooKeeperBug;
 import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.OptionalLong;
 
 /// The follower role of the model. Applies committed txns at once, and acknowledges txns when they are durable.
-final class ModelFollower implements ModelPart {
+final class ModelFollower implements ModelRole {
     private static final int PROTOCOL = 0x10000;
 
     private enum Phase {
-        DIALLING,
+        CONNECTING,
         DISCOVERY,
         PROMISING,
         PROMISED,
@@ -34,10 +34,10 @@ final class ModelFollower implements ModelPart {
     private final LinkId link;
     private final ArrayDeque<Zxid> unacknowledged = new ArrayDeque<>();
     private final ArrayDeque<PeerMessage.FromLeader> held = new ArrayDeque<>();
-    private Phase phase = Phase.DIALLING;
-    private boolean cutting;
-    private boolean wasCut;
-    private boolean epochOrdered;
+    private Phase phase = Phase.CONNECTING;
+    private boolean truncating;
+    private boolean wasTruncated;
+    private boolean epochSaveRequested;
     private boolean failed;
     private long epoch;
     private Zxid initial = Zxid.ZERO;
@@ -56,7 +56,7 @@ final class ModelFollower implements ModelPart {
         changed("discovery");
         int ticks = server.setting().initLimitTicks();
         deadlineNanos = server.nowNanos() + server.ticksNanos(ticks);
-        server.emit(new Effect.DialLeader(
+        server.emit(new Effect.ConnectToLeader(
                 link, leader, (long) ticks * server.setting().tickMillis()));
     }
 
@@ -67,14 +67,14 @@ final class ModelFollower implements ModelPart {
     @Override
     public boolean step(Event event) {
         switch (event) {
-            case Event.LeaderDialled(LinkId of) when of.equals(link) -> introduce();
+            case Event.LeaderConnected(LinkId of) when of.equals(link) -> sendLearnerInfo();
             case Event.FromLeader(LinkId of, PeerMessage.FromLeader message)
             when of.equals(link) -> {
-                hearLeader();
-                if (cutting) {
+                restartTimeout();
+                if (truncating) {
                     held.add(message);
                 } else {
-                    heard(message);
+                    onMessage(message);
                 }
             }
             case Event.SnapshotReceived(LinkId of, var tree)
@@ -82,11 +82,11 @@ final class ModelFollower implements ModelPart {
                 history.install(tree);
                 committed = tree.zxid();
             }
-            case Event.BytesMoved(LinkId of) when of.equals(link) -> hearLeader();
+            case Event.TransferProgress(LinkId of) when of.equals(link) -> restartTimeout();
             case Event.LinkLost(LinkId of) when of.equals(link) -> failed = true;
             case Event.Tick _ -> failed |= server.nowNanos() >= deadlineNanos;
             case Event.EpochsSaved _ -> epochSaved();
-            case Event.LogTruncated _ -> goOnAfterCut();
+            case Event.LogTruncated _ -> resumeAfterTruncation();
             case Event.TruncationRefused _ -> {
                 server.requireSnapshot();
                 failed = true;
@@ -101,14 +101,14 @@ final class ModelFollower implements ModelPart {
         return !failed;
     }
 
-    private void hearLeader() {
+    private void restartTimeout() {
         int ticks = phase == Phase.BROADCAST
                 ? server.setting().syncLimitTicks()
                 : server.setting().initLimitTicks();
         deadlineNanos = server.nowNanos() + server.ticksNanos(ticks);
     }
 
-    private void introduce() {
+    private void sendLearnerInfo() {
         phase = Phase.DISCOVERY;
         send(new PeerMessage.LearnerInfo(
                 false,
@@ -118,15 +118,15 @@ final class ModelFollower implements ModelPart {
                 server.config().version()));
     }
 
-    private void heard(PeerMessage.FromLeader message) {
+    private void onMessage(PeerMessage.FromLeader message) {
         switch (message) {
-            case PeerMessage.LeaderInfo info -> promise(info.newEpoch());
-            case PeerMessage.Diff _ -> synchronise("diff");
-            case PeerMessage.Snap _ -> synchronise("snap");
+            case PeerMessage.LeaderInfo info -> acceptEpoch(info.newEpoch());
+            case PeerMessage.Diff _ -> beginSynchronization("diff");
+            case PeerMessage.Snap _ -> beginSynchronization("snap");
             case PeerMessage.Trunc(Zxid end) -> {
-                synchronise("trunc");
-                cutting = true;
-                wasCut = true;
+                beginSynchronization("trunc");
+                truncating = true;
+                wasTruncated = true;
                 history.truncate(end);
             }
             case PeerMessage.Proposal(LoggedTxn txn) -> proposed(txn);
@@ -143,13 +143,13 @@ final class ModelFollower implements ModelPart {
                     PeerMessage.Synced _,
                     PeerMessage.Inform _,
                     PeerMessage.InformAndActivate _,
-                    PeerMessage.Unrecognised _ -> {
+                    PeerMessage.Unrecognized _ -> {
                 // Replies to client requests or messages for observers; the model has no use for either.
             }
         }
     }
 
-    private void promise(long newEpoch) {
+    private void acceptEpoch(long newEpoch) {
         epoch = newEpoch;
         if (epoch < history.acceptedEpoch()) {
             failed = true;
@@ -174,27 +174,27 @@ final class ModelFollower implements ModelPart {
             acknowledgeEpoch(OptionalLong.of(history.currentEpoch()));
         } else if (phase == Phase.ADOPTING) {
             phase = Phase.ADOPTED;
-            server.hasSynchronised();
+            server.markSynchronized();
             send(new PeerMessage.Ack(Zxid.startOf(epoch)));
         }
     }
 
-    private void synchronise(String how) {
+    private void beginSynchronization(String how) {
         phase = Phase.SYNCHRONIZATION;
         committed = history.tree().zxid();
         changed("synchronization - " + how);
     }
 
-    private void goOnAfterCut() {
-        cutting = false;
+    private void resumeAfterTruncation() {
+        truncating = false;
         committed = history.last();
-        while (!held.isEmpty() && !failed && !cutting) {
-            heard(held.removeFirst());
+        while (!held.isEmpty() && !failed && !truncating) {
+            onMessage(held.removeFirst());
         }
     }
 
     private boolean logsLate() {
-        return wasCut && phase == Phase.SYNCHRONIZATION && server.has(Misdeed.LOGS_AFTER_CUTS_LATE);
+        return wasTruncated && phase == Phase.SYNCHRONIZATION && server.has(ZooKeeperBug.LOGS_LATE_AFTER_TRUNC);
     }
 
     private void proposed(LoggedTxn txn) {
@@ -247,8 +247,8 @@ final class ModelFollower implements ModelPart {
     }
 
     private void progress() {
-        if (phase == Phase.ADOPTING && !epochOrdered && initial.isAtMost(history.durable())) {
-            epochOrdered = true;
+        if (phase == Phase.ADOPTING && !epochSaveRequested && initial.isAtMost(history.durable())) {
+            epochSaveRequested = true;
             history.saveEpochs(Math.max(epoch, history.acceptedEpoch()), epoch);
         }
         while (phase == Phase.BROADCAST
@@ -259,15 +259,15 @@ final class ModelFollower implements ModelPart {
     }
 
     private void send(PeerMessage.FromLearner message) {
-        server.emit(new Effect.Send(link, message));
+        server.emit(new Effect.SendToPeer(link, message));
     }
 
     @Override
     public void leave() {
-        server.emit(new Effect.DropLink(link));
-        if (logsLate() && !cutting) {
-            server.doesWrong(Misdeed.LOGS_AFTER_CUTS_LATE);
-            history.takeForLogged();
+        server.emit(new Effect.CloseLink(link));
+        if (logsLate() && !truncating) {
+            server.reportBug(ZooKeeperBug.LOGS_LATE_AFTER_TRUNC);
+            history.pretendLogged();
         }
     }
 
@@ -279,7 +279,7 @@ final class ModelFollower implements ModelPart {
     @Override
     public String phase() {
         return switch (phase) {
-            case DIALLING, DISCOVERY, PROMISING, PROMISED -> "discovery";
+            case CONNECTING, DISCOVERY, PROMISING, PROMISED -> "discovery";
             case SYNCHRONIZATION, ADOPTING, ADOPTED -> "synchronization";
             case BROADCAST -> "broadcast";
         };

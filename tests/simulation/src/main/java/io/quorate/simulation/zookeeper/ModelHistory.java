@@ -19,12 +19,12 @@ final class ModelHistory {
     private final ArrayDeque<LoggedTxn> recent = new ArrayDeque<>();
     private Tree tree;
     private Tree prepared;
-    private Zxid lastHeard;
-    private Zxid ordered;
+    private Zxid lastProposed;
+    private Zxid lastAppended;
     private Zxid durable;
     private long acceptedEpoch;
     private long currentEpoch;
-    private int unanswered;
+    private int pendingCommands;
 
     ModelHistory(Recovered recovered, int recentTxns, ModelLimits limits, Consumer<Effect> effects) {
         this.effects = effects;
@@ -33,9 +33,9 @@ final class ModelHistory {
         tree = recovered.tree();
         limits.load(tree);
         prepared = tree;
-        lastHeard = tree.zxid();
-        ordered = lastHeard;
-        durable = lastHeard;
+        lastProposed = tree.zxid();
+        lastAppended = lastProposed;
+        durable = lastProposed;
         acceptedEpoch = recovered.acceptedEpoch();
         currentEpoch = recovered.currentEpoch();
         recent.addAll(recovered.recent());
@@ -60,7 +60,7 @@ final class ModelHistory {
 
     /// The last proposed zxid.
     Zxid last() {
-        return lastHeard;
+        return lastProposed;
     }
 
     Zxid durable() {
@@ -75,47 +75,47 @@ final class ModelHistory {
         return currentEpoch;
     }
 
-    boolean isQuiet() {
-        return unanswered == 0 && durable.equals(ordered);
+    boolean isDiskIdle() {
+        return pendingCommands == 0 && durable.equals(lastAppended);
     }
 
     // ---- storage commands
 
     void append(LoggedTxn txn) {
         remember(txn);
-        ordered = txn.zxid();
+        lastAppended = txn.zxid();
         effects.accept(new Effect.Append(txn));
     }
 
     /// Adds a txn in memory without logging it.
     void remember(LoggedTxn txn) {
         pending.add(txn);
-        lastHeard = txn.zxid();
+        lastProposed = txn.zxid();
         prepared = prepared.apply(txn.header(), txn.txn()).tree();
     }
 
     void saveEpochs(long accepted, long current) {
-        unanswered++;
+        pendingCommands++;
         effects.accept(new Effect.SaveEpochs(accepted, current));
     }
 
     void truncate(Zxid end) {
-        unanswered++;
+        pendingCommands++;
         effects.accept(new Effect.TruncateLog(end));
     }
 
     void install(Tree received) {
-        unanswered++;
+        pendingCommands++;
         replace(received, List.of());
-        ordered = tree.zxid();
+        lastAppended = tree.zxid();
         effects.accept(new Effect.InstallSnapshot(received));
     }
 
     /// Writes the in-memory tree as a snapshot that replaces the history on disk.
     void installOwn() {
         Invariant.check(pending.isEmpty(), "only committed txns may be written");
-        unanswered++;
-        ordered = tree.zxid();
+        pendingCommands++;
+        lastAppended = tree.zxid();
         effects.accept(new Effect.InstallSnapshot(tree));
     }
 
@@ -126,24 +126,24 @@ final class ModelHistory {
     }
 
     void epochsSaved(long accepted, long current) {
-        unanswered--;
+        pendingCommands--;
         acceptedEpoch = accepted;
         currentEpoch = current;
     }
 
     void truncated(Tree loaded, List<LoggedTxn> txns) {
-        unanswered--;
+        pendingCommands--;
         replace(loaded, txns);
-        ordered = tree.zxid();
-        durable = ordered;
+        lastAppended = tree.zxid();
+        durable = lastAppended;
     }
 
     void truncationRefused() {
-        unanswered--;
+        pendingCommands--;
     }
 
     void installed(Zxid zxid) {
-        unanswered--;
+        pendingCommands--;
         durable = zxid;
     }
 
@@ -154,7 +154,7 @@ final class ModelHistory {
         recent.addAll(txns);
         tree = now;
         prepared = now;
-        lastHeard = now.zxid();
+        lastProposed = now.zxid();
     }
 
     // ---- applying txns
@@ -178,17 +178,17 @@ final class ModelHistory {
 
     /// Applies all pending txns, committed or not.
     void adopt() {
-        commit(lastHeard, _ -> {});
+        commit(lastProposed, _ -> {});
     }
 
     /// Drops the pending txns and treats the tree as durable, although the disk has lost writes.
-    void takeForLogged() {
+    void pretendLogged() {
         pending.clear();
         prepared = tree;
-        lastHeard = tree.zxid();
-        ordered = lastHeard;
-        durable = lastHeard;
-        unanswered = 0;
+        lastProposed = tree.zxid();
+        lastAppended = lastProposed;
+        durable = lastProposed;
+        pendingCommands = 0;
     }
 
     void changeTree(Tree changed) {

@@ -8,7 +8,7 @@ import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.LinkId;
-import io.quorate.simulation.world.Misdeed;
+import io.quorate.simulation.world.ZooKeeperBug;
 import io.quorate.simulation.zookeeper.ModelLearner.Stage;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,7 +19,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /// The leader role of the model: runs discovery and synchronization, then delegates to {@link ModelBroadcast}.
-final class ModelLeader implements ModelPart {
+final class ModelLeader implements ModelRole {
     private static final int PROTOCOL = 0x10000;
 
     private enum Phase {
@@ -34,9 +34,9 @@ final class ModelLeader implements ModelPart {
     private final ModelServer server;
     private final ModelHistory history;
     private final Map<LinkId, ModelLearner> learners = new LinkedHashMap<>();
-    private final Map<ServerId, Long> promises = new HashMap<>();
+    private final Map<ServerId, Long> acceptedEpochs = new HashMap<>();
     private final TreeSet<ServerId> promised = new TreeSet<>();
-    private final TreeSet<ServerId> synchronised = new TreeSet<>();
+    private final TreeSet<ServerId> synced = new TreeSet<>();
     private final ModelBroadcast broadcast;
     private Phase phase = Phase.DISCOVERY;
     private boolean failed;
@@ -63,10 +63,10 @@ final class ModelLeader implements ModelPart {
     public void enter() {
         server.emit(new Effect.StateChanged(ServerState.LEADING, "leading - discovery"));
         server.emit(new Effect.AcceptLearners(true));
-        if (server.has(Misdeed.KEEPS_SNAPSHOTS_OF_WHAT_IS_CUT)) {
+        if (server.has(ZooKeeperBug.KEEPS_TRUNCATED_SNAPSHOTS)) {
             server.emit(new Effect.TakeSnapshot(history.tree()));
         }
-        promises.put(server.id(), history.acceptedEpoch());
+        acceptedEpochs.put(server.id(), history.acceptedEpoch());
         begin(Phase.DISCOVERY);
     }
 
@@ -79,18 +79,18 @@ final class ModelLeader implements ModelPart {
     @Override
     public boolean step(Event event) {
         switch (event) {
-            case Event.LearnerArrived(LinkId link) -> learners.put(link, new ModelLearner(link, server.nowNanos()));
+            case Event.LearnerConnected(LinkId link) -> learners.put(link, new ModelLearner(link, server.nowNanos()));
             case Event.FromLearner(LinkId link, PeerMessage.FromLearner message) -> {
                 ModelLearner learner = learners.get(link);
                 if (learner != null) {
-                    learner.heardAtNanos = server.nowNanos();
-                    heard(learner, message);
+                    learner.lastContactNanos = server.nowNanos();
+                    onMessage(learner, message);
                 }
             }
-            case Event.BytesMoved(LinkId link) -> {
+            case Event.TransferProgress(LinkId link) -> {
                 ModelLearner learner = learners.get(link);
                 if (learner != null) {
-                    moved(learner);
+                    onTransferProgress(learner);
                 }
             }
             case Event.LinkLost(LinkId link) -> forget(link);
@@ -115,24 +115,24 @@ final class ModelLeader implements ModelPart {
 
     /// Restarts the timeout while a learner is loading. A real ZooKeeper gives up after `initLimit`, so its
     /// ensemble would never recover if loading takes longer.
-    private void moved(ModelLearner learner) {
-        learner.heardAtNanos = server.nowNanos();
-        if (phase == Phase.SYNCHRONIZATION && learner.stage == Stage.SYNCHRONISING) {
+    private void onTransferProgress(ModelLearner learner) {
+        learner.lastContactNanos = server.nowNanos();
+        if (phase == Phase.SYNCHRONIZATION && learner.stage == Stage.SYNCHRONIZING) {
             begin(phase);
         }
     }
 
-    private void heard(ModelLearner learner, PeerMessage.FromLearner message) {
+    private void onMessage(ModelLearner learner, PeerMessage.FromLearner message) {
         switch (message) {
-            case PeerMessage.LearnerInfo info -> introduced(learner, info);
+            case PeerMessage.LearnerInfo info -> onLearnerInfo(learner, info);
             case PeerMessage.AckEpoch ack -> promised(learner, ack);
             case PeerMessage.Ack(Zxid zxid) -> acknowledged(learner, zxid);
-            case PeerMessage.Unrecognised _ -> {
+            case PeerMessage.Unrecognized _ -> {
                 // Ignored, as in ZooKeeper.
             }
             case PeerMessage.LearnerPing _, PeerMessage.Revalidate _, PeerMessage.Forward _ -> {
                 if (phase == Phase.BROADCAST) {
-                    broadcast.heard(learner, message);
+                    broadcast.onMessage(learner, message);
                 }
             }
         }
@@ -140,28 +140,32 @@ final class ModelLeader implements ModelPart {
 
     // ---- discovery
 
-    private void introduced(ModelLearner learner, PeerMessage.LearnerInfo info) {
+    private void onLearnerInfo(ModelLearner learner, PeerMessage.LearnerInfo info) {
         learners.values().stream()
                 .filter(other -> info.server().equals(other.server))
                 .toList()
                 .forEach(this::drop);
         learner.server = info.server();
         learner.stage = Stage.INTRODUCED;
-        promises.put(info.server(), info.acceptedEpoch());
-        if (phase == Phase.DISCOVERY && server.config().isQuorum(promises.keySet())) {
-            epoch = promises.values().stream().mapToLong(Long::longValue).max().orElse(0) + 1;
+        acceptedEpochs.put(info.server(), info.acceptedEpoch());
+        if (phase == Phase.DISCOVERY && server.config().isQuorum(acceptedEpochs.keySet())) {
+            epoch = acceptedEpochs.values().stream()
+                            .mapToLong(Long::longValue)
+                            .max()
+                            .orElse(0)
+                    + 1;
             begin(Phase.PROMISING);
             history.saveEpochs(epoch, history.currentEpoch());
         } else if (phase.compareTo(Phase.PROMISED) >= 0) {
             if (info.acceptedEpoch() > epoch) {
                 failed = true;
             } else {
-                invite(learner);
+                sendLeaderInfo(learner);
             }
         }
     }
 
-    private void invite(ModelLearner learner) {
+    private void sendLeaderInfo(ModelLearner learner) {
         learner.stage = Stage.INVITED;
         send(learner, new PeerMessage.LeaderInfo(epoch, PROTOCOL));
     }
@@ -170,12 +174,12 @@ final class ModelLeader implements ModelPart {
         if (phase == Phase.PROMISING) {
             begin(Phase.PROMISED);
             promised.add(server.id());
-            each(learner -> learner.stage == Stage.INTRODUCED).forEach(this::invite);
+            each(learner -> learner.stage == Stage.INTRODUCED).forEach(this::sendLeaderInfo);
         } else if (phase == Phase.BEGINNING) {
             begin(Phase.SYNCHRONIZATION);
             server.emit(new Effect.StateChanged(ServerState.LEADING, "leading - synchronization"));
-            synchronised.add(server.id());
-            each(learner -> learner.stage == Stage.PROMISED).forEach(this::synchronise);
+            synced.add(server.id());
+            each(learner -> learner.stage == Stage.PROMISED).forEach(this::synchronize);
         }
     }
 
@@ -202,13 +206,13 @@ final class ModelLeader implements ModelPart {
             begin(Phase.BEGINNING);
             history.saveEpochs(history.acceptedEpoch(), epoch);
         } else if (phase.compareTo(Phase.SYNCHRONIZATION) >= 0) {
-            synchronise(learner);
+            synchronize(learner);
         }
     }
 
     // ---- synchronization
 
-    private void synchronise(ModelLearner learner) {
+    private void synchronize(ModelLearner learner) {
         ModelSync sync = ModelSync.choose(learner.last, history, server.disk());
         learner.base = sync.begin() instanceof PeerMessage.Diff(Zxid upTo)
                 ? upTo
@@ -221,7 +225,7 @@ final class ModelLeader implements ModelPart {
             send(learner, new PeerMessage.Proposal(txn));
             send(learner, new PeerMessage.Commit(txn.zxid()));
         }
-        learner.stage = Stage.SYNCHRONISING;
+        learner.stage = Stage.SYNCHRONIZING;
         history.pending().stream()
                 .filter(txn -> txn.zxid().isAfter(learner.base))
                 .forEach(txn -> send(learner, new PeerMessage.Proposal(txn)));
@@ -234,11 +238,11 @@ final class ModelLeader implements ModelPart {
         ServerId id = learner.server;
         if (!zxid.isEpochStart()) {
             learner.acknowledged = zxid;
-        } else if (learner.stage == Stage.SYNCHRONISING && id != null) {
-            learner.stage = Stage.SYNCHRONISED;
+        } else if (learner.stage == Stage.SYNCHRONIZING && id != null) {
+            learner.stage = Stage.SYNCHRONIZED;
             learner.acknowledged = learner.base;
-            synchronised.add(id);
-            if (phase == Phase.SYNCHRONIZATION && server.config().isQuorum(synchronised)) {
+            synced.add(id);
+            if (phase == Phase.SYNCHRONIZATION && server.config().isQuorum(synced)) {
                 establish();
             }
         }
@@ -246,16 +250,16 @@ final class ModelLeader implements ModelPart {
 
     private void establish() {
         phase = Phase.BROADCAST;
-        server.hasSynchronised();
+        server.markSynchronized();
         server.election().adopt(epoch);
-        server.showConfig();
+        server.updateConfigZnode();
         broadcast.begin(epoch);
         server.emit(new Effect.StateChanged(ServerState.LEADING, "leading - broadcast"));
         broadcast.closeDeadSessions();
     }
 
     private void activate() {
-        each(learner -> learner.stage == Stage.SYNCHRONISED && learner.base.isAtMost(broadcast.committed()))
+        each(learner -> learner.stage == Stage.SYNCHRONIZED && learner.base.isAtMost(broadcast.committed()))
                 .forEach(learner -> {
                     learner.stage = Stage.ACTIVE;
                     send(learner, new PeerMessage.UpToDate());
@@ -269,24 +273,24 @@ final class ModelLeader implements ModelPart {
     }
 
     private void drop(ModelLearner learner) {
-        server.emit(new Effect.DropLink(learner.link));
+        server.emit(new Effect.CloseLink(learner.link));
         forget(learner.link);
     }
 
     private void forget(LinkId link) {
         ModelLearner gone = learners.remove(link);
         if (gone != null && gone.server != null && phase != Phase.BROADCAST) {
-            synchronised.remove(gone.server);
+            synced.remove(gone.server);
         }
     }
 
     private void send(ModelLearner learner, PeerMessage.FromLeader message) {
-        server.emit(new Effect.Send(learner.link, message));
+        server.emit(new Effect.SendToPeer(learner.link, message));
     }
 
     @Override
     public void leave() {
-        learners.keySet().forEach(link -> server.emit(new Effect.DropLink(link)));
+        learners.keySet().forEach(link -> server.emit(new Effect.CloseLink(link)));
         learners.clear();
         server.emit(new Effect.AcceptLearners(false));
     }

@@ -12,8 +12,8 @@ final class ModelLearner {
         INTRODUCED,
         INVITED,
         PROMISED,
-        SYNCHRONISING,
-        SYNCHRONISED,
+        SYNCHRONIZING,
+        SYNCHRONIZED,
         ACTIVE
     }
 
@@ -29,13 +29,13 @@ final class ModelLearner {
     Zxid base = Zxid.ZERO;
 
     Zxid acknowledged = Zxid.UNKNOWN;
-    long heardAtNanos;
-    long pinged;
-    long answered;
+    long lastContactNanos;
+    long pingsSent;
+    long pingReplies;
 
     ModelLearner(LinkId link, long nowNanos) {
         this.link = link;
-        this.heardAtNanos = nowNanos;
+        this.lastContactNanos = nowNanos;
     }
 
     boolean isAtLeast(Stage other) {

@@ -1,15 +1,15 @@
 package io.quorate.simulation.zookeeper;
 
 import io.quorate.protocol.txn.Txn;
-import io.quorate.simulation.report.Violation;
+import io.quorate.simulation.report.InvariantViolation;
 import io.quorate.tree.Tree;
 import java.util.List;
 
 /// The conditions that crash a ZooKeeper server: a stack overflow in a deep tree, and the deletion of quota
 /// limits without a subtree. The crash repeats at each start, so the ensemble loses that server.
 ///
-/// @param levels the maximum tree depth
-record ModelLimits(int levels) {
+/// @param maxDepth the maximum tree depth
+record ModelLimits(int maxDepth) {
     private static final String SYSTEM = "/zookeeper";
     private static final String LIMITS = "/zookeeper_limits";
     private static final int QUOTAS_LENGTH = "/zookeeper/quota".length();
@@ -17,19 +17,19 @@ record ModelLimits(int levels) {
     boolean survives(Txn txn) {
         return switch (txn) {
             case Txn.Create create -> survives(create.path());
-            case Txn.Delete delete -> !isLimitOfNothing(delete.path());
+            case Txn.Delete delete -> !isLimitsWithoutSubtree(delete.path());
             case Txn.CloseSession(List<String> paths) ->
-                paths == null || paths.stream().noneMatch(ModelLimits::isLimitOfNothing);
+                paths == null || paths.stream().noneMatch(ModelLimits::isLimitsWithoutSubtree);
             case Txn.Multi(List<Txn> txns) -> txns.stream().allMatch(this::survives);
             case Txn.SetData _, Txn.SetAcl _, Txn.Check _, Txn.CreateSession _, Txn.Failed _ -> true;
         };
     }
 
     private boolean survives(String path) {
-        return path.chars().filter(c -> c == '/').count() <= levels;
+        return path.chars().filter(c -> c == '/').count() <= maxDepth;
     }
 
-    private static boolean isLimitOfNothing(String path) {
+    private static boolean isLimitsWithoutSubtree(String path) {
         if (!path.startsWith(SYSTEM) || !path.endsWith(LIMITS)) {
             return false;
         }
@@ -38,23 +38,23 @@ record ModelLimits(int levels) {
         return subtree.replace('/', ' ').isBlank();
     }
 
-    /// @throws Violation if the txn would crash a ZooKeeper server
+    /// @throws InvariantViolation if the txn would crash a ZooKeeper server
     void apply(Txn txn) {
         if (!survives(txn)) {
-            throw new Violation("I-ZOOKEEPER", "a ZooKeeper server applies %s, which crashes it", txn);
+            throw new InvariantViolation("I-ZOOKEEPER", "a ZooKeeper server applies %s, which crashes it", txn);
         }
     }
 
-    /// @throws Violation if loading the tree would crash a ZooKeeper server
+    /// @throws InvariantViolation if loading the tree would crash a ZooKeeper server
     void load(Tree tree) {
         tree.znodes().forEachRemaining(znode -> {
             if (!survives(znode.path())) {
-                throw new Violation(
+                throw new InvariantViolation(
                         "I-ZOOKEEPER",
                         "a ZooKeeper server crashes loading the tree at %s, as %s is more than %d levels deep",
                         tree.zxid(),
                         znode.path(),
-                        levels);
+                        maxDepth);
             }
         });
     }

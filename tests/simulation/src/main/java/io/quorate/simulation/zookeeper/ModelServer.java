@@ -8,9 +8,9 @@ import io.quorate.replica.Effects;
 import io.quorate.replica.Event;
 import io.quorate.replica.Recovered;
 import io.quorate.replica.Status;
-import io.quorate.simulation.world.Misdeed;
+import io.quorate.simulation.world.EnsembleSettings;
 import io.quorate.simulation.world.ServerLogic;
-import io.quorate.simulation.world.Setting;
+import io.quorate.simulation.world.ZooKeeperBug;
 import io.quorate.tree.PastDigests;
 import io.quorate.tree.Tree;
 import io.quorate.zab.quorum.EnsembleConfig;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// The state machine of one model process.
 final class ModelServer implements ServerLogic {
     private final ServerId id;
-    private final Setting setting;
+    private final EnsembleSettings setting;
     private final EnsembleConfig config;
     private final ModelDisk disk;
     private final ModelHistory history;
@@ -31,18 +31,18 @@ final class ModelServer implements ServerLogic {
     private Effects effects = new Effects();
     private long nowNanos;
     private long wallMillis;
-    private long lastDialled;
+    private long lastLinkId;
     private boolean looking;
-    private @Nullable ModelPart part;
+    private @Nullable ModelRole role;
 
-    ModelServer(ServerId id, Setting setting, EnsembleConfig config, ModelDisk disk) {
+    ModelServer(ServerId id, EnsembleSettings setting, EnsembleConfig config, ModelDisk disk) {
         this.id = id;
         this.setting = setting;
         this.config = config;
         this.disk = disk;
         Recovered recovered = disk.recovered();
         mayVote = recovered.mayVote();
-        ModelLimits limits = new ModelLimits(setting.others().levels());
+        ModelLimits limits = new ModelLimits(setting.others().maxDepth());
         history = new ModelHistory(recovered, setting.recentTxns(), limits, this::emit);
         election = new ModelElection(id, config, this::emit);
     }
@@ -53,7 +53,7 @@ final class ModelServer implements ServerLogic {
         return id;
     }
 
-    Setting setting() {
+    EnsembleSettings setting() {
         return setting;
     }
 
@@ -73,13 +73,13 @@ final class ModelServer implements ServerLogic {
         return election;
     }
 
-    boolean has(Misdeed fault) {
-        return setting.others().faults().contains(fault);
+    boolean has(ZooKeeperBug fault) {
+        return setting.others().bugs().contains(fault);
     }
 
     /// Reports a triggered bug to the checkers. Other servers do not see the report.
-    void doesWrong(Misdeed misdeed) {
-        emit(new Effect.Warning(misdeed.name()));
+    void reportBug(ZooKeeperBug bug) {
+        emit(new Effect.Warning(bug.name()));
     }
 
     void emit(Effect effect) {
@@ -103,7 +103,7 @@ final class ModelServer implements ServerLogic {
     }
 
     long nextLink() {
-        return --lastDialled;
+        return --lastLinkId;
     }
 
     boolean needsSnapshot() {
@@ -114,12 +114,12 @@ final class ModelServer implements ServerLogic {
         needsSnapshot = true;
     }
 
-    void hasSynchronised() {
+    void markSynchronized() {
         needsSnapshot = false;
         mayVote = true;
     }
 
-    void showConfig() {
+    void updateConfigZnode() {
         history.changeTree(history.tree().withConfig(config.text(), config.version(), wallMillis));
     }
 
@@ -129,25 +129,25 @@ final class ModelServer implements ServerLogic {
     public void start(Event.Tick now, Effects target) {
         effects = target;
         time(now);
-        showConfig();
-        look();
+        updateConfigZnode();
+        enterLooking();
     }
 
     @Override
     public void step(Event event, Effects target) {
         effects = target;
-        takeIn(event);
-        disk.takeMisdeeds().forEach(this::doesWrong);
+        handle(event);
+        disk.takeTriggeredBugs().forEach(this::reportBug);
         if (disk.takeFailure()) {
-            history.takeForLogged();
+            history.pretendLogged();
             leave();
         }
-        ModelPart present = part;
+        ModelRole present = role;
         if (present != null && !present.step(event)) {
             leave();
         }
-        if (part == null) {
-            goOn(event);
+        if (role == null) {
+            runElection(event);
         }
     }
 
@@ -156,10 +156,11 @@ final class ModelServer implements ServerLogic {
         wallMillis = now.wallMillis();
     }
 
-    private void takeIn(Event event) {
+    private void handle(Event event) {
         switch (event) {
             case Event.Tick now -> time(now);
-            case Event.NotificationReceived(var from, var notification) -> election.heard(from, notification, nowNanos);
+            case Event.NotificationReceived(var from, var notification) ->
+                election.onNotification(from, notification, nowNanos);
             case Event.LogFlushed(Zxid zxid) -> history.flushed(zxid);
             case Event.EpochsSaved(long accepted, long current) -> history.epochsSaved(accepted, current);
             case Event.LogTruncated(Tree tree, var recent) -> history.truncated(tree, recent);
@@ -172,22 +173,22 @@ final class ModelServer implements ServerLogic {
     }
 
     private void leave() {
-        if (part != null) {
-            part.leave();
-            part = null;
+        if (role != null) {
+            role.leave();
+            role = null;
         }
-        look();
+        enterLooking();
     }
 
-    private void look() {
+    private void enterLooking() {
         looking = false;
         emit(new Effect.StateChanged(ServerState.LOOKING, "looking"));
     }
 
     /// Drives the election, which starts only after all pending storage commands have completed.
-    private void goOn(Event event) {
+    private void runElection(Event event) {
         if (!looking) {
-            if (!history.isQuiet()) {
+            if (!history.isDiskIdle()) {
                 return;
             }
             history.adopt();
@@ -197,14 +198,14 @@ final class ModelServer implements ServerLogic {
                 return;
             }
             looking = true;
-            election.look(mayVote ? history.last() : Zxid.UNKNOWN, history.currentEpoch(), nowNanos);
+            election.startElection(mayVote ? history.last() : Zxid.UNKNOWN, history.currentEpoch(), nowNanos);
         } else if (event instanceof Event.Tick) {
             election.timePassed(nowNanos);
         }
         ServerId leader = election.leader();
         if (leader != null) {
-            part = leader.equals(id) ? new ModelLeader(this) : new ModelFollower(this, leader);
-            part.enter();
+            role = leader.equals(id) ? new ModelLeader(this) : new ModelFollower(this, leader);
+            role.enter();
         }
     }
 
@@ -212,14 +213,14 @@ final class ModelServer implements ServerLogic {
 
     @Override
     public long wakeAtNanos() {
-        if (part != null) {
-            return part.wakeAtNanos();
+        if (role != null) {
+            return role.wakeAtNanos();
         }
         if (looking) {
             return election.wakeAtNanos();
         }
         // The election has not started yet. Without this timer a new server might get no event that starts it.
-        return history.isQuiet() ? nowNanos + ticksNanos(1) : Long.MAX_VALUE;
+        return history.isDiskIdle() ? nowNanos + ticksNanos(1) : Long.MAX_VALUE;
     }
 
     @Override
@@ -229,7 +230,7 @@ final class ModelServer implements ServerLogic {
 
     @Override
     public Status status() {
-        ModelPart present = part;
+        ModelRole present = role;
         String phase = present == null ? "election" : present.phase();
         boolean serving = phase.equals("broadcast");
         ModelLeader leading = present instanceof ModelLeader leader ? leader : null;

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class ModelSessions {
     private static final class Session {
         private final int timeoutMillis;
-        private long endsAtMillis;
+        private long expiresAtMillis;
         private @Nullable LinkId owner;
         private boolean closing;
 
@@ -47,7 +47,7 @@ final class ModelSessions {
             return false;
         }
         // Sessions expire in batches, once per tick.
-        session.endsAtMillis = (nowMillis + session.timeoutMillis) / tickMillis * tickMillis + tickMillis;
+        session.expiresAtMillis = (nowMillis + session.timeoutMillis) / tickMillis * tickMillis + tickMillis;
         return true;
     }
 
@@ -61,7 +61,7 @@ final class ModelSessions {
         return alive;
     }
 
-    ErrorCode objection(SessionId id, Request request, LinkId from, long nowMillis) {
+    ErrorCode checkSession(SessionId id, Request request, LinkId from, long nowMillis) {
         if (request instanceof Request.CreateSession(int timeoutMillis)) {
             add(id, timeoutMillis, nowMillis).owner = from;
             return ErrorCode.OK;
@@ -77,9 +77,9 @@ final class ModelSessions {
         return moved ? ErrorCode.SESSION_MOVED : ErrorCode.OK;
     }
 
-    List<SessionId> over(long nowMillis) {
+    List<SessionId> expired(long nowMillis) {
         return sessions.entrySet().stream()
-                .filter(entry -> !entry.getValue().closing && entry.getValue().endsAtMillis <= nowMillis)
+                .filter(entry -> !entry.getValue().closing && entry.getValue().expiresAtMillis <= nowMillis)
                 .map(Map.Entry::getKey)
                 .toList();
     }

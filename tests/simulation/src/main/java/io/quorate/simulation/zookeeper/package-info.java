@@ -1,5 +1,5 @@
 /// A small model of ZooKeeper's server, written independently of the product, that elects, leads and follows in
-/// the same ensemble. Without a {@link io.quorate.simulation.world.Misdeed} it follows the protocol, and mixed
+/// the same ensemble. Without a {@link io.quorate.simulation.world.ZooKeeperBug} it follows the protocol, and mixed
 /// ensembles get all the usual checks. With one it violates the protocol, and only Quorate's servers are
 /// checked.
 ///

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.OpCode;
 import io.quorate.simulation.NotQuick;
-import io.quorate.simulation.history.Histories;
+import io.quorate.simulation.history.HistoryChecker;
 import io.quorate.simulation.reference.Reference;
-import io.quorate.simulation.report.Tally;
-import io.quorate.simulation.world.Chance;
-import io.quorate.simulation.world.Timeline;
+import io.quorate.simulation.report.Counters;
+import io.quorate.simulation.world.RandomStreams;
+import io.quorate.simulation.world.Scheduler;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -21,34 +21,34 @@ final class ClientsTest {
     private static final int CLIENTS = 12;
     private static final long SECOND = 1_000_000_000L;
 
-    private final Timeline timeline = new Timeline();
-    private final Tally tally = new Tally();
+    private final Scheduler scheduler = new Scheduler();
+    private final Counters counters = new Counters();
     private final Reference reference = new Reference();
-    private final Histories histories = Histories.live(reference);
+    private final HistoryChecker historyChecker = HistoryChecker.live(reference);
 
     @Test
-    void whatAHealthyServerTellsItsClientsIsRight() {
+    void aHealthyServersRepliesPass() {
         run(1, 120);
 
-        assertThat(histories.answers()).isGreaterThan(5_000);
-        assertThat(histories.notifications()).isGreaterThan(1_000);
+        assertThat(historyChecker.replies()).isGreaterThan(5_000);
+        assertThat(historyChecker.notifications()).isGreaterThan(1_000);
         assertThat(reference.at(reference.last()).paths()).hasSizeLessThan(200);
     }
 
     @Test
-    void everythingThatClientsCanDoIsDone() {
+    void clientsCoverAllOperations() {
         run(2, 500);
 
         for (OpCode op : OpCode.values()) {
             boolean never = Set.of(OpCode.PING, OpCode.AUTH, OpCode.SASL, OpCode.RECONFIG)
                     .contains(op);
             if (op.kind() != OpCode.Kind.INTERNAL && !never) {
-                assertThat(tally.of("operation: " + op.name().toLowerCase(Locale.ROOT) + " ok"))
+                assertThat(counters.get("operation: " + op.name().toLowerCase(Locale.ROOT) + " ok"))
                         .as(op.name())
                         .isPositive();
             }
         }
-        assertThat(tally.counts())
+        assertThat(counters.counts())
                 .containsKeys(
                         "client sessions expired",
                         "client sessions resumed",
@@ -68,32 +68,38 @@ final class ClientsTest {
     }
 
     @Test
-    void theSameSeedLetsTheSameHappen() {
+    void theSameSeedGivesTheSameCounters() {
         run(3, 20);
         ClientsTest again = new ClientsTest();
         again.run(3, 20);
 
-        assertThat(again.tally.counts()).isEqualTo(tally.counts());
+        assertThat(again.counters.counts()).isEqualTo(counters.counts());
     }
 
     private void run(long seed, int seconds) {
-        Chance chance = new Chance(seed);
-        OneServer server = new OneServer(timeline, chance.stream("server"), txn -> {
+        RandomStreams randomStreams = new RandomStreams(seed);
+        StandaloneServer server = new StandaloneServer(scheduler, randomStreams.stream("server"), txn -> {
             reference.commit(txn.header(), txn.txn());
-            histories.committed(txn.header(), txn.txn());
+            historyChecker.committed(txn.header(), txn.txn());
         });
-        Surroundings world = new Surroundings(
-                server, timeline, List.of(OneServer.ID), OneServer.TICK_MILLIS, true, histories, tally);
-        Clients clients = new Clients(CLIENTS, world, chance);
+        ClientEnvironment world = new ClientEnvironment(
+                server,
+                scheduler,
+                List.of(StandaloneServer.ID),
+                StandaloneServer.TICK_MILLIS,
+                true,
+                historyChecker,
+                counters);
+        Clients clients = new Clients(CLIENTS, world, randomStreams);
         clients.start();
-        RandomGenerator random = chance.stream("operations");
-        while (timeline.nowNanos() < seconds * SECOND) {
-            long next = timeline.nowNanos() + 20_000_000;
-            while (timeline.nextNanos() <= next) {
-                timeline.step();
+        RandomGenerator random = randomStreams.stream("operations");
+        while (scheduler.nowNanos() < seconds * SECOND) {
+            long next = scheduler.nowNanos() + 20_000_000;
+            while (scheduler.nextNanos() <= next) {
+                scheduler.step();
             }
-            timeline.after(next - timeline.nowNanos(), () -> {});
-            timeline.step();
+            scheduler.after(next - scheduler.nowNanos(), () -> {});
+            scheduler.step();
             clients.operate(1 + random.nextInt(CLIENTS), random.nextLong());
         }
     }

@@ -58,24 +58,25 @@ final class ClientSeeds {
     private ClientSeeds() {}
 
     static void handshakes(Seeds seeds) {
-        seeds.add("new", Stock.bytes(new ConnectRequest(0, 0, 30_000, 0, PASSWORD, false)));
-        seeds.add("again", Stock.bytes(new ConnectRequest(0, ZXID, 30_000, 0x1000012345600L, PASSWORD, true)));
-        seeds.add("answer", Stock.bytes(new ConnectResponse(0, 30_000, 0x1000012345600L, PASSWORD, false)));
-        byte[] old = Stock.bytes(new ConnectRequest(0, ZXID, 30_000, 7, PASSWORD, false));
+        seeds.add("new", ZooKeeperRecords.bytes(new ConnectRequest(0, 0, 30_000, 0, PASSWORD, false)));
+        seeds.add(
+                "again", ZooKeeperRecords.bytes(new ConnectRequest(0, ZXID, 30_000, 0x1000012345600L, PASSWORD, true)));
+        seeds.add("answer", ZooKeeperRecords.bytes(new ConnectResponse(0, 30_000, 0x1000012345600L, PASSWORD, false)));
+        byte[] old = ZooKeeperRecords.bytes(new ConnectRequest(0, ZXID, 30_000, 7, PASSWORD, false));
         seeds.add("without-flag", Arrays.copyOf(old, old.length - 1));
     }
 
     static void requests(Seeds seeds) {
-        request(seeds, "create", OpCode.CREATE, new CreateRequest("/app/a", DATA, Stock.OPEN, 0));
-        request(seeds, "create2", OpCode.CREATE2, new CreateRequest("/app/n-", null, Stock.GUARDED, 3));
-        request(seeds, "container", OpCode.CREATE_CONTAINER, new CreateRequest("/box", DATA, Stock.OPEN, 4));
-        request(seeds, "ttl", OpCode.CREATE_TTL, new CreateTTLRequest("/soon", DATA, Stock.OPEN, 5, 60_000));
+        request(seeds, "create", OpCode.CREATE, new CreateRequest("/app/a", DATA, ZooKeeperRecords.OPEN, 0));
+        request(seeds, "create2", OpCode.CREATE2, new CreateRequest("/app/n-", null, ZooKeeperRecords.GUARDED, 3));
+        request(seeds, "container", OpCode.CREATE_CONTAINER, new CreateRequest("/box", DATA, ZooKeeperRecords.OPEN, 4));
+        request(seeds, "ttl", OpCode.CREATE_TTL, new CreateTTLRequest("/soon", DATA, ZooKeeperRecords.OPEN, 5, 60_000));
         request(seeds, "delete", OpCode.DELETE, new DeleteRequest("/app/a", 3));
         request(seeds, "exists", OpCode.EXISTS, new ExistsRequest("/app", true));
         request(seeds, "get-data", OpCode.GET_DATA, new GetDataRequest("/app/\u00e4", false));
         request(seeds, "set-data", OpCode.SET_DATA, new SetDataRequest("/app", DATA, -1));
         request(seeds, "get-acl", OpCode.GET_ACL, new GetACLRequest("/app"));
-        request(seeds, "set-acl", OpCode.SET_ACL, new SetACLRequest("/app", Stock.GUARDED, 2));
+        request(seeds, "set-acl", OpCode.SET_ACL, new SetACLRequest("/app", ZooKeeperRecords.GUARDED, 2));
         request(seeds, "sync", OpCode.SYNC, new SyncRequest("/"));
         request(seeds, "check", OpCode.CHECK, new CheckVersionRequest("/app", 2));
         request(seeds, "reconfig", OpCode.RECONFIG, new ReconfigRequest("server.4=d:2888:3888;2181", "3", null, -1));
@@ -98,32 +99,32 @@ final class ClientSeeds {
                 "multi-read",
                 OpCode.MULTI_READ,
                 new MultiOperationRecord(List.of(Op.getData("/a"), Op.getChildren("/b"))));
-        seeds.add("ping", Stock.bytes(new RequestHeader(-2, OpCode.PING.code())));
-        seeds.add("close", Stock.bytes(new RequestHeader(9, OpCode.CLOSE_SESSION.code())));
-        seeds.add("who-am-i", Stock.bytes(new RequestHeader(9, OpCode.WHO_AM_I.code())));
+        seeds.add("ping", ZooKeeperRecords.bytes(new RequestHeader(-2, OpCode.PING.code())));
+        seeds.add("close", ZooKeeperRecords.bytes(new RequestHeader(9, OpCode.CLOSE_SESSION.code())));
+        seeds.add("who-am-i", ZooKeeperRecords.bytes(new RequestHeader(9, OpCode.WHO_AM_I.code())));
     }
 
     static MultiOperationRecord multi() {
         return new MultiOperationRecord(List.of(
-                Op.create("/a", DATA, Stock.OPEN, 0),
-                Op.create("/a/t", DATA, Stock.OPEN, CreateMode.PERSISTENT_WITH_TTL, 9000),
+                Op.create("/a", DATA, ZooKeeperRecords.OPEN, 0),
+                Op.create("/a/t", DATA, ZooKeeperRecords.OPEN, CreateMode.PERSISTENT_WITH_TTL, 9000),
                 Op.delete("/b", 1),
                 Op.setData("/c", null, 7),
                 Op.check("/d", -1)));
     }
 
     private static void request(Seeds seeds, String name, OpCode op, Record body) {
-        seeds.add(name, Stock.bytes(new RequestHeader(77, op.code()), body));
+        seeds.add(name, ZooKeeperRecords.bytes(new RequestHeader(77, op.code()), body));
     }
 
     static void replies(Seeds seeds) {
         reply(seeds, "create", OpCode.CREATE, new CreateResponse("/app/a"));
-        reply(seeds, "create2", OpCode.CREATE2, new Create2Response("/app/n-0000000001", Stock.STAT));
-        reply(seeds, "set-data", OpCode.SET_DATA, new SetDataResponse(Stock.STAT));
-        reply(seeds, "data", OpCode.GET_DATA, new GetDataResponse(DATA, Stock.STAT));
-        reply(seeds, "acl", OpCode.GET_ACL, new GetACLResponse(Stock.GUARDED, Stock.STAT));
+        reply(seeds, "create2", OpCode.CREATE2, new Create2Response("/app/n-0000000001", ZooKeeperRecords.STAT));
+        reply(seeds, "set-data", OpCode.SET_DATA, new SetDataResponse(ZooKeeperRecords.STAT));
+        reply(seeds, "data", OpCode.GET_DATA, new GetDataResponse(DATA, ZooKeeperRecords.STAT));
+        reply(seeds, "acl", OpCode.GET_ACL, new GetACLResponse(ZooKeeperRecords.GUARDED, ZooKeeperRecords.STAT));
         reply(seeds, "children", OpCode.GET_CHILDREN, new GetChildrenResponse(List.of("a", "b", "c")));
-        reply(seeds, "children2", OpCode.GET_CHILDREN2, new GetChildren2Response(List.of("a"), Stock.STAT));
+        reply(seeds, "children2", OpCode.GET_CHILDREN2, new GetChildren2Response(List.of("a"), ZooKeeperRecords.STAT));
         reply(seeds, "number", OpCode.GET_ALL_CHILDREN_NUMBER, new GetAllChildrenNumberResponse(12));
         reply(seeds, "sync", OpCode.SYNC, new SyncResponse("/"));
         reply(seeds, "sasl", OpCode.SASL, new SetSASLResponse(DATA));
@@ -134,9 +135,9 @@ final class ClientSeeds {
                 OpCode.WHO_AM_I,
                 new WhoAmIResponse(List.of(new ClientInfo("ip", "127.0.0.1"), new ClientInfo("digest", "user"))));
         MultiResponse multi = new MultiResponse();
-        multi.add(new OpResult.CreateResult("/a", Stock.STAT));
+        multi.add(new OpResult.CreateResult("/a", ZooKeeperRecords.STAT));
         multi.add(new OpResult.DeleteResult());
-        multi.add(new OpResult.SetDataResult(Stock.STAT));
+        multi.add(new OpResult.SetDataResult(ZooKeeperRecords.STAT));
         multi.add(new OpResult.CheckResult());
         reply(seeds, "multi", OpCode.MULTI, multi);
         MultiResponse failed = new MultiResponse();
@@ -144,20 +145,22 @@ final class ClientSeeds {
         failed.add(new OpResult.ErrorResult(-101));
         reply(seeds, "multi-failed", OpCode.MULTI, failed);
         MultiResponse reads = new MultiResponse();
-        reads.add(new OpResult.GetDataResult(DATA, Stock.STAT));
+        reads.add(new OpResult.GetDataResult(DATA, ZooKeeperRecords.STAT));
         reads.add(new OpResult.GetChildrenResult(List.of("x", "y")));
         reply(seeds, "multi-read", OpCode.MULTI_READ, reads);
-        seeds.add("no-node", answerTo(OpCode.EXISTS, Stock.bytes(new ReplyHeader(77, ZXID, -101))));
+        seeds.add("no-node", answerTo(OpCode.EXISTS, ZooKeeperRecords.bytes(new ReplyHeader(77, ZXID, -101))));
         seeds.add(
                 "event",
-                answerTo(OpCode.PING, Stock.bytes(new ReplyHeader(-1, ZXID, 0), new WatcherEvent(3, 3, "/app"))));
+                answerTo(
+                        OpCode.PING,
+                        ZooKeeperRecords.bytes(new ReplyHeader(-1, ZXID, 0), new WatcherEvent(3, 3, "/app"))));
     }
 
     private static void reply(Seeds seeds, String name, OpCode op, Record body) {
-        seeds.add(name, answerTo(op, Stock.bytes(new ReplyHeader(77, ZXID, 0), body)));
+        seeds.add(name, answerTo(op, ZooKeeperRecords.bytes(new ReplyHeader(77, ZXID, 0), body)));
     }
 
     private static byte[] answerTo(OpCode op, byte[] frame) {
-        return Stock.joined(new byte[] {(byte) op.code()}, frame);
+        return ZooKeeperRecords.joined(new byte[] {(byte) op.code()}, frame);
     }
 }

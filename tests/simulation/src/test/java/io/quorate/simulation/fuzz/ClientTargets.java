@@ -17,25 +17,25 @@ final class ClientTargets {
     private ClientTargets() {}
 
     static void handshake(byte[] frame) throws Exception {
-        ConnectRequest request = Attempt.at(frame, () -> ClientCodec.readConnectRequest(frame));
+        ConnectRequest request = GuardedDecoder.decodeOrNull(frame, () -> ClientCodec.readConnectRequest(frame));
         if (request != null) {
             JuteWriter out = new JuteWriter();
             ClientCodec.writeConnectRequest(request, out);
-            Likeness.check(request, ClientCodec.readConnectRequest(out.toByteArray()));
+            DeepEquality.check(request, ClientCodec.readConnectRequest(out.toByteArray()));
         }
-        ConnectResponse response = Attempt.at(frame, () -> ClientCodec.readConnectResponse(frame));
+        ConnectResponse response = GuardedDecoder.decodeOrNull(frame, () -> ClientCodec.readConnectResponse(frame));
         if (response != null) {
             byte[] written = written(new ServerMessage.Handshake(response));
-            Likeness.check(response, ClientCodec.readConnectResponse(written));
+            DeepEquality.check(response, ClientCodec.readConnectResponse(written));
         }
     }
 
     static void request(byte[] frame) throws Exception {
-        RequestFrame request = Attempt.at(frame, () -> ClientCodec.readRequest(frame));
+        RequestFrame request = GuardedDecoder.decodeOrNull(frame, () -> ClientCodec.readRequest(frame));
         if (request != null) {
             JuteWriter out = new JuteWriter();
             ClientCodec.writeRequest(request.xid(), request.request(), out);
-            Likeness.check(request, ClientCodec.readRequest(out.toByteArray()));
+            DeepEquality.check(request, ClientCodec.readRequest(out.toByteArray()));
         }
     }
 
@@ -46,9 +46,9 @@ final class ClientTargets {
             return;
         }
         byte[] frame = Arrays.copyOfRange(input, 1, input.length);
-        ServerMessage message = Attempt.at(input, () -> read(op, frame));
+        ServerMessage message = GuardedDecoder.decodeOrNull(input, () -> read(op, frame));
         if (message != null) {
-            Likeness.check(message, read(op, written(message)));
+            DeepEquality.check(message, read(op, written(message)));
         }
     }
 

@@ -39,13 +39,13 @@ final class ConfigurationTarget {
     }
 
     /// All inputs share one temporary directory.
-    private static final ConfigurationTarget PLACE = new ConfigurationTarget();
+    private static final ConfigurationTarget INSTANCE = new ConfigurationTarget();
 
     static void configuration(byte[] input) throws Exception {
-        PLACE.take(input);
+        INSTANCE.run(input);
     }
 
-    private void take(byte[] input) throws Exception {
+    private void run(byte[] input) throws Exception {
         int zero = 0;
         while (zero < input.length && input[zero] != 0) {
             zero++;
@@ -59,17 +59,17 @@ final class ConfigurationTarget {
         String text = new String(input, zero, input.length - zero, StandardCharsets.ISO_8859_1);
         String placed = text.replace(DATA_DIRECTORY, directory.resolve("data").toString());
         Files.writeString(file, placed.substring(Math.min(1, placed.length())), StandardCharsets.ISO_8859_1);
-        ServerConfig config = Attempt.within(
+        ServerConfig config = GuardedDecoder.decodeWithin(
                 CONSTANT_BYTES + BYTES_PER_BYTE * input.length,
                 InvalidConfigException.class,
                 () -> ConfigReader.read(List.of(file.toString()), new Properties()));
         if (config != null) {
-            checkSense(config);
+            checkValues(config);
         }
     }
 
     /// An accepted configuration must have values that a server can run with.
-    private static void checkSense(ServerConfig config) {
+    private static void checkValues(ServerConfig config) {
         ServerConfig.Timing timing = config.timing();
         check(timing.tickMillis() > 0, "a tick", timing);
         check(timing.minSessionTimeoutMillis() > 0, "the shortest session timeout", timing);

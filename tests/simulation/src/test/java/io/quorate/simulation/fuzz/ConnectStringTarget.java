@@ -10,13 +10,13 @@ final class ConnectStringTarget {
 
     static void connectString(byte[] input) throws Exception {
         String text = new String(input, StandardCharsets.UTF_8);
-        ConnectString read = Attempt.within(
-                Attempt.CONSTANT_BYTES + Attempt.BYTES_PER_BYTE * input.length,
+        ConnectString read = GuardedDecoder.decodeWithin(
+                GuardedDecoder.CONSTANT_BYTES + GuardedDecoder.BYTES_PER_BYTE * input.length,
                 IllegalArgumentException.class,
                 () -> ConnectString.parse(text));
         if (read != null) {
             for (ServerAddress server : read.servers()) {
-                Likeness.check(server, ServerAddress.parse(server.toString()));
+                DeepEquality.check(server, ServerAddress.parse(server.toString()));
             }
         }
     }

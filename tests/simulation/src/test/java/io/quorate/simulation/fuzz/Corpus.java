@@ -16,7 +16,7 @@ final class Corpus {
     /// Sorted by name, because the order of a directory listing is undefined.
     static SortedMap<String, byte[]> of(Target target) throws IOException {
         SortedMap<String, byte[]> inputs = new TreeMap<>();
-        try (Stream<Path> files = Files.list(directory().resolve(target.word()))) {
+        try (Stream<Path> files = Files.list(directory().resolve(target.targetName()))) {
             for (Path file : files.toList()) {
                 inputs.put(String.valueOf(file.getFileName()), Files.readAllBytes(file));
             }

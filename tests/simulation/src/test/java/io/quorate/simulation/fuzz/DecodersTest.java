@@ -1,7 +1,7 @@
 package io.quorate.simulation.fuzz;
 
 import io.quorate.simulation.NotQuick;
-import io.quorate.simulation.world.Chance;
+import io.quorate.simulation.world.RandomStreams;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +15,7 @@ class DecodersTest {
 
     @ParameterizedTest(name = "{0}")
     @EnumSource
-    void theCorpusBreaksNoPromise(Target target) throws Exception {
+    void theCorpusPasses(Target target) throws Exception {
         for (Map.Entry<String, byte[]> input : Corpus.of(target).entrySet()) {
             take(target, input.getValue(), input.getKey());
         }
@@ -24,17 +24,17 @@ class DecodersTest {
     @ParameterizedTest(name = "{0}")
     @EnumSource
     @NotQuick
-    void nearlyRightBytesBreakNoPromise(Target target) throws Exception {
+    void mutatedInputsPass(Target target) throws Exception {
         List<byte[]> corpus = List.copyOf(Corpus.of(target).values());
-        Mutator mutator = new Mutator(new Chance(SEED).stream(target.word()), corpus);
-        for (int round = 0; round < target.quickRounds(); round++) {
+        Mutator mutator = new Mutator(new RandomStreams(SEED).stream(target.targetName()), corpus);
+        for (int round = 0; round < target.testRounds(); round++) {
             take(target, mutator.next(), "round " + round);
         }
     }
 
     private static void take(Target target, byte[] input, String name) {
         try {
-            target.take(input);
+            target.run(input);
         } catch (Exception | AssertionError | StackOverflowError e) {
             throw new AssertionError(
                     name + " of " + target + ", " + HexFormat.of().formatHex(input), e);

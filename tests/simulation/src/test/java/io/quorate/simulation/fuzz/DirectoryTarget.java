@@ -10,16 +10,16 @@ import io.quorate.protocol.txn.TxnCodec;
 import io.quorate.protocol.txn.TxnHeader;
 import io.quorate.replica.Recovered;
 import io.quorate.runtime.disk.StorageWork;
-import io.quorate.storage.DataDirectory;
 import io.quorate.storage.StorageFailure;
-import io.quorate.storage.StorageSettings;
+import io.quorate.storage.directory.DataDirectory;
+import io.quorate.storage.directory.StorageSettings;
 import io.quorate.storage.memory.FaultyDisk;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /// The fuzz target for a data directory: logs, plain and compressed snapshots, and epoch files. An input is a
-/// {@link Folder}.
+/// {@link DirectoryInput}.
 final class DirectoryTarget {
     private static final Path ROOT = Path.of("/data");
     private static final Path FILES = ROOT.resolve("version-2");
@@ -35,9 +35,10 @@ final class DirectoryTarget {
     private DirectoryTarget() {}
 
     static void directory(byte[] input) throws Exception {
-        Folder folder = Folder.of(input);
+        DirectoryInput folder = DirectoryInput.of(input);
         long allowed = BYTES_PER_FILE * (1 + folder.files().size()) + BYTES_PER_BYTE * folder.inflatedBytes();
-        Recovered found = Attempt.within(allowed, StorageFailure.class, () -> recover(disk(folder), folder));
+        Recovered found =
+                GuardedDecoder.decodeWithin(allowed, StorageFailure.class, () -> recover(disk(folder), folder));
         if (found == null) {
             return;
         }
@@ -49,36 +50,36 @@ final class DirectoryTarget {
         continues(disk, folder, once);
     }
 
-    private static FaultyDisk disk(Folder folder) throws IOException {
+    private static FaultyDisk disk(DirectoryInput folder) throws IOException {
         FaultyDisk disk = new FaultyDisk();
         disk.createDirectories(FILES);
         folder.files().forEach((name, content) -> disk.put(FILES.resolve(name), content));
         return disk;
     }
 
-    private static DataDirectory open(FaultyDisk disk, Folder folder) {
+    private static DataDirectory open(FaultyDisk disk, DirectoryInput folder) {
         StorageSettings settings =
                 new StorageSettings(0, 0, true, 100, MAX_RECORD_BYTES, true, true, folder.trustsLogAlone());
         return DataDirectory.open(disk, ROOT, ROOT, settings);
     }
 
-    private static Recovered recover(FaultyDisk disk, Folder folder) {
+    private static Recovered recover(FaultyDisk disk, DirectoryInput folder) {
         try (DataDirectory directory = open(disk, folder)) {
             return StorageWork.recover(directory);
         }
     }
 
     private static void checkSame(Recovered one, Recovered other) {
-        if (!one.tree().sameAs(other.tree())) {
+        if (!one.tree().contentEquals(other.tree())) {
             throw new AssertionError("recovered " + one.tree() + ", and then " + other.tree());
         }
-        Likeness.check(one.currentEpoch(), other.currentEpoch());
-        Likeness.check(one.acceptedEpoch(), other.acceptedEpoch());
-        Likeness.check(one.recent(), other.recent());
+        DeepEquality.check(one.currentEpoch(), other.currentEpoch());
+        DeepEquality.check(one.acceptedEpoch(), other.acceptedEpoch());
+        DeepEquality.check(one.recent(), other.recent());
     }
 
     /// The recovered directory must accept another txn, and the next recovery must find that txn.
-    private static void continues(FaultyDisk disk, Folder folder, Recovered recovered) {
+    private static void continues(FaultyDisk disk, DirectoryInput folder, Recovered recovered) {
         LoggedTxn next = successor(recovered.tree().zxid());
         if (next == null) {
             return;
@@ -90,7 +91,7 @@ final class DirectoryTarget {
         }
         Recovered after = recover(disk, folder);
         if (!after.tree()
-                .sameAs(recovered.tree().apply(next.header(), next.txn()).tree())) {
+                .contentEquals(recovered.tree().apply(next.header(), next.txn()).tree())) {
             throw new AssertionError(
                     "recovered " + recovered.tree() + ", appended a txn, and then recovered " + after.tree());
         }
@@ -102,6 +103,6 @@ final class DirectoryTarget {
             return null;
         }
         Txn.Create create = new Txn.Create(OpCode.CREATE, "/next", new byte[3], Acl.OPEN, false, 99, 0);
-        return TxnCodec.seal(new TxnHeader(new SessionId(1), 1, last.next(), 1), create, null);
+        return TxnCodec.toLogged(new TxnHeader(new SessionId(1), 1, last.next(), 1), create, null);
     }
 }

@@ -14,9 +14,9 @@ import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnCodec;
 import io.quorate.protocol.txn.TxnHeader;
 import io.quorate.runtime.disk.StorageWork;
-import io.quorate.simulation.fuzz.Folder.Kind;
-import io.quorate.storage.DataDirectory;
-import io.quorate.storage.StorageSettings;
+import io.quorate.simulation.fuzz.DirectoryInput.Kind;
+import io.quorate.storage.directory.DataDirectory;
+import io.quorate.storage.directory.StorageSettings;
 import io.quorate.storage.memory.FaultyDisk;
 import io.quorate.tree.Tree;
 import java.io.IOException;
@@ -57,13 +57,13 @@ final class FileSeeds {
                 new Txn.Delete(OpCode.DELETE_CONTAINER, "/box"),
                 new Txn.CloseSession(List.of("/e")));
         List<LoggedTxn> logged = new ArrayList<>();
-        Tree tree = Tree.fresh();
+        Tree tree = Tree.initial();
         Zxid zxid = Zxid.startOf(epoch);
         for (Txn txn : txns) {
             zxid = zxid.next();
             TxnHeader header = new TxnHeader(SESSION, (int) zxid.counter(), zxid, TIME_MILLIS + zxid.counter());
             tree = tree.apply(header, txn).tree();
-            logged.add(TxnCodec.seal(header, txn, tree.digest()));
+            logged.add(TxnCodec.toLogged(header, txn, tree.digest()));
         }
         return logged;
     }
@@ -83,7 +83,7 @@ final class FileSeeds {
         seeds.add("close-session-old", Arrays.copyOf(old, 32));
     }
 
-    static void histories(Seeds seeds) {
+    static void historyChecker(Seeds seeds) {
         seeds.add("every-kind", buffers(history(5)));
         List<LoggedTxn> twice = new ArrayList<>(history(5));
         twice.addAll(history(6));
@@ -97,7 +97,7 @@ final class FileSeeds {
     }
 
     static void snapshotFiles(Seeds seeds) throws Exception {
-        byte[] file = StockFiles.snapshot(history(5), "");
+        byte[] file = ZooKeeperFiles.snapshot(history(5), "");
         seeds.add("stock", file);
         // Releases before 3.9 write no last zxid, and releases before 3.6 write no digest.
         seeds.add("before-3.9", Arrays.copyOf(file, file.length - 8 - 13));
@@ -111,11 +111,11 @@ final class FileSeeds {
     static void snapshotStreams(Seeds seeds) throws Exception {
         JuteWriter signature = new JuteWriter();
         signature.writeString("BenWasHere");
-        seeds.add("stock", Stock.joined(body(), signature.toByteArray()));
+        seeds.add("stock", ZooKeeperRecords.joined(body(), signature.toByteArray()));
     }
 
     private static byte[] body() throws Exception {
-        byte[] file = StockFiles.snapshot(history(5), "");
+        byte[] file = ZooKeeperFiles.snapshot(history(5), "");
         return Arrays.copyOfRange(file, FILE_HEADER_BYTES, file.length - SNAPSHOT_TRAILER_BYTES);
     }
 
@@ -125,15 +125,15 @@ final class FileSeeds {
         Zxid first = history.getFirst().zxid();
         Zxid middle = early.getLast().zxid();
         byte[] txns = buffers(history);
-        byte[] fresh = StockFiles.snapshot(List.of(), "");
+        byte[] fresh = ZooKeeperFiles.snapshot(List.of(), "");
         LogPart all = new LogPart(Kind.TXNS, first, txns);
         seeds.add(
                 "stock-log",
-                folder(Kind.SNAPSHOT, Zxid.ZERO, fresh, new LogPart(Kind.LOG, first, StockFiles.log(history))));
+                folder(Kind.SNAPSHOT, Zxid.ZERO, fresh, new LogPart(Kind.LOG, first, ZooKeeperFiles.log(history))));
         seeds.add("padded", folder(Kind.SNAPSHOT, Zxid.ZERO, fresh, new LogPart(Kind.PADDED_TXNS, first, txns)));
-        seeds.add("plain", folder(Kind.SNAPSHOT, middle, StockFiles.snapshot(early, ""), all));
-        seeds.add("snappy", folder(Kind.SNAPSHOT_SNAPPY, middle, StockFiles.snapshot(early, "snappy"), all));
-        seeds.add("gzip", folder(Kind.SNAPSHOT_GZIP, middle, StockFiles.snapshot(early, "gz"), all));
+        seeds.add("plain", folder(Kind.SNAPSHOT, middle, ZooKeeperFiles.snapshot(early, ""), all));
+        seeds.add("snappy", folder(Kind.SNAPSHOT_SNAPPY, middle, ZooKeeperFiles.snapshot(early, "snappy"), all));
+        seeds.add("gzip", folder(Kind.SNAPSHOT_GZIP, middle, ZooKeeperFiles.snapshot(early, "gz"), all));
         seeds.add("body", folder(Kind.BODY, history.getLast().zxid(), body(), all));
         seeds.add("body-gzip", folder(Kind.BODY_GZIP, history.getLast().zxid(), body(), all));
         seeds.add("log-alone", alone(all));
@@ -144,30 +144,30 @@ final class FileSeeds {
 
     private record LogPart(Kind kind, Zxid first, byte[] content) {
         void addTo(JuteWriter folder) {
-            Folder.add(folder, kind, first, content);
+            DirectoryInput.add(folder, kind, first, content);
         }
     }
 
     private static byte[] folder(Kind kind, Zxid zxid, byte[] snapshot, LogPart log) {
-        JuteWriter folder = Folder.begin(false);
-        Folder.add(folder, kind, zxid, snapshot);
+        JuteWriter folder = DirectoryInput.begin(false);
+        DirectoryInput.add(folder, kind, zxid, snapshot);
         log.addTo(folder);
         return folder.toByteArray();
     }
 
     private static byte[] alone(LogPart log) {
-        JuteWriter folder = Folder.begin(true);
+        JuteWriter folder = DirectoryInput.begin(true);
         log.addTo(folder);
         return folder.toByteArray();
     }
 
     private static byte[] epochs(byte[] fresh, LogPart log) {
-        JuteWriter folder = Folder.begin(false);
-        Folder.add(folder, Kind.SNAPSHOT, Zxid.ZERO, fresh);
-        Folder.add(folder, Kind.ACCEPTED_EPOCH, Zxid.ZERO, text("7"));
-        Folder.add(folder, Kind.CURRENT_EPOCH, Zxid.ZERO, text("5"));
+        JuteWriter folder = DirectoryInput.begin(false);
+        DirectoryInput.add(folder, Kind.SNAPSHOT, Zxid.ZERO, fresh);
+        DirectoryInput.add(folder, Kind.ACCEPTED_EPOCH, Zxid.ZERO, text("7"));
+        DirectoryInput.add(folder, Kind.CURRENT_EPOCH, Zxid.ZERO, text("5"));
         log.addTo(folder);
-        Folder.add(folder, Kind.TXNS, Zxid.of(7, 1), buffers(history(7).subList(0, 2)));
+        DirectoryInput.add(folder, Kind.TXNS, Zxid.of(7, 1), buffers(history(7).subList(0, 2)));
         return folder.toByteArray();
     }
 
@@ -183,21 +183,21 @@ final class FileSeeds {
                 directory.log().roll();
             }
         }
-        JuteWriter folder = Folder.begin(false);
+        JuteWriter folder = DirectoryInput.begin(false);
         for (String name : disk.list(root.resolve("version-2"))) {
-            Kind kind = Kind.ofOurs(name);
+            Kind kind = Kind.ofFileName(name);
             if (kind != null) {
                 byte[] content = disk.contentOf(root.resolve("version-2").resolve(name));
-                Folder.add(folder, kind, Kind.zxidIn(name), content);
+                DirectoryInput.add(folder, kind, Kind.zxidIn(name), content);
             }
         }
         return folder.toByteArray();
     }
 
     private static byte[] damagedSnapshot(byte[] fresh, Zxid middle, LogPart log) {
-        JuteWriter folder = Folder.begin(false);
-        Folder.add(folder, Kind.SNAPSHOT, Zxid.ZERO, fresh);
-        Folder.add(folder, Kind.BODY, middle, text("damaged"));
+        JuteWriter folder = DirectoryInput.begin(false);
+        DirectoryInput.add(folder, Kind.SNAPSHOT, Zxid.ZERO, fresh);
+        DirectoryInput.add(folder, Kind.BODY, middle, text("damaged"));
         log.addTo(folder);
         return folder.toByteArray();
     }

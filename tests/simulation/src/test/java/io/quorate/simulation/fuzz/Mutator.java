@@ -30,42 +30,42 @@ final class Mutator {
         Integer.MIN_VALUE
     };
 
-    private final RandomGenerator chance;
+    private final RandomGenerator randomStreams;
     private final List<byte[]> corpus;
 
-    Mutator(RandomGenerator chance, List<byte[]> corpus) {
-        this.chance = chance;
+    Mutator(RandomGenerator randomStreams, List<byte[]> corpus) {
+        this.randomStreams = randomStreams;
         this.corpus = corpus;
     }
 
     byte[] next() {
         byte[] bytes = any();
-        for (int times = 1 + chance.nextInt(4); times > 0; times--) {
+        for (int times = 1 + randomStreams.nextInt(4); times > 0; times--) {
             bytes = changed(bytes);
         }
         return bytes;
     }
 
     private byte[] any() {
-        return corpus.get(chance.nextInt(corpus.size())).clone();
+        return corpus.get(randomStreams.nextInt(corpus.size())).clone();
     }
 
     private byte[] changed(byte[] bytes) {
         if (bytes.length == 0) {
             return any();
         }
-        int at = chance.nextInt(bytes.length);
-        return switch (chance.nextInt(10)) {
-            case 0 -> with(bytes, at, (byte) chance.nextInt());
-            case 1 -> with(bytes, at, (byte) (bytes[at] ^ 1 << chance.nextInt(Byte.SIZE)));
-            case 2 -> with(bytes, at, (byte) (bytes[at] + chance.nextInt(-2, 3)));
-            case 3, 4 -> withInt(bytes, at, BOUNDARIES[chance.nextInt(BOUNDARIES.length)]);
+        int at = randomStreams.nextInt(bytes.length);
+        return switch (randomStreams.nextInt(10)) {
+            case 0 -> with(bytes, at, (byte) randomStreams.nextInt());
+            case 1 -> with(bytes, at, (byte) (bytes[at] ^ 1 << randomStreams.nextInt(Byte.SIZE)));
+            case 2 -> with(bytes, at, (byte) (bytes[at] + randomStreams.nextInt(-2, 3)));
+            case 3, 4 -> withInt(bytes, at, BOUNDARIES[randomStreams.nextInt(BOUNDARIES.length)]);
             // A length field close to the number of remaining bytes, so that it just fits or just does not.
-            case 5 -> withInt(bytes, at, bytes.length - at - Integer.BYTES + chance.nextInt(-3, 4));
+            case 5 -> withInt(bytes, at, bytes.length - at - Integer.BYTES + randomStreams.nextInt(-3, 4));
             case 6 -> Arrays.copyOf(bytes, at);
             case 7 -> spliced(bytes, at, any());
-            case 8 -> without(bytes, at, Math.min(bytes.length - at, 1 + chance.nextInt(16)));
-            default -> repeated(bytes, at, Math.min(bytes.length - at, 1 + chance.nextInt(64)));
+            case 8 -> without(bytes, at, Math.min(bytes.length - at, 1 + randomStreams.nextInt(16)));
+            default -> repeated(bytes, at, Math.min(bytes.length - at, 1 + randomStreams.nextInt(64)));
         };
     }
 
@@ -83,7 +83,7 @@ final class Mutator {
     }
 
     private byte[] spliced(byte[] bytes, int at, byte[] other) {
-        int from = other.length == 0 ? 0 : chance.nextInt(other.length);
+        int from = other.length == 0 ? 0 : randomStreams.nextInt(other.length);
         return joined(Arrays.copyOf(bytes, at), Arrays.copyOfRange(other, from, other.length));
     }
 

@@ -35,48 +35,48 @@ final class PeerSeeds {
         byte[] proposal = packet(2, zxid, txn);
         byte[] commit = packet(4, zxid, null);
         seeds.add("info", info);
-        seeds.add("diff", Stock.joined(packet(13, zxid, null), proposal, commit, newLeader, upToDate));
-        seeds.add("trunc", Stock.joined(packet(14, 0x400000007L, null), newLeader, upToDate));
+        seeds.add("diff", ZooKeeperRecords.joined(packet(13, zxid, null), proposal, commit, newLeader, upToDate));
+        seeds.add("trunc", ZooKeeperRecords.joined(packet(14, 0x400000007L, null), newLeader, upToDate));
         seeds.add("snap", packet(15, zxid, null));
         seeds.add("proposal", proposal);
         seeds.add("inform", packet(8, zxid, txn));
         seeds.add("commit-and-activate", packet(9, zxid, longs(3)));
-        seeds.add("inform-and-activate", packet(19, zxid, Stock.joined(longs(3), txn)));
+        seeds.add("inform-and-activate", packet(19, zxid, ZooKeeperRecords.joined(longs(3), txn)));
         seeds.add("ping", packet(5, zxid, null));
-        seeds.add("revalidate", packet(6, NO_ZXID, Stock.joined(longs(0x1000012345600L), new byte[] {1})));
+        seeds.add("revalidate", packet(6, NO_ZXID, ZooKeeperRecords.joined(longs(0x1000012345600L), new byte[] {1})));
         seeds.add("sync", packet(7, 0, null));
     }
 
     static void fromLearner(Seeds seeds) {
-        byte[] info = packet(11, EPOCH_START, Stock.bytes(new LearnerInfo(2, 0x10000, 0x100000000L)));
+        byte[] info = packet(11, EPOCH_START, ZooKeeperRecords.bytes(new LearnerInfo(2, 0x10000, 0x100000000L)));
         byte[] ackEpoch = packet(18, 0x400000007L, ints(4));
         byte[] ack = packet(3, EPOCH_START, null);
-        seeds.add("joining", Stock.joined(info, ackEpoch, ack));
-        seeds.add("observer", packet(16, EPOCH_START, Stock.bytes(new LearnerInfo(9, 0x10000, 0))));
+        seeds.add("joining", ZooKeeperRecords.joined(info, ackEpoch, ack));
+        seeds.add("observer", packet(16, EPOCH_START, ZooKeeperRecords.bytes(new LearnerInfo(9, 0x10000, 0))));
         seeds.add("old-info", packet(11, EPOCH_START, longs(2)));
         seeds.add("ack-epoch-again", packet(18, 0x400000007L, ints(-1)));
         seeds.add("ack", packet(3, EPOCH_START + 1, null));
         seeds.add("ping", packet(5, EPOCH_START + 1, sessions()));
-        seeds.add("revalidate", packet(6, NO_ZXID, Stock.joined(longs(0x1000012345600L), ints(30_000))));
-        byte[] create = Stock.bytes(new CreateRequest("/app/a", new byte[9], Stock.GUARDED, 1));
+        seeds.add("revalidate", packet(6, NO_ZXID, ZooKeeperRecords.joined(longs(0x1000012345600L), ints(30_000))));
+        byte[] create = ZooKeeperRecords.bytes(new CreateRequest("/app/a", new byte[9], ZooKeeperRecords.GUARDED, 1));
         seeds.add("create", request(OpCode.CREATE, create));
-        seeds.add("multi", request(OpCode.MULTI, Stock.bytes(ClientSeeds.multi())));
+        seeds.add("multi", request(OpCode.MULTI, ZooKeeperRecords.bytes(ClientSeeds.multi())));
         seeds.add("create-session", request(OpCode.CREATE_SESSION, ints(30_000)));
         seeds.add("close-session", request(OpCode.CLOSE_SESSION, new byte[0]));
     }
 
     private static byte[] request(OpCode op, byte[] body) {
-        byte[] data = Stock.joined(longs(0x1000012345600L), ints(77, op.code()), body);
+        byte[] data = ZooKeeperRecords.joined(longs(0x1000012345600L), ints(77, op.code()), body);
         List<Id> identities = List.of(new Id("ip", "127.0.0.1"), new Id("digest", "user:hash"));
-        return Stock.bytes(new QuorumPacket(1, NO_ZXID, data, identities));
+        return ZooKeeperRecords.bytes(new QuorumPacket(1, NO_ZXID, data, identities));
     }
 
     private static byte[] packet(int type, long zxid, byte @Nullable [] data) {
-        return Stock.bytes(new QuorumPacket(type, zxid, data, null));
+        return ZooKeeperRecords.bytes(new QuorumPacket(type, zxid, data, null));
     }
 
     private static byte[] sessions() {
-        return Stock.joined(longs(0x1000012345600L), ints(30_000), longs(0x2000012345600L), ints(4_000));
+        return ZooKeeperRecords.joined(longs(0x1000012345600L), ints(30_000), longs(0x2000012345600L), ints(4_000));
     }
 
     private static byte[] ints(int... values) {
@@ -95,7 +95,7 @@ final class PeerSeeds {
         seeds.add("old", longs(3));
         seeds.add("one", hello("one:3888"));
         seeds.add("several", hello("one:3888", "[fe80::1]:3888", "10.0.0.1:13888"));
-        seeds.add("anywhere", Stock.joined(longs(-65536, 3), jute("0.0.0.0:3888")));
+        seeds.add("anywhere", ZooKeeperRecords.joined(longs(-65536, 3), jute("0.0.0.0:3888")));
     }
 
     private static byte[] hello(String... addresses) {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Fuzz targets for the protocols between servers: leader and learner packets, and the election port.
 final class PeerTargets {
-    private static final int LONGEST_CHECKED_PREFIX = 400;
+    private static final int MAX_CHECKED_PREFIX = 400;
     private static final int NOT_YET = -1;
     private static final int MALFORMED = -2;
 
@@ -33,7 +33,7 @@ final class PeerTargets {
     }
 
     private static void packets(byte[] stream, Function<JuteReader, PeerMessage> codec) throws Exception {
-        Received whole = Attempt.at(stream, () -> new Received(codec).take(stream, 0, stream.length));
+        Received whole = GuardedDecoder.decodeOrNull(stream, () -> new Received(codec).take(stream, 0, stream.length));
         if (whole == null) {
             throw new AssertionError("a malformed packet must be recorded, not thrown");
         }
@@ -43,8 +43,8 @@ final class PeerTargets {
             cut.take(stream, from, length);
             from += length;
         }
-        Likeness.check(whole.messages, cut.messages);
-        Likeness.check(whole.complaint == null, cut.complaint == null);
+        DeepEquality.check(whole.messages, cut.messages);
+        DeepEquality.check(whole.error == null, cut.error == null);
         whole.messages.forEach(message -> writeAndRead(message, codec));
         checkPrefixes(stream, PeerCodec::sizeOfPacket);
     }
@@ -53,8 +53,8 @@ final class PeerTargets {
         JuteWriter out = new JuteWriter();
         PeerCodec.write(message, out);
         byte[] written = out.toByteArray();
-        Likeness.check(written.length, PeerCodec.sizeOfPacket(written, 0, written.length));
-        Likeness.check(message, codec.apply(new JuteReader(written)));
+        DeepEquality.check(written.length, PeerCodec.sizeOfPacket(written, 0, written.length));
+        DeepEquality.check(message, codec.apply(new JuteReader(written)));
     }
 
     /// Decodes the complete packets among the bytes received so far.
@@ -62,14 +62,14 @@ final class PeerTargets {
         private final Function<JuteReader, PeerMessage> codec;
         private final List<PeerMessage> messages = new ArrayList<>();
         private byte[] unread = {};
-        private @Nullable String complaint;
+        private @Nullable String error;
 
         Received(Function<JuteReader, PeerMessage> codec) {
             this.codec = codec;
         }
 
         Received take(byte[] bytes, int offset, int length) {
-            if (complaint != null) {
+            if (error != null) {
                 return this;
             }
             byte[] all = Arrays.copyOf(unread, unread.length + length);
@@ -83,7 +83,7 @@ final class PeerTargets {
                     size = PeerCodec.sizeOfPacket(all, position, all.length - position);
                 }
             } catch (MalformedException e) {
-                complaint = e.getMessage();
+                error = e.getMessage();
             }
             unread = Arrays.copyOfRange(all, position, all.length);
             return this;
@@ -91,20 +91,20 @@ final class PeerTargets {
     }
 
     static void hello(byte[] bytes) throws Exception {
-        Hello hello = Attempt.at(bytes, () -> ElectionCodec.readHello(bytes));
+        Hello hello = GuardedDecoder.decodeOrNull(bytes, () -> ElectionCodec.readHello(bytes));
         if (hello != null) {
-            Likeness.check(hello, ElectionCodec.readHello(ElectionCodec.writeHello(hello)));
+            DeepEquality.check(hello, ElectionCodec.readHello(ElectionCodec.writeHello(hello)));
         }
         checkPrefixes(bytes, ElectionCodec::sizeOfHello);
     }
 
     /// An input is a notification without its length prefix.
     static void notification(byte[] body) throws Exception {
-        ElectionNotification read = Attempt.at(body, () -> ElectionCodec.read(body));
+        ElectionNotification read = GuardedDecoder.decodeOrNull(body, () -> ElectionCodec.read(body));
         if (read != null) {
             // Only two of the formats are still written, and the shorter one has no version field.
             int version = read.formatVersion() < 2 ? 0 : 2;
-            Likeness.check(
+            DeepEquality.check(
                     new ElectionNotification(read.state(), read.vote(), version, read.config()),
                     ElectionCodec.read(ElectionCodec.write(read)));
         }
@@ -117,16 +117,17 @@ final class PeerTargets {
     /// Once a prefix yields a size or is malformed, more bytes must not change that result.
     private static void checkPrefixes(byte[] bytes, Size size) {
         int known = NOT_YET;
-        for (int length = 0; length <= Math.min(bytes.length, LONGEST_CHECKED_PREFIX); length++) {
-            int told = told(bytes, length, size);
-            if (known != NOT_YET && told != known) {
-                throw new AssertionError("the size was " + known + " and with " + length + " bytes it becomes " + told);
+        for (int length = 0; length <= Math.min(bytes.length, MAX_CHECKED_PREFIX); length++) {
+            int sizeOf = sizeOf(bytes, length, size);
+            if (known != NOT_YET && sizeOf != known) {
+                throw new AssertionError(
+                        "the size was " + known + " and with " + length + " bytes it becomes " + sizeOf);
             }
-            known = told;
+            known = sizeOf;
         }
     }
 
-    private static int told(byte[] bytes, int length, Size size) {
+    private static int sizeOf(byte[] bytes, int length, Size size) {
         try {
             return size.of(bytes, 0, length);
         } catch (MalformedException e) {

@@ -1,6 +1,6 @@
 package io.quorate.simulation.fuzz;
 
-import io.quorate.simulation.world.Chance;
+import io.quorate.simulation.world.RandomStreams;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -8,18 +8,18 @@ import java.util.random.RandomGenerator;
 
 /// Splits an input at random positions, as a network may. The same input is always split in the same way.
 final class Pieces {
-    private static final int LONGEST_SHORT = 7;
-    private static final int LONGEST_LONG = 700;
+    private static final int MAX_SHORT_PIECE = 7;
+    private static final int MAX_LONG_PIECE = 700;
 
     private Pieces() {}
 
     /// The lengths of the pieces. A piece may be a single byte.
     static List<Integer> of(byte[] input) {
-        RandomGenerator chance = new Chance(Arrays.hashCode(input)).stream("pieces");
+        RandomGenerator randomStreams = new RandomStreams(Arrays.hashCode(input)).stream("pieces");
         List<Integer> lengths = new ArrayList<>();
         for (int left = input.length; left > 0; left -= lengths.getLast()) {
-            int longest = chance.nextInt(4) == 0 ? LONGEST_LONG : LONGEST_SHORT;
-            lengths.add(Math.min(left, 1 + chance.nextInt(longest)));
+            int longest = randomStreams.nextInt(4) == 0 ? MAX_LONG_PIECE : MAX_SHORT_PIECE;
+            lengths.add(Math.min(left, 1 + randomStreams.nextInt(longest)));
         }
         return lengths;
     }

@@ -28,7 +28,7 @@ final class Seeds {
             case HELLO -> PeerSeeds.hellos(seeds);
             case NOTIFICATION -> PeerSeeds.notifications(seeds);
             case TXN -> FileSeeds.txns(seeds);
-            case HISTORY -> FileSeeds.histories(seeds);
+            case HISTORY -> FileSeeds.historyChecker(seeds);
             case SNAPSHOT_FILE -> FileSeeds.snapshotFiles(seeds);
             case SNAPSHOT_BODY -> FileSeeds.snapshotBodies(seeds);
             case SNAPSHOT_STREAM -> FileSeeds.snapshotStreams(seeds);
@@ -50,7 +50,7 @@ final class Seeds {
     /// Writes all seed inputs below the directory given as the first argument.
     public static void main(String[] arguments) throws Exception {
         for (Target target : Target.values()) {
-            Path directory = Path.of(arguments[0]).resolve(target.word());
+            Path directory = Path.of(arguments[0]).resolve(target.targetName());
             Files.createDirectories(directory);
             for (Map.Entry<String, byte[]> seed : of(target).entrySet()) {
                 write(directory.resolve(seed.getKey()), seed.getValue());

@@ -30,40 +30,41 @@ final class SnapshotTargets {
 
     /// An input is a whole file. It is read to the end only if its checksums are valid.
     static void file(byte[] bytes) throws Exception {
-        decode(bytes, SnapshotDecoder::file);
-        tree(bytes, SnapshotDecoder::file);
+        decode(bytes, SnapshotDecoder::forFile);
+        tree(bytes, SnapshotDecoder::forFile);
     }
 
     /// An input is the stream after a SNAP packet.
     static void stream(byte[] bytes) throws Exception {
-        decode(bytes, SnapshotDecoder::stream);
-        tree(bytes, SnapshotDecoder::stream);
+        decode(bytes, SnapshotDecoder::forStream);
+        tree(bytes, SnapshotDecoder::forStream);
     }
 
     /// An input is the body of a file. The header and valid checksums are added.
     static void body(byte[] body) throws Exception {
-        file(Sealed.snapshot(body, NAMED));
+        file(Checksums.snapshot(body, NAMED));
     }
 
     private static void decode(byte[] bytes, Function<SnapshotSink, SnapshotDecoder> format) throws Exception {
-        Heard whole = Attempt.at(bytes, () -> Heard.whole(bytes, format));
-        Heard cut = Heard.cut(bytes, format);
-        Likeness.check(whole == null, cut == null);
+        SnapshotContent whole = GuardedDecoder.decodeOrNull(bytes, () -> SnapshotContent.whole(bytes, format));
+        SnapshotContent cut = SnapshotContent.cut(bytes, format);
+        DeepEquality.check(whole == null, cut == null);
         if (whole != null && cut != null) {
-            Likeness.check(whole.consumed, cut.consumed);
-            Likeness.check(whole.said, cut.said);
+            DeepEquality.check(whole.consumed, cut.consumed);
+            DeepEquality.check(whole.recordedDigest, cut.recordedDigest);
             if (whole.finished) {
-                Heard again = Heard.whole(encoded(SnapshotEncoder.stream(whole)), SnapshotDecoder::stream);
-                Likeness.check(whole.sessions, again.sessions);
-                Likeness.check(whole.znodes, again.znodes);
+                SnapshotContent again =
+                        SnapshotContent.whole(encoded(SnapshotEncoder.forStream(whole)), SnapshotDecoder::forStream);
+                DeepEquality.check(whole.sessions, again.sessions);
+                DeepEquality.check(whole.znodes, again.znodes);
             }
         }
     }
 
     /// A tree that was decoded must survive encoding and decoding.
     private static void tree(byte[] bytes, Function<SnapshotSink, SnapshotDecoder> format) throws Exception {
-        Tree tree = Attempt.within(
-                Attempt.CONSTANT_BYTES + TREE_BYTES_PER_BYTE * bytes.length,
+        Tree tree = GuardedDecoder.decodeWithin(
+                GuardedDecoder.CONSTANT_BYTES + TREE_BYTES_PER_BYTE * bytes.length,
                 MalformedException.class,
                 () -> treeOf(bytes, format));
         if (tree != null) {
@@ -75,7 +76,7 @@ final class SnapshotTargets {
         TreeBuilder builder = new TreeBuilder();
         SnapshotDecoder decoder = format.apply(builder);
         decoder.feed(bytes, 0, bytes.length);
-        if (!decoder.finished()) {
+        if (!decoder.isComplete()) {
             throw new MalformedException("it ends in the middle");
         }
         return builder.build(NAMED);
@@ -83,12 +84,12 @@ final class SnapshotTargets {
 
     /// A snapshot of `tree` must give the same tree.
     static void checkWritten(Tree tree) {
-        byte[] written = encoded(SnapshotEncoder.file(tree));
+        byte[] written = encoded(SnapshotEncoder.forFile(tree));
         TreeBuilder builder = new TreeBuilder();
-        SnapshotDecoder decoder = SnapshotDecoder.file(builder);
+        SnapshotDecoder decoder = SnapshotDecoder.forFile(builder);
         decoder.feed(written, 0, written.length);
         Tree again = builder.build(tree.zxid());
-        if (!decoder.finished() || !tree.sameAs(again)) {
+        if (!decoder.isComplete() || !tree.contentEquals(again)) {
             throw new AssertionError("wrote " + tree + ", and then read " + again);
         }
     }
@@ -100,29 +101,29 @@ final class SnapshotTargets {
     }
 
     /// Records the whole content of a snapshot, in order.
-    private static final class Heard implements SnapshotSink, SnapshotSource {
+    private static final class SnapshotContent implements SnapshotSink, SnapshotSource {
         private final List<Map.Entry<SessionId, Integer>> sessions = new ArrayList<>();
         private final List<ZnodeImage> znodes = new ArrayList<>();
-        private @Nullable Record said;
+        private @Nullable Record recordedDigest;
         private int consumed;
         private boolean finished;
 
-        static Heard whole(byte[] bytes, Function<SnapshotSink, SnapshotDecoder> format) {
-            Heard heard = new Heard();
-            SnapshotDecoder decoder = format.apply(heard);
-            heard.consumed = decoder.feed(bytes, 0, bytes.length);
-            heard.finished = decoder.finished();
-            return heard;
+        static SnapshotContent whole(byte[] bytes, Function<SnapshotSink, SnapshotDecoder> format) {
+            SnapshotContent content = new SnapshotContent();
+            SnapshotDecoder decoder = format.apply(content);
+            content.consumed = decoder.feed(bytes, 0, bytes.length);
+            content.finished = decoder.isComplete();
+            return content;
         }
 
         /// Decodes in pieces. Returns null if the input is rejected.
-        static @Nullable Heard cut(byte[] bytes, Function<SnapshotSink, SnapshotDecoder> format) {
-            Heard heard = new Heard();
-            SnapshotDecoder decoder = format.apply(heard);
+        static @Nullable SnapshotContent cut(byte[] bytes, Function<SnapshotSink, SnapshotDecoder> format) {
+            SnapshotContent content = new SnapshotContent();
+            SnapshotDecoder decoder = format.apply(content);
             try {
                 for (int length : Pieces.of(bytes)) {
-                    int taken = decoder.feed(bytes, heard.consumed, length);
-                    heard.consumed += taken;
+                    int taken = decoder.feed(bytes, content.consumed, length);
+                    content.consumed += taken;
                     if (taken < length) {
                         break;
                     }
@@ -130,7 +131,7 @@ final class SnapshotTargets {
             } catch (MalformedException e) {
                 return null;
             }
-            return heard;
+            return content;
         }
 
         @Override
@@ -146,7 +147,7 @@ final class SnapshotTargets {
         @Override
         public void digest(Zxid zxid, TxnDigest digest) {
             record Said(Zxid zxid, TxnDigest digest) {}
-            said = new Said(zxid, digest);
+            recordedDigest = new Said(zxid, digest);
         }
 
         @Override

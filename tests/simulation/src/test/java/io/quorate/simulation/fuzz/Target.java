@@ -23,25 +23,25 @@ enum Target {
     ACL("acl", 20_000),
     CONNECT_STRING("connect-string", 20_000);
 
-    private final String word;
-    private final int quickRounds;
+    private final String targetName;
+    private final int testRounds;
 
-    Target(String word, int quickRounds) {
-        this.word = word;
-        this.quickRounds = quickRounds;
+    Target(String targetName, int testRounds) {
+        this.targetName = targetName;
+        this.testRounds = testRounds;
     }
 
     /// The target's name on the command line and in the corpus.
-    String word() {
-        return word;
+    String targetName() {
+        return targetName;
     }
 
     /// The number of mutated inputs that the regular tests try.
-    int quickRounds() {
-        return quickRounds;
+    int testRounds() {
+        return testRounds;
     }
 
-    void take(byte[] input) throws Exception {
+    void run(byte[] input) throws Exception {
         switch (this) {
             case HANDSHAKE -> ClientTargets.handshake(input);
             case REQUEST -> ClientTargets.request(input);
@@ -63,18 +63,18 @@ enum Target {
         }
     }
 
-    static Target named(String word) {
+    static Target named(String targetName) {
         for (Target target : values()) {
-            if (target.word.equals(word)) {
+            if (target.targetName.equals(targetName)) {
                 return target;
             }
         }
-        throw new IllegalArgumentException("there is no target '" + word + "'; expected one of "
-                + Arrays.stream(values()).map(Target::word).collect(Collectors.joining(", ")));
+        throw new IllegalArgumentException("there is no target '" + targetName + "'; expected one of "
+                + Arrays.stream(values()).map(Target::targetName).collect(Collectors.joining(", ")));
     }
 
     @Override
     public String toString() {
-        return word;
+        return targetName;
     }
 }

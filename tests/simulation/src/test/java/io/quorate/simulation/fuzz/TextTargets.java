@@ -22,7 +22,7 @@ final class TextTargets {
     /// An input is a path.
     static void path(byte[] input) throws Exception {
         String path = new String(input, StandardCharsets.UTF_8);
-        String problem = Attempt.at(input, () -> String.valueOf(ZnodePath.problemWith(path)));
+        String problem = GuardedDecoder.decodeOrNull(input, () -> String.valueOf(ZnodePath.validationError(path)));
         if (problem == null || problem.isBlank()) {
             throw new AssertionError("the path check returned no result");
         }
@@ -32,7 +32,7 @@ final class TextTargets {
                 throw new AssertionError(path + " is valid, but its parent " + parent + " is not");
             }
             if (!path.equals(ZnodePath.ROOT)) {
-                Likeness.check(path, ZnodePath.child(parent, ZnodePath.name(path)));
+                DeepEquality.check(path, ZnodePath.child(parent, ZnodePath.name(path)));
             }
         }
     }
@@ -47,13 +47,14 @@ final class TextTargets {
             }
         }
         List<Identity> who = List.of(PEER, PEER6, USER);
-        List<Acl> resolved = Attempt.at(input, () -> List.copyOf(orEmpty(AuthSettings.DEFAULT.resolve(asked, who))));
+        List<Acl> resolved = GuardedDecoder.decodeOrNull(
+                input, () -> List.copyOf(orEmpty(AuthSettings.DEFAULT.resolve(asked, who))));
         if (resolved == null) {
             throw new AssertionError("an invalid ACL must be rejected without an exception");
         }
-        Attempt.at(input, () -> AuthSettings.DEFAULT.allows(asked, Acl.ALL, who));
-        Attempt.at(input, () -> DigestScheme.withoutHashes(asked));
-        Attempt.at(
+        GuardedDecoder.decodeOrNull(input, () -> AuthSettings.DEFAULT.allows(asked, Acl.ALL, who));
+        GuardedDecoder.decodeOrNull(input, () -> DigestScheme.withoutHashes(asked));
+        GuardedDecoder.decodeOrNull(
                 input,
                 () -> asked.stream()
                         .map(entry -> AuthSettings.DEFAULT.userName(entry.identity()))
@@ -61,7 +62,7 @@ final class TextTargets {
         if (!resolved.isEmpty()) {
             // Resolving a stored ACL again must not change it.
             List<Acl> again = orEmpty(AuthSettings.DEFAULT.resolve(resolved, who));
-            Likeness.check(List.copyOf(new LinkedHashSet<>(resolved)), again);
+            DeepEquality.check(List.copyOf(new LinkedHashSet<>(resolved)), again);
         }
     }
 

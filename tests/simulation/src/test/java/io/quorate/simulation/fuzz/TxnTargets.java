@@ -15,11 +15,11 @@ final class TxnTargets {
     private TxnTargets() {}
 
     static void txn(byte[] entry) throws Exception {
-        LoggedTxn read = Attempt.at(entry, () -> TxnCodec.decode(entry));
+        LoggedTxn read = GuardedDecoder.decodeOrNull(entry, () -> TxnCodec.decode(entry));
         if (read != null) {
-            Likeness.check(entry, read.encoded());
+            DeepEquality.check(entry, read.encoded());
             checkWritten(read);
-            Tree tree = Tree.fresh().apply(read.header(), read.txn()).tree();
+            Tree tree = Tree.initial().apply(read.header(), read.txn()).tree();
             SnapshotTargets.checkWritten(tree);
         }
     }
@@ -30,10 +30,10 @@ final class TxnTargets {
             return;
         }
         LoggedTxn again = TxnCodec.decode(TxnCodec.encode(read.header(), read.txn(), digest));
-        Likeness.check(read.header(), again.header());
-        Likeness.check(read.txn(), again.txn());
+        DeepEquality.check(read.header(), again.header());
+        DeepEquality.check(read.txn(), again.txn());
         if (!(read.txn() instanceof Txn.Failed)) {
-            Likeness.check(digest, again.digest());
+            DeepEquality.check(digest, again.digest());
         }
     }
 
@@ -49,7 +49,7 @@ final class TxnTargets {
     /// An input is a sequence of txns, each a jute buffer. Applying any txn to any tree must succeed, and the
     /// result must survive a snapshot.
     static void history(byte[] entries) {
-        Tree tree = Tree.fresh();
+        Tree tree = Tree.initial();
         JuteReader in = new JuteReader(entries);
         try {
             for (byte[] entry = in.readBuffer(); entry != null; entry = in.readBuffer()) {

@@ -44,10 +44,10 @@ final class MutantCompiler implements Closeable {
         List<Source> units = sources.entrySet().stream()
                 .map(entry -> new Source(entry.getKey(), entry.getValue()))
                 .toList();
-        StringWriter complaints = new StringWriter();
+        StringWriter diagnostics = new StringWriter();
         Memory memory = new Memory(files);
-        if (!compiler.getTask(complaints, memory, null, OPTIONS, null, units).call()) {
-            throw new IllegalStateException("the mutant does not compile: " + complaints);
+        if (!compiler.getTask(diagnostics, memory, null, OPTIONS, null, units).call()) {
+            throw new IllegalStateException("the mutant does not compile: " + diagnostics);
         }
         return memory.classes();
     }

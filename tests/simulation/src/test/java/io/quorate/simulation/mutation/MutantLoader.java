@@ -7,20 +7,20 @@ import org.jspecify.annotations.Nullable;
 
 /// Loads its own copy of all project classes, some of them mutated. Libraries and the JDK are shared.
 final class MutantLoader extends ClassLoader {
-    private static final String OURS = "io.quorate.";
+    private static final String PROJECT_PREFIX = "io.quorate.";
 
-    private final ClassLoader ordinary;
+    private final ClassLoader original;
     private final Map<String, byte[]> mutated;
 
-    MutantLoader(ClassLoader ordinary, Map<String, byte[]> mutated) {
-        super(ordinary);
-        this.ordinary = ordinary;
+    MutantLoader(ClassLoader original, Map<String, byte[]> mutated) {
+        super(original);
+        this.original = original;
         this.mutated = mutated;
     }
 
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-        if (!name.startsWith(OURS)) {
+        if (!name.startsWith(PROJECT_PREFIX)) {
             return super.loadClass(name, resolve);
         }
         synchronized (getClassLoadingLock(name)) {
@@ -32,7 +32,7 @@ final class MutantLoader extends ClassLoader {
     private Class<?> define(String name) throws ClassNotFoundException {
         byte[] bytes = mutated.get(name);
         if (bytes == null) {
-            bytes = ordinaryBytes(name);
+            bytes = originalBytes(name);
         }
         if (bytes == null) {
             throw new ClassNotFoundException(name);
@@ -40,8 +40,8 @@ final class MutantLoader extends ClassLoader {
         return defineClass(name, bytes, 0, bytes.length);
     }
 
-    private byte @Nullable [] ordinaryBytes(String name) throws ClassNotFoundException {
-        try (InputStream in = ordinary.getResourceAsStream(name.replace('.', '/') + ".class")) {
+    private byte @Nullable [] originalBytes(String name) throws ClassNotFoundException {
+        try (InputStream in = original.getResourceAsStream(name.replace('.', '/') + ".class")) {
             return in == null ? null : in.readAllBytes();
         } catch (IOException e) {
             throw new ClassNotFoundException(name, e);

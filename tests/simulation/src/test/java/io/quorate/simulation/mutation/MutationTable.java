@@ -1,6 +1,6 @@
 package io.quorate.simulation.mutation;
 
-import io.quorate.simulation.mutation.Hunt.Find;
+import io.quorate.simulation.mutation.MutationSearch.Result;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -25,29 +25,29 @@ final class MutationTable {
         int threads = args.length > 1 ? Integer.parseInt(args[1]) : 1;
         Pattern names = Pattern.compile(args.length > 2 ? args[2] : "");
         PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
-        List<Mutation> mutations = Mutation.in(Hunt.root().resolve(MUTATIONS)).stream()
+        List<Mutation> mutations = Mutation.in(MutationSearch.root().resolve(MUTATIONS)).stream()
                 .filter(mutation -> names.matcher(mutation.name()).find())
                 .toList();
-        List<Find> finds = hunt(mutations, seeds, threads, out);
+        List<Result> finds = search(mutations, seeds, threads, out);
         out.println(of(finds));
-        System.exit(finds.stream().anyMatch(Find::survived) ? 1 : 0);
+        System.exit(finds.stream().anyMatch(Result::survived) ? 1 : 0);
     }
 
     /// Formats the results as a Markdown table.
-    static String of(List<Find> finds) {
-        StringBuilder table = new StringBuilder(Hunt.TABLE_HEAD).append('\n');
+    static String of(List<Result> finds) {
+        StringBuilder table = new StringBuilder(MutationSearch.TABLE_HEAD).append('\n');
         finds.forEach(find -> table.append(find.row()).append('\n'));
         return table.toString();
     }
 
     /// Tries seeds from 1 on for each mutation, and prints each result to `progress`.
-    static List<Find> hunt(List<Mutation> mutations, long seeds, int threads, PrintStream progress)
+    static List<Result> search(List<Mutation> mutations, long seeds, int threads, PrintStream progress)
             throws InterruptedException {
-        List<Find> finds = new ArrayList<>();
+        List<Result> finds = new ArrayList<>();
         try (ExecutorService pool = Executors.newFixedThreadPool(threads)) {
-            List<Future<Find>> awaited = mutations.stream()
+            List<Future<Result>> awaited = mutations.stream()
                     .map(mutation -> pool.submit(() -> {
-                        Find find = hunt(mutation, seeds);
+                        Result find = search(mutation, seeds);
                         progress.printf(
                                 "%-34s %-22s seed %4d  %6.1f s  %s%n",
                                 mutation.name(),
@@ -58,7 +58,7 @@ final class MutationTable {
                         return find;
                     }))
                     .toList();
-            for (Future<Find> one : awaited) {
+            for (Future<Result> one : awaited) {
                 finds.add(one.get());
             }
         } catch (ExecutionException e) {
@@ -67,9 +67,9 @@ final class MutationTable {
         return finds;
     }
 
-    private static Find hunt(Mutation mutation, long seeds) throws IOException {
-        try (Hunt hunt = new Hunt(Hunt.root())) {
-            return hunt.find(mutation, 1, seeds);
+    private static Result search(Mutation mutation, long seeds) throws IOException {
+        try (MutationSearch search = new MutationSearch(MutationSearch.root())) {
+            return search.find(mutation, 1, seeds);
         }
     }
 }

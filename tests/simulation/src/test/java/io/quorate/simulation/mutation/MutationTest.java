@@ -3,7 +3,7 @@ package io.quorate.simulation.mutation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.simulation.NotQuick;
-import io.quorate.simulation.mutation.Hunt.Find;
+import io.quorate.simulation.mutation.MutationSearch.Result;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -20,22 +20,22 @@ final class MutationTest {
     private static final int SEEDS = 10_000;
     private static final int FEW_SEEDS = 20;
 
-    private final Hunt hunt = new Hunt(Hunt.root());
+    private final MutationSearch search = new MutationSearch(MutationSearch.root());
 
     @AfterEach
-    void endHunt() throws IOException {
-        hunt.close();
+    void closeSearch() throws IOException {
+        search.close();
     }
 
     private static List<Mutation> all() throws IOException {
-        return Mutation.in(Hunt.root().resolve(MutationTable.MUTATIONS));
+        return Mutation.in(MutationSearch.root().resolve(MutationTable.MUTATIONS));
     }
 
     @Test
     void everyMutationMatchesTheSource() throws IOException {
         assertThat(all()).hasSizeGreaterThanOrEqualTo(160);
         for (Mutation mutation : all()) {
-            mutation.mutate(hunt::source);
+            mutation.mutate(search::source);
         }
     }
 
@@ -46,7 +46,7 @@ final class MutationTest {
     void everyMutationCompiles() throws IOException {
         List<Mutation> rest = all();
         for (Mutation mutation : rest) {
-            mutation.mutate(hunt::source); // the loop below would never end with a mutation that does not match
+            mutation.mutate(search::source); // the loop below would never end with a mutation that does not match
         }
         while (!rest.isEmpty()) {
             Map<String, String> together = new HashMap<>();
@@ -57,7 +57,7 @@ final class MutationTest {
                     rest.stream().filter(mutation -> !left.contains(mutation)).toList();
             if (!compiles(together)) {
                 for (Mutation mutation : taken) {
-                    assertThat(hunt.compile(mutation)).as(mutation.name()).isNotEmpty();
+                    assertThat(search.compile(mutation)).as(mutation.name()).isNotEmpty();
                 }
             }
             rest = left;
@@ -67,7 +67,7 @@ final class MutationTest {
     private boolean joined(Mutation mutation, Map<String, String> together) {
         try {
             together.putAll(
-                    mutation.mutate(path -> together.containsKey(path) ? together.get(path) : hunt.source(path)));
+                    mutation.mutate(path -> together.containsKey(path) ? together.get(path) : search.source(path)));
             return true;
         } catch (IllegalStateException _) {
             return false; // another mutation has changed the same place
@@ -96,13 +96,13 @@ final class MutationTest {
                 "080-read-overtakes-write"
             })
     @NotQuick
-    void someAreFoundAtOnce(String name) throws IOException {
+    void selectedMutationsAreFoundQuickly(String name) throws IOException {
         Mutation mutation = all().stream()
                 .filter(one -> one.name().equals(name))
                 .findFirst()
                 .orElseThrow();
 
-        Find find = hunt.find(mutation, 1, FEW_SEEDS);
+        Result find = search.find(mutation, 1, FEW_SEEDS);
 
         assertThat(find.survived()).as(find.row()).isFalse();
     }
@@ -111,9 +111,9 @@ final class MutationTest {
     @Tag("long")
     void allAreFound() throws IOException, InterruptedException {
         int threads = Runtime.getRuntime().availableProcessors();
-        List<Find> finds = MutationTable.hunt(all(), SEEDS, threads, System.out);
+        List<Result> finds = MutationTable.search(all(), SEEDS, threads, System.out);
 
         System.out.println(MutationTable.of(finds));
-        assertThat(finds).as(MutationTable.of(finds)).noneMatch(Find::survived);
+        assertThat(finds).as(MutationTable.of(finds)).noneMatch(Result::survived);
     }
 }

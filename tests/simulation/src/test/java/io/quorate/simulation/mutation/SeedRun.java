@@ -1,20 +1,20 @@
 package io.quorate.simulation.mutation;
 
-import io.quorate.simulation.Outcome;
+import io.quorate.simulation.RunResult;
 import io.quorate.simulation.Simulation;
-import io.quorate.simulation.plan.Climate;
-import io.quorate.simulation.plan.Storm;
+import io.quorate.simulation.plan.StormGenerator;
+import io.quorate.simulation.plan.StormOptions;
 import java.util.function.LongFunction;
 
 /// Runs the storm of one seed inside a {@link MutantLoader}. Uses only JDK types in its interface, because both
 /// class loaders share them.
 public final class SeedRun implements LongFunction<String[]> {
-    private final Climate climate;
+    private final StormOptions options;
 
     /// @param operators whether every storm has reconfigurations
     /// @param zooKeepers whether one server is a ZooKeeper model
     public SeedRun(boolean operators, boolean zooKeepers) {
-        climate = new Climate(zooKeepers ? 1 : 0, false, operators, 1, false);
+        options = new StormOptions(zooKeepers ? 1 : 0, false, operators, 1, false);
     }
 
     /// Odd seeds have three servers, even ones five.
@@ -25,7 +25,9 @@ public final class SeedRun implements LongFunction<String[]> {
     /// @return an empty array if the run passed; otherwise the kind of failure and its description
     @Override
     public String[] apply(long seed) {
-        Outcome outcome = Simulation.run(Storm.of(seed, serversOf(seed), climate));
-        return outcome.passed() ? new String[0] : new String[] {outcome.verdict(), String.valueOf(outcome.failure())};
+        RunResult outcome = Simulation.run(StormGenerator.of(seed, serversOf(seed), options));
+        return outcome.passed()
+                ? new String[0]
+                : new String[] {outcome.failureKind(), String.valueOf(outcome.failure())};
     }
 }

@@ -29,7 +29,7 @@ final class AgainstTheProductTest {
         }
         comparison.compareAll();
         assertThat(comparison.succeeded()).isGreaterThan(WRITES / 6);
-        assertThat(comparison.heard()).isGreaterThan(WRITES / 6);
+        assertThat(comparison.eventCount()).isGreaterThan(WRITES / 6);
         assertThat(comparison.errors())
                 .contains(
                         ErrorCode.OK,

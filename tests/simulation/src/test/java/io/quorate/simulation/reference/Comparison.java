@@ -6,9 +6,9 @@ import io.quorate.auth.AuthSettings;
 import io.quorate.model.ErrorCode;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
-import io.quorate.operation.Answer;
 import io.quorate.operation.Caller;
 import io.quorate.operation.FeatureNodes;
+import io.quorate.operation.OperationResult;
 import io.quorate.operation.Operations;
 import io.quorate.operation.ReadContext;
 import io.quorate.operation.WriteContext;
@@ -40,9 +40,9 @@ final class Comparison {
     private static final WriteSettings WRITES = new WriteSettings(true, true, true);
 
     private final RandomGenerator random;
-    private final Askings askings;
+    private final RandomRequests randomRequests;
     private final List<Tree> past = new ArrayList<>();
-    private Tree tree = Tree.fresh();
+    private Tree tree = Tree.initial();
     private Reference reference = new Reference();
     private Zxid next = Zxid.of(1, 1);
     private long sessions;
@@ -53,16 +53,16 @@ final class Comparison {
 
     Comparison(RandomGenerator random) {
         this.random = random;
-        this.askings = new Askings(random);
-        this.watching = new WatchComparison(random, askings);
+        this.randomRequests = new RandomRequests(random);
+        this.watching = new WatchComparison(random, randomRequests);
     }
 
     int succeeded() {
         return succeeded;
     }
 
-    int heard() {
-        return watching.heard();
+    int eventCount() {
+        return watching.eventCount();
     }
 
     /// The error codes that reads and writes have returned so far.
@@ -76,11 +76,11 @@ final class Comparison {
             next = Zxid.of(next.epoch() + 1 + random.nextInt(2), 1);
         }
         boolean begins = tree.sessionCount() == 0 || random.nextInt(60) == 0;
-        Request request = begins ? new Request.CreateSession(4000 + random.nextInt(1000)) : askings.write();
+        Request request = begins ? new Request.CreateSession(4000 + random.nextInt(1000)) : randomRequests.write();
         SessionId session = begins
                 ? new SessionId(0x1_0000_0000_0000L + ++sessions)
                 : request instanceof Request.DeleteContainer ? SessionId.NONE : someSession();
-        write(request, askings.asker(session));
+        write(request, randomRequests.requester(session));
     }
 
     private SessionId someSession() {
@@ -88,30 +88,31 @@ final class Comparison {
         return alive.get(random.nextInt(alive.size()));
     }
 
-    private void write(Request request, Asker asker) {
-        Caller caller = new Caller(asker.session(), 1, "", asker.identities());
+    private void write(Request request, Requester requester) {
+        Caller caller = new Caller(requester.session(), 1, "", requester.identities());
         Txn txn = Operations.prepare(
                 request, caller, new WriteContext(tree, timeMillis, SETTINGS, WRITES, WriteWarnings.none()));
-        TxnHeader header = new TxnHeader(asker.session(), 1, next, timeMillis);
+        TxnHeader header = new TxnHeader(requester.session(), 1, next, timeMillis);
 
-        Verdict verdict = reference.judge(request, asker, reference.last());
-        assertThat(Sameness.of(verdict.txn(), txn))
-                .as(() -> Wording.of(List.of(request, asker, txn, verdict)))
+        ExpectedWrite verdict = reference.expectedWrite(request, requester, reference.last());
+        assertThat(Equivalence.equal(verdict.txn(), txn))
+                .as(() -> DebugText.of(List.of(request, requester, txn, verdict)))
                 .isTrue();
 
         Applied applied = tree.apply(header, txn);
-        Answer answer = Operations.answer(request, applied.result());
+        OperationResult answer = Operations.reply(request, applied.result());
         reference.commit(header, txn);
         tree = applied.tree();
         next = next.next();
         succeeded += answer.error() == ErrorCode.OK ? 1 : 0;
 
         assertThat(verdict.error()).isEqualTo(answer.error());
-        assertThat(reference.problemWith(request, asker, header, txn, new Heard(answer.error(), answer.response())))
+        assertThat(reference.problemWith(
+                        request, requester, header, txn, new ActualReply(answer.error(), answer.response())))
                 .isNull();
         assertThat(reference.changesOf(header.zxid()))
-                .extracting(Comparison::words)
-                .isEqualTo(applied.changes().stream().map(Comparison::words).toList());
+                .extracting(Comparison::describe)
+                .isEqualTo(applied.changes().stream().map(Comparison::describe).toList());
         compareTouched(header.zxid());
         watching.fire(applied.changes(), reference, header.zxid());
         watching.watch();
@@ -121,25 +122,25 @@ final class Comparison {
         }
     }
 
-    private void note(Answer answer) {
+    private void note(OperationResult answer) {
         errors.add(answer.error());
         if (answer.response() instanceof Response.Multi(var results)) {
             results.forEach(result -> errors.add(result.error()));
         }
     }
 
-    private static String words(Change change) {
+    private static String describe(Change change) {
         return change.type() + " " + change.path() + " " + change.acl()
-                + guardOfChildren(change.type().code(), change.parentAcl());
+                + relevantParentAcl(change.type().code(), change.parentAcl());
     }
 
-    private static String words(io.quorate.tree.Change change) {
+    private static String describe(io.quorate.tree.Change change) {
         return change.type() + " " + change.path() + " " + change.acl()
-                + guardOfChildren(change.type().code(), change.parentAcl());
+                + relevantParentAcl(change.type().code(), change.parentAcl());
     }
 
     /// The parent's ACL is irrelevant for a data change.
-    private static Object guardOfChildren(int type, Object parentAcl) {
+    private static Object relevantParentAcl(int type, Object parentAcl) {
         return type == 3 ? "" : parentAcl;
     }
 
@@ -153,35 +154,36 @@ final class Comparison {
     }
 
     void read() {
-        Request request = askings.read();
-        Asker asker = askings.asker(tree.sessionCount() == 0 ? new SessionId(5) : someSession());
+        Request request = randomRequests.read();
+        Requester requester = randomRequests.requester(tree.sessionCount() == 0 ? new SessionId(5) : someSession());
         boolean now = past.isEmpty() || random.nextBoolean();
         Tree at = now ? tree : past.get(random.nextInt(past.size()));
-        Caller caller = new Caller(asker.session(), 1, "", asker.identities());
+        Caller caller = new Caller(requester.session(), 1, "", requester.identities());
         Watches watches = new Watches(1);
-        Answer answer = Operations.read(
+        OperationResult answer = Operations.read(
                 request,
                 caller,
-                new ReadContext(at, watches, NO_HISTORY, SETTINGS, FeatureNodes.ALL, WriteContext.USUAL_MAX_TXN_BYTES));
-        io.quorate.simulation.reference.Answer due = reference.read(request, asker, at.zxid());
-        assertThat(due.permits(answer.error(), answer.response()))
-                .as(() -> Wording.of(List.of(request, asker, answer.response(), due)))
+                new ReadContext(
+                        at, watches, NO_HISTORY, SETTINGS, FeatureNodes.ALL, WriteContext.DEFAULT_MAX_TXN_BYTES));
+        io.quorate.simulation.reference.ExpectedReply due = reference.read(request, requester, at.zxid());
+        assertThat(due.matches(answer.error(), answer.response()))
+                .as(() -> DebugText.of(List.of(request, requester, answer.response(), due)))
                 .isTrue();
         compareWatches(request, answer, watches);
-        watching.comeBack(reference, tree, asker);
+        watching.reconnect(reference, tree, requester);
         note(answer);
     }
 
-    private static void compareWatches(Request request, Answer answer, Watches watches) {
-        List<Watch> left = Registration.leftBy(request, answer.error());
+    private static void compareWatches(Request request, OperationResult answer, Watches watches) {
+        List<Watch> left = WatchRegistration.setBy(request, answer.error());
         int tables = left.stream()
                 .distinct()
                 .mapToInt(watch -> watch.kind() == WatchKind.PERSISTENT ? 2 : 1)
                 .sum();
-        assertThat(watches.count()).as(() -> Wording.of(request)).isEqualTo(tables);
+        assertThat(watches.count()).as(() -> DebugText.of(request)).isEqualTo(tables);
         for (Watch watch : left) {
             int selector = WatchComparison.selector(watch.kind());
-            assertThat(Registration.selects(selector, watch.kind())).isTrue();
+            assertThat(WatchRegistration.selects(selector, watch.kind())).isTrue();
             assertThat(watches.has(1, watch.path(), selector))
                     .as(watch::toString)
                     .isTrue();
@@ -220,13 +222,13 @@ final class Comparison {
         }
     }
 
-    private static void compare(@Nullable Entry entry, @Nullable Znode znode, String path) {
+    private static void compare(@Nullable ZnodeVersion entry, @Nullable Znode znode, String path) {
         if (entry == null || znode == null) {
             assertThat(entry == null && znode == null).as(path).isTrue();
             return;
         }
         assertThat(entry.stat()).as(path).isEqualTo(znode.storedStat());
-        assertThat(entry.shown()).as(path).isEqualTo(znode.stat());
+        assertThat(entry.clientStat()).as(path).isEqualTo(znode.stat());
         assertThat(entry.acl()).as(path).isEqualTo(znode.acl());
         assertThat(entry.data()).as(path).isEqualTo(znode.data());
         List<String> children = new ArrayList<>();

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 /// Tests how the reference describes wrong txns and replies.
 final class ProblemsTest {
     private static final SessionId SESSION = new SessionId(0x100);
-    private static final Asker ASKER = new Asker(SESSION, List.of(new Identity("ip", "10.0.0.1")));
+    private static final Requester ASKER = new Requester(SESSION, List.of(new Identity("ip", "10.0.0.1")));
     private static final Request CREATE =
             new Request.Create(OpCode.CREATE, "/a-", new byte[] {7}, List.of(Acl.OPEN.getFirst()), 2, 0);
 
@@ -40,13 +40,13 @@ final class ProblemsTest {
         return new Txn.Create(OpCode.CREATE, path, new byte[] {7}, Acl.OPEN, false, counter, 0);
     }
 
-    private @Nullable String problem(Request request, Txn txn, @Nullable Heard heard) {
+    private @Nullable String problem(Request request, Txn txn, @Nullable ActualReply heard) {
         return reference.problemWith(request, ASKER, header, txn, heard);
     }
 
     @Test
     void theRightTxnAndTheRightAnswerAreNoProblem() {
-        Heard heard = new Heard(ErrorCode.OK, new Response.Path("/a-0000000000"));
+        ActualReply heard = new ActualReply(ErrorCode.OK, new Response.Path("/a-0000000000"));
 
         assertThat(problem(CREATE, created("/a-0000000000", 1), heard)).isNull();
         assertThat(problem(CREATE, created("/a-0000000000", 1), null)).isNull();
@@ -61,11 +61,12 @@ final class ProblemsTest {
 
     @Test
     void theWrongAnswerIsNamedWithTheRightOne() {
-        Heard heard = new Heard(ErrorCode.NODE_EXISTS, new Response.Empty());
+        ActualReply heard = new ActualReply(ErrorCode.NODE_EXISTS, new Response.Empty());
 
         assertThat(problem(CREATE, created("/a-0000000000", 1), heard))
                 .contains("NODE_EXISTS")
-                .contains("expected " + Answer.class.getSimpleName() + "[error=OK, response=Path[path=/a-0000000000]");
+                .contains("expected " + ExpectedReply.class.getSimpleName()
+                        + "[error=OK, response=Path[path=/a-0000000000]");
     }
 
     @Test
@@ -73,15 +74,16 @@ final class ProblemsTest {
         Txn moved = new Txn.Failed(ErrorCode.SESSION_MOVED);
 
         assertThat(problem(CREATE, moved, null)).isNull();
-        assertThat(problem(CREATE, moved, new Heard(ErrorCode.OK, new Response.Path("/a-0000000000"))))
+        assertThat(problem(CREATE, moved, new ActualReply(ErrorCode.OK, new Response.Path("/a-0000000000"))))
                 .contains("SESSION_MOVED");
     }
 
     @Test
-    void whoHasNoSessionCannotWrite() {
-        Asker stranger = new Asker(new SessionId(0x999), ASKER.identities());
+    void aWriteWithoutASessionFails() {
+        Requester stranger = new Requester(new SessionId(0x999), ASKER.identities());
 
-        assertThat(reference.judge(CREATE, stranger, reference.last()).error()).isEqualTo(ErrorCode.SESSION_EXPIRED);
+        assertThat(reference.expectedWrite(CREATE, stranger, reference.last()).error())
+                .isEqualTo(ErrorCode.SESSION_EXPIRED);
         assertThat(problem(CREATE, new Txn.Failed(ErrorCode.SESSION_EXPIRED), null))
                 .contains("expected Create");
     }
@@ -94,11 +96,11 @@ final class ProblemsTest {
                         new Request.Create(OpCode.CREATE2, "/m", null, List.of(Acl.OPEN.getFirst()), 0, 0),
                         new Request.SetData("/m", new byte[3], 0),
                         new Request.Delete("/m", 1)));
-        Verdict verdict = reference.judge(multi, ASKER, reference.last());
+        ExpectedWrite verdict = reference.expectedWrite(multi, ASKER, reference.last());
 
         assertThat(verdict.error()).isEqualTo(ErrorCode.OK);
-        Response.Multi answer = (Response.Multi)
-                reference.answerTo(multi, header, verdict.txn()).response();
+        Response.Multi answer =
+                (Response.Multi) reference.replyTo(multi, header, verdict.txn()).response();
         assertThat(answer.results())
                 .extracting(Response.Result::op)
                 .containsExactly(OpCode.CREATE2, OpCode.SET_DATA, OpCode.DELETE);
@@ -111,12 +113,13 @@ final class ProblemsTest {
     }
 
     @Test
-    void theZnodeOfTheConfigurationIsTheProducts() {
+    void theConfigZnodeMatchesTheProduct() {
         byte[] config = "version=100000000".getBytes(StandardCharsets.UTF_8);
-        Entry entry = Objects.requireNonNull(
+        ZnodeVersion entry = Objects.requireNonNull(
                 new Reference(config, 0x1_0000_0000L).at(Zxid.ZERO).find("/zookeeper/config"));
-        Znode znode = Objects.requireNonNull(
-                Tree.fresh().withConfig("version=100000000", 0x1_0000_0000L, 0).find("/zookeeper/config"));
+        Znode znode = Objects.requireNonNull(Tree.initial()
+                .withConfig("version=100000000", 0x1_0000_0000L, 0)
+                .find("/zookeeper/config"));
 
         assertThat(entry.stat()).isEqualTo(znode.storedStat());
         assertThat(entry.data()).isEqualTo(znode.data());

@@ -45,7 +45,7 @@ final class ReferenceTest {
         return new Txn.SetData(OpCode.SET_DATA, path, new byte[1], version);
     }
 
-    private List<String> told(WatchKind kind, String path, Zxid zxid) {
+    private List<String> events(WatchKind kind, String path, Zxid zxid) {
         return reference.eventsFor(kind, path, zxid).stream()
                 .map(event -> event.type() + " " + event.path())
                 .toList();
@@ -53,21 +53,23 @@ final class ReferenceTest {
 
     @Test
     void aSessionThatNoTxnHasBegunWritesOnlyWhereSessionsMayBeLocalAndOwnsNothing() {
-        Asker asker = new Asker(SESSION, List.of());
+        Requester requester = new Requester(SESSION, List.of());
         Request plain = new Request.Create(OpCode.CREATE, "/a", null, List.copyOf(Acl.OPEN), 0, 0);
         Request ephemeral = new Request.Create(OpCode.CREATE, "/a", null, List.copyOf(Acl.OPEN), 1, 0);
         Reference local = new Reference(new byte[0], 0, true, Integer.MAX_VALUE);
 
-        assertThat(reference.judge(plain, asker, Zxid.ZERO).error()).isEqualTo(ErrorCode.SESSION_EXPIRED);
-        assertThat(local.judge(plain, asker, Zxid.ZERO).error()).isEqualTo(ErrorCode.OK);
-        assertThat(local.judge(ephemeral, asker, Zxid.ZERO).error()).isEqualTo(ErrorCode.EPHEMERAL_ON_LOCAL_SESSION);
-        assertThat(local.judge(new Request.Bare(OpCode.CLOSE_SESSION), asker, Zxid.ZERO)
+        assertThat(reference.expectedWrite(plain, requester, Zxid.ZERO).error()).isEqualTo(ErrorCode.SESSION_EXPIRED);
+        assertThat(local.expectedWrite(plain, requester, Zxid.ZERO).error()).isEqualTo(ErrorCode.OK);
+        assertThat(local.expectedWrite(ephemeral, requester, Zxid.ZERO).error())
+                .isEqualTo(ErrorCode.EPHEMERAL_ON_LOCAL_SESSION);
+        assertThat(local.expectedWrite(new Request.Bare(OpCode.CLOSE_SESSION), requester, Zxid.ZERO)
                         .error())
                 .isEqualTo(ErrorCode.SESSION_EXPIRED);
         local.commit(new TxnHeader(SESSION, 0, Zxid.of(1, 1), 0), new Txn.CreateSession(1000));
-        assertThat(local.judge(ephemeral, asker, Zxid.of(1, 1)).error()).isEqualTo(ErrorCode.OK);
+        assertThat(local.expectedWrite(ephemeral, requester, Zxid.of(1, 1)).error())
+                .isEqualTo(ErrorCode.OK);
         local.commit(new TxnHeader(SESSION, 0, Zxid.of(1, 2), 0), new Txn.CloseSession(List.of()));
-        assertThat(local.judge(plain, asker, Zxid.of(1, 2)).error()).isEqualTo(ErrorCode.SESSION_EXPIRED);
+        assertThat(local.expectedWrite(plain, requester, Zxid.of(1, 2)).error()).isEqualTo(ErrorCode.SESSION_EXPIRED);
     }
 
     @Test
@@ -90,7 +92,9 @@ final class ReferenceTest {
                 .isEqualTo(new StoredStat(created.value(), changed.value(), 1001, 1002, 1, 0, 0, 0, created.value()));
         assertThat(reference.at(gone).find("/a")).isNull();
         assertThat(stat(gone, "/")).isEqualTo(new StoredStat(0, 0, 0, 0, 0, 1, 0, 0, gone.value()));
-        assertThat(Objects.requireNonNull(reference.at(gone).find("/")).shown().cversion())
+        assertThat(Objects.requireNonNull(reference.at(gone).find("/"))
+                        .clientStat()
+                        .cversion())
                 .isEqualTo(1);
     }
 
@@ -109,8 +113,9 @@ final class ReferenceTest {
         assertThat(reference.at(before).sessions()).containsExactly(java.util.Map.entry(SESSION, 5000));
         assertThat(reference.at(closed).ephemeralsOf(SESSION)).isEmpty();
         assertThat(reference.at(closed).sessions()).isEmpty();
-        assertThat(told(WatchKind.PERSISTENT, "/", closed)).containsExactly("CHILDREN_CHANGED /", "CHILDREN_CHANGED /");
-        assertThat(told(WatchKind.CHILD, "/", closed)).containsExactly("CHILDREN_CHANGED /");
+        assertThat(events(WatchKind.PERSISTENT, "/", closed))
+                .containsExactly("CHILDREN_CHANGED /", "CHILDREN_CHANGED /");
+        assertThat(events(WatchKind.CHILD, "/", closed)).containsExactly("CHILDREN_CHANGED /");
     }
 
     @Test
@@ -130,27 +135,27 @@ final class ReferenceTest {
         Zxid data = commit(setData("/w/c", 1));
         Zxid gone = commit(delete("/w/c"));
 
-        assertThat(told(WatchKind.EXIST, "/w", created)).containsExactly("CREATED /w");
-        assertThat(told(WatchKind.PERSISTENT, "/w", created)).containsExactly("CREATED /w");
-        assertThat(told(WatchKind.PERSISTENT_RECURSIVE, "/", created)).containsExactly("CREATED /w");
-        assertThat(told(WatchKind.CHILD, "/", created)).containsExactly("CHILDREN_CHANGED /");
-        assertThat(told(WatchKind.CHILD, "/w", child)).containsExactly("CHILDREN_CHANGED /w");
-        assertThat(told(WatchKind.DATA, "/w", child)).isEmpty();
-        assertThat(told(WatchKind.PERSISTENT_RECURSIVE, "/w", data)).containsExactly("DATA_CHANGED /w/c");
-        assertThat(told(WatchKind.PERSISTENT_RECURSIVE, "/w/", data)).isEmpty();
-        assertThat(told(WatchKind.CHILD, "/w/c", gone)).containsExactly("DELETED /w/c");
-        assertThat(told(WatchKind.PERSISTENT, "/w/c", gone)).containsExactly("DELETED /w/c");
-        assertThat(told(WatchKind.PERSISTENT, "/w", gone)).containsExactly("CHILDREN_CHANGED /w");
+        assertThat(events(WatchKind.EXIST, "/w", created)).containsExactly("CREATED /w");
+        assertThat(events(WatchKind.PERSISTENT, "/w", created)).containsExactly("CREATED /w");
+        assertThat(events(WatchKind.PERSISTENT_RECURSIVE, "/", created)).containsExactly("CREATED /w");
+        assertThat(events(WatchKind.CHILD, "/", created)).containsExactly("CHILDREN_CHANGED /");
+        assertThat(events(WatchKind.CHILD, "/w", child)).containsExactly("CHILDREN_CHANGED /w");
+        assertThat(events(WatchKind.DATA, "/w", child)).isEmpty();
+        assertThat(events(WatchKind.PERSISTENT_RECURSIVE, "/w", data)).containsExactly("DATA_CHANGED /w/c");
+        assertThat(events(WatchKind.PERSISTENT_RECURSIVE, "/w/", data)).isEmpty();
+        assertThat(events(WatchKind.CHILD, "/w/c", gone)).containsExactly("DELETED /w/c");
+        assertThat(events(WatchKind.PERSISTENT, "/w/c", gone)).containsExactly("DELETED /w/c");
+        assertThat(events(WatchKind.PERSISTENT, "/w", gone)).containsExactly("CHILDREN_CHANGED /w");
     }
 
     @Test
-    void severalWatchesOfOneConnectionAreToldOncePerLook() {
+    void aConnectionGetsOneEventPerWatchTable() {
         Watch recursive = new Watch(WatchKind.PERSISTENT_RECURSIVE, "/");
         Watch persistent = new Watch(WatchKind.PERSISTENT, "/w");
         Watch once = new Watch(WatchKind.CHILD, "/");
         Zxid created = commit(create("/w", 1));
 
-        Notices notices = reference.noticesFor(List.of(recursive, persistent, once), created);
+        WatchMatches notices = reference.matchWatches(List.of(recursive, persistent, once), created);
 
         assertThat(notices.events())
                 .extracting(WatchEvent::type)

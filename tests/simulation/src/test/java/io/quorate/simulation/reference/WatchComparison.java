@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.auth.AuthSettings;
 import io.quorate.model.OpCode;
 import io.quorate.model.Zxid;
-import io.quorate.operation.Answer;
 import io.quorate.operation.Caller;
 import io.quorate.operation.FeatureNodes;
+import io.quorate.operation.OperationResult;
 import io.quorate.operation.Operations;
 import io.quorate.operation.ReadContext;
 import io.quorate.operation.WriteContext;
@@ -31,7 +31,7 @@ final class WatchComparison {
     private static final List<WatchKind> KINDS = List.of(WatchKind.values());
 
     private final RandomGenerator random;
-    private final Askings askings;
+    private final RandomRequests randomRequests;
     private final Watches watches = new Watches(1);
     private final List<Set<Watch>> lists = new ArrayList<>();
     private final RecentChanges recent = new RecentChanges(HISTORY_BYTES, Zxid.ZERO);
@@ -39,27 +39,27 @@ final class WatchComparison {
     /// The reference's changes for each txn, by zxid.
     private final NavigableMap<Long, List<Change>> history = new TreeMap<>();
 
-    private int heard;
+    private int eventCount;
 
-    WatchComparison(RandomGenerator random, Askings askings) {
+    WatchComparison(RandomGenerator random, RandomRequests randomRequests) {
         this.random = random;
-        this.askings = askings;
+        this.randomRequests = randomRequests;
         for (int i = 0; i < CONNECTIONS; i++) {
             lists.add(new HashSet<>());
         }
     }
 
-    int heard() {
-        return heard;
+    int eventCount() {
+        return eventCount;
     }
 
     void watch() {
         int connection = random.nextInt(CONNECTIONS);
         WatchKind kind = KINDS.get(random.nextInt(KINDS.size()));
-        String path = askings.sanePath();
+        String path = randomRequests.validPath();
         if (lists.get(connection).size() > 4) {
             lists.get(connection).clear();
-            watches.drop(connection);
+            watches.removeWatcher(connection);
         }
         lists.get(connection).add(new Watch(kind, path));
         watches.add(
@@ -74,38 +74,38 @@ final class WatchComparison {
     }
 
     void fire(List<io.quorate.tree.Change> changes, Reference reference, Zxid zxid) {
-        List<List<String>> told = new ArrayList<>();
-        lists.forEach(_ -> told.add(new ArrayList<>()));
+        List<List<String>> delivered = new ArrayList<>();
+        lists.forEach(_ -> delivered.add(new ArrayList<>()));
         Watches.Delivery delivery =
-                (watcher, type, path) -> told.get((int) watcher).add(type + " " + path);
+                (watcher, type, path) -> delivered.get((int) watcher).add(type + " " + path);
         for (io.quorate.tree.Change change : changes) {
             switch (change.type()) {
-                case CREATED -> watches.created(change.path(), delivery);
-                case DELETED -> watches.deleted(change.path(), delivery);
-                default -> watches.dataChanged(change.path(), delivery);
+                case CREATED -> watches.fireCreated(change.path(), delivery);
+                case DELETED -> watches.fireDeleted(change.path(), delivery);
+                default -> watches.fireDataChanged(change.path(), delivery);
             }
         }
         recent.add(zxid, changes);
         history.put(zxid.value(), reference.changesOf(zxid));
         for (int i = 0; i < CONNECTIONS; i++) {
-            Notices due = reference.noticesFor(lists.get(i), zxid);
-            assertThat(told.get(i))
+            WatchMatches due = reference.matchWatches(lists.get(i), zxid);
+            assertThat(delivered.get(i))
                     .isEqualTo(due.events().stream()
                             .map(event -> event.type() + " " + event.path())
                             .toList());
             lists.set(i, new HashSet<>(due.left()));
-            heard += due.events().size();
+            eventCount += due.events().size();
         }
     }
 
     /// A client reconnects and sends setWatches.
-    void comeBack(Reference reference, Tree tree, Asker asker) {
+    void reconnect(Reference reference, Tree tree, Requester requester) {
         long seen = tree.zxid().value() - random.nextInt(200);
         Request.SetWatches request =
                 new Request.SetWatches(OpCode.SET_WATCHES2, seen, paths(), paths(), paths(), paths(), paths());
         Watches fresh = new Watches(1);
-        Caller caller = new Caller(asker.session(), 1, "", asker.identities());
-        Answer answer = Operations.read(
+        Caller caller = new Caller(requester.session(), 1, "", requester.identities());
+        OperationResult answer = Operations.read(
                 request,
                 caller,
                 new ReadContext(
@@ -114,12 +114,12 @@ final class WatchComparison {
                         recent,
                         AuthSettings.DEFAULT,
                         FeatureNodes.NONE,
-                        WriteContext.USUAL_MAX_TXN_BYTES));
-        Notices due = Registration.catchUp(request, reference.at(tree.zxid()));
-        assertThat(answer.catchUp())
+                        WriteContext.DEFAULT_MAX_TXN_BYTES));
+        WatchMatches due = WatchRegistration.catchUp(request, reference.at(tree.zxid()));
+        assertThat(answer.missedEvents())
                 .extracting(said -> said.type() + " " + said.path() + " " + said.zxid())
                 .isEqualTo(Stream.concat(due.events().stream(), missed(request, reference, tree.zxid()))
-                        .filter(event -> event.reaches(asker.identities()))
+                        .filter(event -> event.reaches(requester.identities()))
                         .map(event -> event.type() + " " + event.path() + " " + Zxid.UNKNOWN)
                         .toList());
         for (Watch watch : due.left()) {
@@ -129,14 +129,14 @@ final class WatchComparison {
 
     /// The events that persistent watches missed: every event if the product's history reaches back far enough.
     private Stream<WatchEvent> missed(Request.SetWatches request, Reference reference, Zxid now) {
-        if (!recent.reachBackTo(request.relativeZxid())) {
-            return Registration.lastSeenBy(request, reference.at(now)).stream();
+        if (!recent.hasAllAfter(request.relativeZxid())) {
+            return WatchRegistration.eventsFromStats(request, reference.at(now)).stream();
         }
         Set<Watch> asked = new HashSet<>();
         request.persistent().forEach(path -> asked.add(new Watch(WatchKind.PERSISTENT, path)));
         request.persistentRecursive().forEach(path -> asked.add(new Watch(WatchKind.PERSISTENT_RECURSIVE, path)));
         return history.tailMap(request.relativeZxid(), false).values().stream()
-                .flatMap(changes -> Watching.of(asked, changes).events().stream());
+                .flatMap(changes -> WatchMatcher.of(asked, changes).events().stream());
     }
 
     static int selector(WatchKind kind) {
@@ -152,7 +152,7 @@ final class WatchComparison {
         List<String> paths = new ArrayList<>();
         int size = random.nextInt(4);
         for (int i = 0; i < size; i++) {
-            paths.add(askings.sanePath());
+            paths.add(randomRequests.validPath());
         }
         return paths;
     }

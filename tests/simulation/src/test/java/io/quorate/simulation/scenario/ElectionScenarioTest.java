@@ -16,26 +16,26 @@ final class ElectionScenarioTest {
     @ParameterizedTest
     @ValueSource(ints = {3, 5})
     void blankServersDoNotOutVoteWhatIsCommitted(int servers) {
-        Stage stage = Stage.of(servers).startAll();
+        Scenario scenario = Scenario.of(servers).startAll();
         int minority = servers / 2;
-        int[] stale = Arrays.copyOf(stage.followers(), minority);
-        stage.crash(stale);
-        int leader = stage.awaitLeader(stage.others(stale));
-        stage.guest(leader).create("/committed");
-        int blank = stage.others(append(stale, leader))[0];
-        stage.crashAll();
-        stage.fate().wipe(blank);
+        int[] stale = Arrays.copyOf(scenario.followers(), minority);
+        scenario.crash(stale);
+        int leader = scenario.awaitLeader(scenario.others(stale));
+        scenario.client(leader).create("/committed");
+        int blank = scenario.others(append(stale, leader))[0];
+        scenario.crashAll();
+        scenario.faults().wipe(blank);
 
         // These servers are a majority, but none has the committed txn.
-        stage.launch(append(stale, blank));
-        stage.pass(120);
+        scenario.launch(append(stale, blank));
+        scenario.pass(120);
         for (int server : append(stale, blank)) {
-            assertThat(stage.isServing(server)).as("server %d", server).isFalse();
+            assertThat(scenario.isServing(server)).as("server %d", server).isFalse();
         }
 
-        stage.launch(leader);
-        stage.allEndsWell();
-        stage.allHave("/committed");
+        scenario.launch(leader);
+        scenario.assertConverges();
+        scenario.assertAllHave("/committed");
     }
 
     private static int[] append(int[] some, int another) {
@@ -48,109 +48,110 @@ final class ElectionScenarioTest {
     /// restarted server must still find the leader quickly.
     @Test
     void aServerFindsALeaderWhoseFollowersVotedInDifferentRounds() {
-        Stage stage = Stage.of(5).startAll();
-        int leader = stage.leader();
-        int[] followers = stage.followers();
+        Scenario scenario = Scenario.of(5).startAll();
+        int leader = scenario.leader();
+        int[] followers = scenario.followers();
         for (int follower : followers) {
-            stage.crash(follower);
-            stage.start(follower);
-            stage.isolate(follower);
-            stage.awaitLooking(follower);
-            stage.heal();
-            stage.awaitServing(follower);
+            scenario.crash(follower);
+            scenario.start(follower);
+            scenario.isolate(follower);
+            scenario.awaitLooking(follower);
+            scenario.heal();
+            scenario.awaitServing(follower);
         }
-        assertThat(stage.leader()).isEqualTo(leader);
+        assertThat(scenario.leader()).isEqualTo(leader);
         for (int follower : followers) {
-            stage.crash(follower);
-            stage.launch(follower);
-            stage.pass(10);
-            assertThat(stage.isServing(follower)).isTrue();
+            scenario.crash(follower);
+            scenario.launch(follower);
+            scenario.pass(10);
+            assertThat(scenario.isServing(follower)).isTrue();
         }
-        stage.allEndsWell();
+        scenario.assertConverges();
     }
 
     /// ZOOKEEPER-3109: the voter that elected a server is gone. The elected server times out, and the next
     /// election succeeds, with that voter or with another server.
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
-    void anElectWhoseVoterHasGoneGivesUpInTime(int comes) {
-        Stage stage = Stage.of(3);
-        stage.lose(1, Moment.wants(Effect.DialLeader.class));
-        stage.launch(1, 2);
-        stage.until(
-                "server 2 is elected", () -> stage.isUp(2) && stage.status(2).state() == ServerState.LEADING);
-        stage.crash(1);
-        stage.forgetRules();
+    void anElectedServerWithoutItsVoterTimesOut(int comes) {
+        Scenario scenario = Scenario.of(3);
+        scenario.drop(1, Match.emits(Effect.ConnectToLeader.class));
+        scenario.launch(1, 2);
+        scenario.until(
+                "server 2 is elected",
+                () -> scenario.isUp(2) && scenario.status(2).state() == ServerState.LEADING);
+        scenario.crash(1);
+        scenario.clearRules();
 
-        stage.launch(comes);
-        stage.pass(60);
-        assertThat(stage.isServing(2)).isTrue();
-        assertThat(stage.isServing(comes)).isTrue();
-        stage.allEndsWell();
+        scenario.launch(comes);
+        scenario.pass(60);
+        assertThat(scenario.isServing(2)).isTrue();
+        assertThat(scenario.isServing(comes)).isTrue();
+        scenario.assertConverges();
     }
 
     /// ZOOKEEPER-2164 and 3756: unreachable servers do not delay the election of the others.
     @Test
     void serversThatAreAwayDoNotDelayAnElection() {
-        Stage stage = Stage.of(5);
-        stage.launch(3, 4, 5);
-        stage.pass(5);
-        assertThat(stage.isLeading(5)).isTrue();
-        stage.crash(5);
-        stage.launch(1);
-        stage.pass(15);
-        assertThat(stage.isLeading(4)).isTrue();
-        stage.allEndsWell();
+        Scenario scenario = Scenario.of(5);
+        scenario.launch(3, 4, 5);
+        scenario.pass(5);
+        assertThat(scenario.isLeading(5)).isTrue();
+        scenario.crash(5);
+        scenario.launch(1);
+        scenario.pass(15);
+        assertThat(scenario.isLeading(4)).isTrue();
+        scenario.assertConverges();
     }
 
     /// ZOOKEEPER-2307, I-EPOCH-PROMISE: the disk fails while acceptedEpoch is written. The server exits without
     /// having acknowledged the epoch, and restarts.
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
-    void aPromiseThatCannotBeWrittenIsNotGiven(int operation) {
-        Stage stage = Stage.of(3).startAll();
-        int victim = stage.followers()[0];
-        stage.guest(stage.leader()).create("/a");
-        stage.crash(stage.leader());
-        stage.fate().failDisk(victim, operation);
-        stage.pass(20);
-        stage.fate().repairDisk(victim);
-        stage.allEndsWell();
-        assertThat(stage.disk(victim).currentEpoch())
-                .isEqualTo(stage.disk(victim).acceptedEpoch());
+    void anEpochThatCannotBeSavedIsNotAcknowledged(int operation) {
+        Scenario scenario = Scenario.of(3).startAll();
+        int victim = scenario.followers()[0];
+        scenario.client(scenario.leader()).create("/a");
+        scenario.crash(scenario.leader());
+        scenario.faults().failDisk(victim, operation);
+        scenario.pass(20);
+        scenario.faults().repairDisk(victim);
+        scenario.assertConverges();
+        assertThat(scenario.disk(victim).currentEpoch())
+                .isEqualTo(scenario.disk(victim).acceptedEpoch());
     }
 
     /// Some bugs need several crashes in a row. Each leader is killed right after its first write.
     @Test
-    void leadersThatFallOneAfterTheOtherLoseNothing() {
-        Stage stage = Stage.of(5, 100, 3).startAll();
+    void successiveLeaderCrashesLoseNothing() {
+        Scenario scenario = Scenario.of(5, 100, 3).startAll();
         for (int i = 0; i < 6; i++) {
-            int leader = stage.leader();
-            stage.guest(leader).create("/n" + i);
-            stage.crash(leader);
-            stage.awaitLeader(stage.others(leader));
-            stage.launch(leader);
+            int leader = scenario.leader();
+            scenario.client(leader).create("/n" + i);
+            scenario.crash(leader);
+            scenario.awaitLeader(scenario.others(leader));
+            scenario.launch(leader);
         }
-        stage.allEndsWell();
-        stage.allHave("/n0", "/n1", "/n2", "/n3", "/n4", "/n5");
+        scenario.assertConverges();
+        scenario.assertAllHave("/n0", "/n1", "/n2", "/n3", "/n4", "/n5");
     }
 
     /// A leader is paused while the others elect a new one. When it resumes, it briefly still acts as leader,
     /// but commits nothing and sends no reply.
     @Test
-    void aLeaderThatWakesUpHasNothingMoreToSay() {
-        Stage stage = Stage.of(3).startAll();
-        int asleep = stage.leader();
-        Guest guest = stage.guest(asleep);
-        guest.create("/a");
-        stage.fate().freeze(asleep, 60_000);
-        Guest.Pending late = guest.creating("/late");
-        int leader = stage.awaitLeader(stage.others(asleep));
-        stage.guest(leader).create("/b");
-        stage.pass(60);
+    void aPausedLeaderCommitsNothingAfterItResumes() {
+        Scenario scenario = Scenario.of(3).startAll();
+        int asleep = scenario.leader();
+        ScriptedClient client = scenario.client(asleep);
+        client.create("/a");
+        scenario.faults().freeze(asleep, 60_000);
+        ScriptedClient.Pending late = client.createAsync("/late");
+        int leader = scenario.awaitLeader(scenario.others(asleep));
+        scenario.client(leader).create("/b");
+        scenario.pass(60);
         assertThat(late.isAnswered()).isFalse();
-        stage.allEndsWell();
-        stage.allHave("/a", "/b");
-        stage.noneHas("/late");
+        scenario.assertConverges();
+        scenario.assertAllHave("/a", "/b");
+        scenario.assertNoneHas("/late");
     }
 }

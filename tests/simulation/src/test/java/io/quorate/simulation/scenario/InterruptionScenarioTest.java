@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
-import io.quorate.simulation.world.Gate;
+import io.quorate.simulation.world.Interceptor;
 import java.util.Locale;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
@@ -16,14 +16,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Synchronizations that are interrupted.
 final class InterruptionScenarioTest {
-    private static final int MOST_MOMENTS = 300;
+    private static final int MAX_STEPS = 300;
 
     /// The first packet of a synchronization.
-    private static final Predicate<Object> FIRST_HEARD = Moment.hears(PeerMessage.Diff.class)
-            .or(Moment.hears(PeerMessage.Trunc.class))
-            .or(Moment.hears(PeerMessage.Snap.class));
+    private static final Predicate<Object> FIRST_SYNC_PACKET = Match.receives(PeerMessage.Diff.class)
+            .or(Match.receives(PeerMessage.Trunc.class))
+            .or(Match.receives(PeerMessage.Snap.class));
 
-    enum Who {
+    enum Victim {
         LEARNER,
         LEADER
     }
@@ -41,21 +41,21 @@ final class InterruptionScenarioTest {
 
         @Override
         public boolean test(Object what) {
-            if (over || what instanceof Effect.Notify || what instanceof Effect.Report) {
+            if (over || what instanceof Effect.SendNotification || what instanceof Effect.Report) {
                 return false;
             }
-            boolean first = FIRST_HEARD
-                    .or(Moment.says(PeerMessage.Diff.class))
-                    .or(Moment.says(PeerMessage.Trunc.class))
-                    .or(Moment.says(PeerMessage.Snap.class))
+            boolean first = FIRST_SYNC_PACKET
+                    .or(Match.sends(PeerMessage.Diff.class))
+                    .or(Match.sends(PeerMessage.Trunc.class))
+                    .or(Match.sends(PeerMessage.Snap.class))
                     .test(what);
             begun |= first;
             if (begun && moments++ == number) {
                 over = true;
                 return true;
             }
-            over |= Moment.hears(PeerMessage.UpToDate.class)
-                    .or(Moment.says(PeerMessage.UpToDate.class))
+            over |= Match.receives(PeerMessage.UpToDate.class)
+                    .or(Match.sends(PeerMessage.UpToDate.class))
                     .test(what);
             return false;
         }
@@ -73,126 +73,126 @@ final class InterruptionScenarioTest {
         "SNAP, LEARNER",
         "SNAP, LEADER",
     })
-    void aCrashAnywhereInASynchronisationLosesNothing(String kind, Who who) {
+    void aCrashAtAnyStepOfASynchronizationLosesNothing(String kind, Victim who) {
         int number = 0;
         while (crashAt(number, kind, who)) {
             number++;
-            assertThat(number).isLessThan(MOST_MOMENTS);
+            assertThat(number).isLessThan(MAX_STEPS);
         }
         assertThat(number).as("moments in a synchronization").isGreaterThan(3);
     }
 
-    private static boolean crashAt(int number, String kind, Who who) {
-        Stage stage = Stage.of(3, 1000, 2, number);
-        int learner = prepare(stage, kind);
-        int leader = stage.awaitLeader(stage.others(learner));
-        int other = stage.others(learner, leader)[0];
-        int victim = who == Who.LEARNER ? learner : leader;
+    private static boolean crashAt(int number, String kind, Victim who) {
+        Scenario scenario = Scenario.of(3, 1000, 2, number);
+        int learner = prepare(scenario, kind);
+        int leader = scenario.awaitLeader(scenario.others(learner));
+        int other = scenario.others(learner, leader)[0];
+        int victim = who == Victim.LEARNER ? learner : leader;
         Crash crash = new Crash(number);
-        stage.rule(victim, crash, Gate.Verdict.KILL_BEFORE);
-        stage.launch(learner);
-        stage.until("the synchronization is over", () -> crash.over);
-        boolean crashed = !stage.isUp(victim);
+        scenario.rule(victim, crash, Interceptor.Decision.KILL_BEFORE);
+        scenario.launch(learner);
+        scenario.until("the synchronization is over", () -> crash.over);
+        boolean crashed = !scenario.isUp(victim);
         if (!crashed) {
-            assertThat(stage.synchronisationOf(learner)).isEqualTo(kind.toLowerCase(Locale.ROOT));
+            assertThat(scenario.syncModeOf(learner)).isEqualTo(kind.toLowerCase(Locale.ROOT));
         }
         if (number % 2 == 0) {
-            stage.crash(victim);
+            scenario.crash(victim);
         }
 
         // Force a different leader.
-        stage.crash(leader);
-        stage.start(learner, other);
-        stage.guest(other).create("/after");
-        stage.crash(learner);
-        stage.allEndsWell();
-        stage.allHave("/common", "/after");
-        stage.noneHas("/orphan");
+        scenario.crash(leader);
+        scenario.start(learner, other);
+        scenario.client(other).create("/after");
+        scenario.crash(learner);
+        scenario.assertConverges();
+        scenario.assertAllHave("/common", "/after");
+        scenario.assertNoneHas("/orphan");
         return crashed;
     }
 
     /// @return a stopped server that will need this kind of synchronization
-    private static int prepare(Stage stage, String kind) {
-        stage.startAll();
+    private static int prepare(Scenario scenario, String kind) {
+        scenario.startAll();
         return switch (kind) {
             case "DIFF" -> {
-                int learner = stage.followers()[0];
-                Guest guest = stage.guest(stage.leader());
-                guest.create("/common");
-                stage.crash(learner);
-                guest.create("/missed1");
-                guest.create("/missed2");
-                beginEpoch(stage, learner);
+                int learner = scenario.followers()[0];
+                ScriptedClient client = scenario.client(scenario.leader());
+                client.create("/common");
+                scenario.crash(learner);
+                client.create("/missed1");
+                client.create("/missed2");
+                beginEpoch(scenario, learner);
                 yield learner;
             }
             case "TRUNC" -> {
-                int learner = stage.leader();
-                Guest guest = stage.guest(learner);
-                guest.create("/common");
-                stage.logsAloneAndCrashes(learner, guest, "/orphan");
+                int learner = scenario.leader();
+                ScriptedClient client = scenario.client(learner);
+                client.create("/common");
+                scenario.logsAloneAndCrashes(learner, client, "/orphan");
                 yield learner;
             }
             default -> {
-                int learner = stage.followers()[0];
-                stage.guest(stage.leader()).create("/common");
-                stage.fallBehind(learner);
-                beginEpoch(stage, learner);
+                int learner = scenario.followers()[0];
+                scenario.client(scenario.leader()).create("/common");
+                scenario.fallBehind(learner);
+                beginEpoch(scenario, learner);
                 yield learner;
             }
         };
     }
 
     /// Makes the history extend into an epoch that the learner has not adopted.
-    private static void beginEpoch(Stage stage, int learner) {
-        int leader = stage.awaitLeader(stage.others(learner));
-        stage.isolate(leader);
-        stage.awaitLooking(leader);
-        stage.heal();
-        stage.guest(stage.awaitLeader(stage.others(learner))).create("/of-the-new-epoch");
+    private static void beginEpoch(Scenario scenario, int learner) {
+        int leader = scenario.awaitLeader(scenario.others(learner));
+        scenario.isolate(leader);
+        scenario.awaitLooking(leader);
+        scenario.heal();
+        scenario.client(scenario.awaitLeader(scenario.others(learner))).create("/of-the-new-epoch");
     }
 
     /// ZOOKEEPER-2872 and others, I-RECOVERY: a power failure during each disk operation of the learner's
     /// synchronization. The next start repairs a partial truncation or a partial snapshot installation.
     @ParameterizedTest
     @ValueSource(strings = {"DIFF", "TRUNC", "SNAP"})
-    void aLossOfPowerInAnyDiskOperationOfASynchronisationLosesNothing(String kind) {
+    void aPowerFailureDuringSynchronizationLosesNothing(String kind) {
         int operation = 1;
         while (powerFailsIn(operation, kind)) {
             operation++;
-            assertThat(operation).isLessThan(MOST_MOMENTS);
+            assertThat(operation).isLessThan(MAX_STEPS);
         }
         assertThat(operation).as("operations in a synchronization").isGreaterThan(3);
     }
 
     private static boolean powerFailsIn(int operation, String kind) {
-        Stage stage = Stage.of(3, 1000, 2, operation);
-        int learner = prepare(stage, kind);
-        int leader = stage.awaitLeader(stage.others(learner));
-        int other = stage.others(learner, leader)[0];
+        Scenario scenario = Scenario.of(3, 1000, 2, operation);
+        int learner = prepare(scenario, kind);
+        int leader = scenario.awaitLeader(scenario.others(learner));
+        int other = scenario.others(learner, leader)[0];
         boolean[] begun = {false};
-        stage.rule(
+        scenario.rule(
                 learner,
                 what -> {
-                    if (!begun[0] && FIRST_HEARD.test(what)) {
+                    if (!begun[0] && FIRST_SYNC_PACKET.test(what)) {
                         begun[0] = true;
-                        stage.fate().powerOffInOperation(learner, operation);
+                        scenario.faults().powerOffInOperation(learner, operation);
                     }
                     return false;
                 },
-                Gate.Verdict.PASS);
-        stage.launch(learner);
-        stage.until("the synchronization begins", () -> begun[0]);
-        stage.until(
+                Interceptor.Decision.PASS);
+        scenario.launch(learner);
+        scenario.until("the synchronization begins", () -> begun[0]);
+        scenario.until(
                 "it is over",
-                () -> stage.isServing(learner) || stage.machine(learner).isDown());
-        boolean failed = !stage.isUp(learner);
-        stage.crash(learner, leader);
-        stage.start(learner, other);
-        stage.guest(other).create("/after");
-        stage.crash(learner);
-        stage.allEndsWell();
-        stage.allHave("/common", "/after");
-        stage.noneHas("/orphan");
+                () -> scenario.isServing(learner) || scenario.machine(learner).isDown());
+        boolean failed = !scenario.isUp(learner);
+        scenario.crash(learner, leader);
+        scenario.start(learner, other);
+        scenario.client(other).create("/after");
+        scenario.crash(learner);
+        scenario.assertConverges();
+        scenario.assertAllHave("/common", "/after");
+        scenario.assertNoneHas("/orphan");
         return failed;
     }
 
@@ -200,41 +200,41 @@ final class InterruptionScenarioTest {
     /// reports only the txns that have arrived.
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6})
-    void aDifferenceThatBreaksOffCountsAsFarAsItCame(int proposals) {
-        Stage stage = Stage.of(3).startAll();
-        int learner = stage.followers()[0];
-        int leader = stage.leader();
-        Guest owner = stage.guest(leader);
+    void anInterruptedDiffCountsOnlyAsFarAsItArrived(int proposals) {
+        Scenario scenario = Scenario.of(3).startAll();
+        int learner = scenario.followers()[0];
+        int leader = scenario.leader();
+        ScriptedClient owner = scenario.client(leader);
         owner.createEphemeral("/ephemeral");
-        stage.until("the learner has it", () -> stage.tree(learner).find("/ephemeral") != null);
-        stage.crash(learner);
-        Guest guest = stage.guest(leader);
-        owner.leave();
-        guest.create("/after");
+        scenario.until("the learner has it", () -> scenario.tree(learner).find("/ephemeral") != null);
+        scenario.crash(learner);
+        ScriptedClient client = scenario.client(leader);
+        owner.closeSession();
+        client.create("/after");
 
         // Drop all messages after the first few.
         int[] left = {proposals};
-        stage.rule(
+        scenario.rule(
                 learner,
                 what -> what instanceof Event.FromLeader(var _, var message)
                         && (message instanceof PeerMessage.Proposal
                                 || message instanceof PeerMessage.Commit
                                 || message instanceof PeerMessage.NewLeader)
                         && left[0]-- <= 0,
-                Gate.Verdict.LOSE);
-        stage.launch(learner);
-        stage.until("the DIFF is interrupted", () -> left[0] < 0);
-        stage.fate().breakLinks(learner, leader, 0);
-        stage.forgetRules();
-        stage.crash(leader);
+                Interceptor.Decision.DROP);
+        scenario.launch(learner);
+        scenario.until("the DIFF is interrupted", () -> left[0] < 0);
+        scenario.faults().breakLinks(learner, leader, 0);
+        scenario.clearRules();
+        scenario.crash(leader);
 
-        int[] others = stage.others(leader);
-        stage.awaitServing(others);
-        stage.crash(learner);
-        stage.start(learner);
-        stage.allEndsWell();
-        stage.allHave("/after");
-        stage.noneHas("/ephemeral");
+        int[] others = scenario.others(leader);
+        scenario.awaitServing(others);
+        scenario.crash(learner);
+        scenario.start(learner);
+        scenario.assertConverges();
+        scenario.assertAllHave("/after");
+        scenario.assertNoneHas("/ephemeral");
     }
 
     /// ZOOKEEPER-4643, I-EPOCH-HISTORY: a learner crashes before or after it saves the new currentEpoch. It
@@ -242,33 +242,33 @@ final class InterruptionScenarioTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void anEpochWithoutItsHistoryWinsNoElection(boolean epochIsSaved) {
-        Stage stage = Stage.of(3, 1000, 500).startAll();
-        int learner = stage.followers()[1];
-        int old = stage.leader();
-        int other = stage.others(learner, old)[0];
-        Guest guest = stage.guest(old);
-        stage.crash(learner);
-        guest.create("/a");
-        guest.create("/b");
-        stage.crash(old, other);
-        stage.start(old, other);
+        Scenario scenario = Scenario.of(3, 1000, 500).startAll();
+        int learner = scenario.followers()[1];
+        int old = scenario.leader();
+        int other = scenario.others(learner, old)[0];
+        ScriptedClient client = scenario.client(old);
+        scenario.crash(learner);
+        client.create("/a");
+        client.create("/b");
+        scenario.crash(old, other);
+        scenario.start(old, other);
 
         Predicate<Object> adoption =
                 what -> what instanceof Effect.SaveEpochs(long accepted, long current) && accepted == current;
         if (epochIsSaved) {
-            stage.killBefore(learner, Moment.says(PeerMessage.Ack.class));
+            scenario.killBefore(learner, Match.sends(PeerMessage.Ack.class));
         } else {
-            stage.killBefore(learner, adoption);
+            scenario.killBefore(learner, adoption);
         }
-        stage.launch(learner);
-        stage.until("server " + learner + " runs", () -> stage.isUp(learner));
-        stage.awaitDown(learner);
-        stage.crash(learner);
+        scenario.launch(learner);
+        scenario.until("server " + learner + " runs", () -> scenario.isUp(learner));
+        scenario.awaitDown(learner);
+        scenario.crash(learner);
 
-        stage.crash(stage.leader());
-        stage.launch(learner);
-        stage.allEndsWell();
-        stage.allHave("/a", "/b");
+        scenario.crash(scenario.leader());
+        scenario.launch(learner);
+        scenario.assertConverges();
+        scenario.assertAllHave("/a", "/b");
     }
 
     /// How far a prospective leader gets.
@@ -277,10 +277,10 @@ final class InterruptionScenarioTest {
         ACKEPOCH_QUORUM(PeerMessage.AckEpoch.class),
         NEWLEADER_QUORUM(PeerMessage.Ack.class);
 
-        private final Class<? extends PeerMessage> lastWord;
+        private final Class<? extends PeerMessage> lastMessage;
 
-        Reached(Class<? extends PeerMessage> lastWord) {
-            this.lastWord = lastWord;
+        Reached(Class<? extends PeerMessage> lastMessage) {
+            this.lastMessage = lastMessage;
         }
     }
 
@@ -289,35 +289,35 @@ final class InterruptionScenarioTest {
     /// all the time, and none may contain the uncommitted txn.
     @ParameterizedTest
     @EnumSource
-    void aWouldBeLeaderLeavesNothingBehind(Reached reached) {
+    void aLeaderWithoutAQuorumLeavesNoUncommittedTxn(Reached reached) {
         for (boolean othersWrite : new boolean[] {false, true}) {
-            Stage stage = Stage.of(3, 2, 500).startAll();
-            int orphaned = stage.leader();
-            Guest guest = stage.guest(orphaned);
-            guest.create("/common");
-            stage.logsAloneAndCrashes(orphaned, guest, "/orphan");
-            int[] others = stage.others(orphaned);
-            stage.crash(others);
+            Scenario scenario = Scenario.of(3, 2, 500).startAll();
+            int orphaned = scenario.leader();
+            ScriptedClient client = scenario.client(orphaned);
+            client.create("/common");
+            scenario.logsAloneAndCrashes(orphaned, client, "/orphan");
+            int[] others = scenario.others(orphaned);
+            scenario.crash(others);
 
             // The server is elected for its newer history, and then receives nothing more.
-            Moment.Awaited lastWord = new Moment.Awaited(Moment.hears(reached.lastWord));
-            stage.rule(orphaned, lastWord, Gate.Verdict.PASS);
-            stage.lose(orphaned, Moment.hears(reached.lastWord));
-            stage.launch(orphaned);
-            stage.awaitLooking(orphaned);
-            stage.launch(others);
-            stage.until("server " + orphaned + " has come to " + reached, lastWord::hasCome);
-            stage.isolate(orphaned);
-            int leader = stage.awaitLeader(others);
+            Match.Latch lastMessage = new Match.Latch(Match.receives(reached.lastMessage));
+            scenario.rule(orphaned, lastMessage, Interceptor.Decision.PASS);
+            scenario.drop(orphaned, Match.receives(reached.lastMessage));
+            scenario.launch(orphaned);
+            scenario.awaitLooking(orphaned);
+            scenario.launch(others);
+            scenario.until("server " + orphaned + " has come to " + reached, lastMessage::hasMatched);
+            scenario.isolate(orphaned);
+            int leader = scenario.awaitLeader(others);
             if (othersWrite) {
-                guest.comeTo(leader).create("/y");
+                client.connectTo(leader).create("/y");
             }
-            stage.forgetRules();
-            stage.heal();
-            stage.allEndsWell();
-            stage.allHave("/common");
+            scenario.clearRules();
+            scenario.heal();
+            scenario.assertConverges();
+            scenario.assertAllHave("/common");
             if (reached != Reached.NEWLEADER_QUORUM) {
-                stage.noneHas("/orphan");
+                scenario.assertNoneHas("/orphan");
             }
         }
     }
@@ -326,45 +326,46 @@ final class InterruptionScenarioTest {
     /// ZOOKEEPER-4685: the leader needs this learner's ACKs for both, in either order.
     @Test
     void aCommitMayComeAfterNewleaderIsAcknowledged() {
-        Stage stage = Stage.of(3).startAll();
-        int learner = stage.followers()[0];
-        int mute = stage.followers()[1];
-        int leader = stage.leader();
-        Guest guest = stage.guest(leader);
-        guest.create("/a");
-        stage.crash(learner);
-        guest.create("/b");
-        stage.fate().cut(mute, leader);
-        Guest.Pending pending = guest.creating("/pending");
+        Scenario scenario = Scenario.of(3).startAll();
+        int learner = scenario.followers()[0];
+        int mute = scenario.followers()[1];
+        int leader = scenario.leader();
+        ScriptedClient client = scenario.client(leader);
+        client.create("/a");
+        scenario.crash(learner);
+        client.create("/b");
+        scenario.faults().cut(mute, leader);
+        ScriptedClient.Pending pending = client.createAsync("/pending");
 
         // When the learner acknowledges NEWLEADER, heal the other follower's link so that its ACK arrives
         // first.
-        Moment.Awaited acknowledged = new Moment.Awaited(Moment.says(PeerMessage.Ack.class));
-        Moment.Awaited inStep = new Moment.Awaited(Moment.hears(PeerMessage.UpToDate.class));
+        Match.Latch acknowledged = new Match.Latch(Match.sends(PeerMessage.Ack.class));
+        Match.Latch inStep = new Match.Latch(Match.receives(PeerMessage.UpToDate.class));
         boolean[] between = {false};
-        stage.rule(
+        scenario.rule(
                 learner,
                 what -> {
-                    boolean before = acknowledged.hasCome();
+                    boolean before = acknowledged.hasMatched();
                     acknowledged.test(what);
-                    if (acknowledged.hasCome() && !before) {
-                        stage.heal();
-                        stage.fate().slowDown(learner, leader, 20);
+                    if (acknowledged.hasMatched() && !before) {
+                        scenario.heal();
+                        scenario.faults().slowDown(learner, leader, 20);
                     }
                     inStep.test(what);
-                    between[0] |= Moment.hears(PeerMessage.Commit.class).test(what)
-                            && acknowledged.hasCome()
-                            && !inStep.hasCome();
+                    between[0] |= Match.receives(PeerMessage.Commit.class).test(what)
+                            && acknowledged.hasMatched()
+                            && !inStep.hasMatched();
                     return false;
                 },
-                Gate.Verdict.PASS);
-        stage.launch(learner);
-        stage.awaitServing(learner);
+                Interceptor.Decision.PASS);
+        scenario.launch(learner);
+        scenario.awaitServing(learner);
         assertThat(between[0]).as("the commit came between").isTrue();
-        stage.passMillis(500);
+        scenario.passMillis(500);
         assertThat(pending.isAnswered()).isTrue();
-        assertThat(stage.tree(learner).zxid()).isEqualTo(stage.tree(leader).zxid());
-        stage.allEndsWell();
-        stage.allHave("/a", "/b", "/pending");
+        assertThat(scenario.tree(learner).zxid())
+                .isEqualTo(scenario.tree(leader).zxid());
+        scenario.assertConverges();
+        scenario.assertAllHave("/a", "/b", "/pending");
     }
 }

@@ -11,46 +11,47 @@ final class ReadOnlyScenarioTest {
     /// leads again, it does not truncate committed txns on its followers.
     @Test
     void sessionsWithoutALeaderLeaveNoTrace() {
-        Stage stage = Stage.readable(3).startAll();
-        assertThat(stage.leader()).isEqualTo(3);
-        stage.guest(3).create("/committed");
-        stage.pass(1);
-        stage.crash(1, 2);
+        Scenario scenario = Scenario.withReadOnlyMode(3).startAll();
+        assertThat(scenario.leader()).isEqualTo(3);
+        scenario.client(3).create("/committed");
+        scenario.pass(1);
+        scenario.crash(1, 2);
         for (int i = 0; i < 3; i++) {
-            Guest reader = stage.reader(3);
-            assertThat(reader.sees("/committed")).isTrue();
-            assertThat(reader.ask(Guest.creation("/written", 0)).error()).isEqualTo(ErrorCode.NOT_READ_ONLY);
-            reader.leave();
+            ScriptedClient reader = scenario.readOnlyClient(3);
+            assertThat(reader.exists("/committed")).isTrue();
+            assertThat(reader.call(ScriptedClient.createRequest("/written", 0)).error())
+                    .isEqualTo(ErrorCode.NOT_READ_ONLY);
+            reader.closeSession();
         }
-        stage.start(1, 2);
-        assertThat(stage.leader()).isEqualTo(3);
-        assertThat(stage.synchronisationOf(1)).isEqualTo("diff");
-        stage.guest(3).create("/next");
-        stage.allEndsWell();
-        stage.allHave("/committed", "/next");
-        stage.noneHas("/written");
+        scenario.start(1, 2);
+        assertThat(scenario.leader()).isEqualTo(3);
+        assertThat(scenario.syncModeOf(1)).isEqualTo("diff");
+        scenario.client(3).create("/next");
+        scenario.assertConverges();
+        scenario.assertAllHave("/committed", "/next");
+        scenario.assertNoneHas("/written");
     }
 
     /// A read-only server may expose a txn that is truncated later. The other servers still accept a handshake
     /// from a client that has seen this txn, and report its session as expired.
     @Test
-    void whatOnlyOneServerHasMayBeShownAndTakenBack() {
-        Stage stage = Stage.readable(3).startAll();
-        Guest guest = stage.guest(3);
-        guest.create("/common");
-        stage.logsAloneAndCrashes(3, guest, "/orphan");
-        stage.isolate(3);
-        stage.launch(3);
-        Guest reader = stage.reader(3);
-        assertThat(reader.sees("/orphan")).isTrue();
+    void aReadOnlyServerMayExposeATxnThatIsTruncatedLater() {
+        Scenario scenario = Scenario.withReadOnlyMode(3).startAll();
+        ScriptedClient client = scenario.client(3);
+        client.create("/common");
+        scenario.logsAloneAndCrashes(3, client, "/orphan");
+        scenario.isolate(3);
+        scenario.launch(3);
+        ScriptedClient reader = scenario.readOnlyClient(3);
+        assertThat(reader.exists("/orphan")).isTrue();
 
-        int leader = stage.awaitLeader(1, 2);
-        stage.guest(leader).create("/next");
-        reader.comeTo(leader);
+        int leader = scenario.awaitLeader(1, 2);
+        scenario.client(leader).create("/next");
+        reader.connectTo(leader);
         assertThat(reader.isExpired()).isTrue();
-        stage.heal();
-        stage.allEndsWell();
-        stage.allHave("/common", "/next");
-        stage.noneHas("/orphan");
+        scenario.heal();
+        scenario.assertConverges();
+        scenario.assertAllHave("/common", "/next");
+        scenario.assertNoneHas("/orphan");
     }
 }

@@ -6,7 +6,7 @@ import io.quorate.model.ErrorCode;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.replica.Event;
-import io.quorate.simulation.world.Gate;
+import io.quorate.simulation.world.Interceptor;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -18,161 +18,161 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ReconfigurationScenarioTest {
     private static final int LEADER = 3;
 
-    private static Stage three(int... more) {
-        Stage stage = Stage.changing(3, more.length).start(1, 2, 3);
-        stage.install(more);
-        assertThat(stage.leader()).isEqualTo(LEADER);
-        return stage;
+    private static Scenario three(int... more) {
+        Scenario scenario = Scenario.reconfigurable(3, more.length).start(1, 2, 3);
+        scenario.install(more);
+        assertThat(scenario.leader()).isEqualTo(LEADER);
+        return scenario;
     }
 
     /// I-QUORUM-COMMIT: two servers are a majority of three, but not of four.
     @Test
-    void whoJoinsCountsFromThenOn() {
-        Stage stage = three(4);
-        Guest guest = stage.guest(LEADER);
-        assertThat(guest.changing(null, 4).await().error()).isEqualTo(ErrorCode.OK);
-        stage.isolate(LEADER, 2);
-        Guest.Pending pending = guest.creating("/by-two");
-        stage.pass(2);
+    void aNewVoterCountsForTheQuorum() {
+        Scenario scenario = three(4);
+        ScriptedClient client = scenario.client(LEADER);
+        assertThat(client.reconfigureAsync(null, 4).await().error()).isEqualTo(ErrorCode.OK);
+        scenario.isolate(LEADER, 2);
+        ScriptedClient.Pending pending = client.createAsync("/by-two");
+        scenario.pass(2);
         assertThat(pending.isAnswered()).isFalse();
-        stage.heal();
-        stage.allEndsWell();
-        assertThat(stage.members()).containsExactly(1, 2, 3, 4);
+        scenario.heal();
+        scenario.assertConverges();
+        assertThat(scenario.members()).containsExactly(1, 2, 3, 4);
     }
 
     /// I-CONFIG-HANDOVER: the leader is removed while writes are in flight. It commits no write that follows
     /// the reconfiguration, and the others continue without it.
     @Test
     void aLeaderThatIsRemovedCommitsNothingMore() {
-        Stage stage = three();
-        Guest guest = stage.guest(LEADER);
-        guest.create("/before");
-        guest.changing("3");
+        Scenario scenario = three();
+        ScriptedClient client = scenario.client(LEADER);
+        client.create("/before");
+        client.reconfigureAsync("3");
         for (int i = 0; i < 20; i++) {
-            guest.creating("/behind" + i);
+            client.createAsync("/behind" + i);
         }
-        stage.awaitLeader(1, 2);
-        stage.crash(LEADER);
-        stage.guest(1).create("/after");
-        stage.allEndsWell();
-        stage.allHave("/before", "/after");
-        assertThat(stage.members()).containsExactly(1, 2);
+        scenario.awaitLeader(1, 2);
+        scenario.crash(LEADER);
+        scenario.client(1).create("/after");
+        scenario.assertConverges();
+        scenario.assertAllHave("/before", "/after");
+        assertThat(scenario.members()).containsExactly(1, 2);
     }
 
     /// I-SESSION-LIFE: a leader that has handed over does not upgrade a local session, so it never revalidates
     /// a session that the others cannot know.
     @Test
     void aLeaderThatIsRemovedBeginsNoSession() {
-        Stage stage = Stage.changingWithLocalSessions(3).start(1, 2, 3);
-        assertThat(stage.leader()).isEqualTo(LEADER);
-        Guest local = stage.guest(LEADER);
-        stage.lose(1, Moment.hears(PeerMessage.CommitAndActivate.class));
-        Moment.Awaited over = new Moment.Awaited(Moment.says(PeerMessage.CommitAndActivate.class));
-        stage.rule(LEADER, over, Gate.Verdict.PASS);
-        stage.guest(LEADER).changing("3");
-        stage.until("the leader has handed over", over::hasCome);
-        local.tell(Guest.creation("/ephemeral", 1));
-        stage.passMillis(2);
-        local.comeTo(1);
+        Scenario scenario = Scenario.reconfigurableWithLocalSessions(3).start(1, 2, 3);
+        assertThat(scenario.leader()).isEqualTo(LEADER);
+        ScriptedClient local = scenario.client(LEADER);
+        scenario.drop(1, Match.receives(PeerMessage.CommitAndActivate.class));
+        Match.Latch over = new Match.Latch(Match.sends(PeerMessage.CommitAndActivate.class));
+        scenario.rule(LEADER, over, Interceptor.Decision.PASS);
+        scenario.client(LEADER).reconfigureAsync("3");
+        scenario.until("the leader has handed over", over::hasMatched);
+        local.send(ScriptedClient.createRequest("/ephemeral", 1));
+        scenario.passMillis(2);
+        local.connectTo(1);
         assertThat(local.isExpired()).isTrue();
-        stage.forgetRules();
-        stage.allEndsWell();
+        scenario.clearRules();
+        scenario.assertConverges();
     }
 
     /// I-CONFIG-INTERSECT: two of three servers are replaced by servers with slow disks. After the reply, it is
     /// safe to stop the two old servers, and later the third.
     @Test
-    void whoReplacesAMajorityHoldsEverything() {
-        Stage stage = three(4, 5);
-        Guest guest = stage.guest(LEADER);
-        guest.create("/before");
-        stage.fate().slowDisk(4, 100);
-        stage.fate().slowDisk(5, 100);
-        assertThat(guest.changing("1,2", 4, 5).await().error()).isEqualTo(ErrorCode.OK);
-        stage.crash(1, 2);
-        guest.create("/by-the-new");
-        stage.crash(LEADER);
-        stage.guest(stage.awaitLeader(4, 5)).create("/by-the-newest");
-        stage.allEndsWell();
-        stage.allHave("/before", "/by-the-new", "/by-the-newest");
-        assertThat(stage.members()).containsExactly(3, 4, 5);
+    void serversThatReplaceAMajorityHaveAllTxns() {
+        Scenario scenario = three(4, 5);
+        ScriptedClient client = scenario.client(LEADER);
+        client.create("/before");
+        scenario.faults().slowDisk(4, 100);
+        scenario.faults().slowDisk(5, 100);
+        assertThat(client.reconfigureAsync("1,2", 4, 5).await().error()).isEqualTo(ErrorCode.OK);
+        scenario.crash(1, 2);
+        client.create("/by-the-new");
+        scenario.crash(LEADER);
+        scenario.client(scenario.awaitLeader(4, 5)).create("/by-the-newest");
+        scenario.assertConverges();
+        scenario.assertAllHave("/before", "/by-the-new", "/by-the-newest");
+        assertThat(scenario.members()).containsExactly(3, 4, 5);
     }
 
     /// All servers get new ports while one is down. It restarts with its old ports, and the others still find
     /// it.
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
-    void whoMissesThatAllGetOtherPortsIsFoundWhereItWas(int away) {
-        Stage stage = three();
-        stage.crash(away);
-        assertThat(changingPorts(stage).await().error()).isEqualTo(ErrorCode.OK);
-        stage.guest(stage.awaitLeader(LEADER, 3 - away)).create("/without-it");
-        stage.start(away);
-        stage.awaitServing(away);
-        stage.allEndsWell();
-        stage.allHave("/without-it");
+    void aServerThatMissesAPortChangeRejoins(int away) {
+        Scenario scenario = three();
+        scenario.crash(away);
+        assertThat(changingPorts(scenario).await().error()).isEqualTo(ErrorCode.OK);
+        scenario.client(scenario.awaitLeader(LEADER, 3 - away)).create("/without-it");
+        scenario.start(away);
+        scenario.awaitServing(away);
+        scenario.assertConverges();
+        scenario.assertAllHave("/without-it");
     }
 
     /// I-CONFIG-CHAIN: the leader crashes during a change of all ports, when none, one or both followers have
     /// received the commit.
     @ParameterizedTest
     @ValueSource(strings = {"", "1", "2", "1 2"})
-    void serversFindOneAnotherWhicheverPortsTheyKnow(String heard) {
-        Stage stage = three();
-        deafen(stage, numbers(heard), PeerMessage.CommitAndActivate.class);
-        Moment.Awaited said = new Moment.Awaited(Moment.says(PeerMessage.CommitAndActivate.class));
-        stage.rule(LEADER, said, Gate.Verdict.PASS);
-        changingPorts(stage);
-        stage.until("the leader has sent the commit", said::hasCome);
-        stage.passMillis(10);
-        stage.crash(LEADER);
-        stage.forgetRules();
-        stage.guest(stage.awaitLeader(1, 2)).create("/after");
-        stage.start(LEADER);
-        stage.awaitServing(LEADER);
-        stage.allEndsWell();
-        stage.allHave("/after");
+    void serversFindOneAnotherWhicheverPortsTheyKnow(String receivers) {
+        Scenario scenario = three();
+        dropExceptFor(scenario, numbers(receivers), PeerMessage.CommitAndActivate.class);
+        Match.Latch said = new Match.Latch(Match.sends(PeerMessage.CommitAndActivate.class));
+        scenario.rule(LEADER, said, Interceptor.Decision.PASS);
+        changingPorts(scenario);
+        scenario.until("the leader has sent the commit", said::hasMatched);
+        scenario.passMillis(10);
+        scenario.crash(LEADER);
+        scenario.clearRules();
+        scenario.client(scenario.awaitLeader(1, 2)).create("/after");
+        scenario.start(LEADER);
+        scenario.awaitServing(LEADER);
+        scenario.assertConverges();
+        scenario.assertAllHave("/after");
     }
 
-    private static Guest.Pending changingPorts(Stage stage) {
+    private static ScriptedClient.Pending changingPorts(Scenario scenario) {
         for (long server = 1; server <= LEADER; server++) {
-            stage.world().roster().changePorts(new ServerId(server));
+            scenario.world().operatorView().changePorts(new ServerId(server));
         }
-        return stage.guest(LEADER).changing(null, 1, 2, LEADER);
+        return scenario.client(LEADER).reconfigureAsync(null, 1, 2, LEADER);
     }
 
     /// I-CONFIG-CHAIN: the leader crashes when only some servers have a proposal that replaces a majority. If
     /// the next leader has the proposal, it completes the reconfiguration. Otherwise all servers forget it.
     ///
-    /// @param heard the servers that received the proposal
+    /// @param receivers the servers that received the proposal
     @ParameterizedTest
     @ValueSource(strings = {"", "1", "5", "1 2", "4 5", "1 5", "1 2 4 5"})
-    void aChangeThatItsLeaderDidNotCommitIsFinishedOrForgotten(String heard) {
-        Stage stage = three(4, 5);
-        Guest guest = stage.guest(LEADER);
-        guest.create("/before");
-        List<Integer> knowing = numbers(heard);
-        deafen(stage, knowing, PeerMessage.Proposal.class);
-        stage.killBefore(LEADER, Moment.says(PeerMessage.CommitAndActivate.class));
-        guest.changing("1,2", 4, 5);
-        for (int i = 0; i < 100 && stage.isUp(LEADER); i++) {
-            stage.passMillis(10);
+    void aChangeThatItsLeaderDidNotCommitIsFinishedOrForgotten(String receivers) {
+        Scenario scenario = three(4, 5);
+        ScriptedClient client = scenario.client(LEADER);
+        client.create("/before");
+        List<Integer> receiving = numbers(receivers);
+        dropExceptFor(scenario, receiving, PeerMessage.Proposal.class);
+        scenario.killBefore(LEADER, Match.sends(PeerMessage.CommitAndActivate.class));
+        client.reconfigureAsync("1,2", 4, 5);
+        for (int i = 0; i < 100 && scenario.isUp(LEADER); i++) {
+            scenario.passMillis(10);
         }
-        stage.crash(LEADER);
-        stage.forgetRules();
-        stage.guest(stage.awaitLeader(1, 2, 4, 5)).create("/after");
-        if (stage.members().length == 3 && stage.members()[2] == 5) {
+        scenario.crash(LEADER);
+        scenario.clearRules();
+        scenario.client(scenario.awaitLeader(1, 2, 4, 5)).create("/after");
+        if (scenario.members().length == 3 && scenario.members()[2] == 5) {
             // The old members stop permanently. The former leader does not know that its proposal was
             // committed.
-            stage.awaitLeader(4, 5);
-            stage.crash(1, 2);
-            stage.start(LEADER);
+            scenario.awaitLeader(4, 5);
+            scenario.crash(1, 2);
+            scenario.start(LEADER);
         }
-        stage.allEndsWell();
-        stage.allHave("/before", "/after");
-        assertThat(stage.members()).isIn(new int[] {1, 2, 3}, new int[] {3, 4, 5});
-        if (knowing.size() == 4) {
-            assertThat(stage.members()).containsExactly(3, 4, 5);
+        scenario.assertConverges();
+        scenario.assertAllHave("/before", "/after");
+        assertThat(scenario.members()).isIn(new int[] {1, 2, 3}, new int[] {3, 4, 5});
+        if (receiving.size() == 4) {
+            assertThat(scenario.members()).containsExactly(3, 4, 5);
         }
     }
 
@@ -180,79 +180,79 @@ final class ReconfigurationScenarioTest {
     /// All others still activate the new configuration. The old leader returns after the old members have
     /// stopped permanently.
     ///
-    /// @param heard the servers that received the commit
+    /// @param receivers the servers that received the commit
     @ParameterizedTest
     @ValueSource(strings = {"", "1", "5", "1 2", "4 5", "1 5", "2 4 5"})
-    void whoHasHeardOfTheCommitAndWhoHasNotComeTogether(String heard) {
-        Stage stage = three(4, 5);
-        Guest guest = stage.guest(LEADER);
-        guest.create("/before");
-        List<Integer> knowing = numbers(heard);
-        deafen(stage, knowing, PeerMessage.CommitAndActivate.class);
-        List<Moment.Awaited> hearing = new ArrayList<>();
-        for (int server : knowing) {
-            Moment.Awaited moment = new Moment.Awaited(Moment.hears(PeerMessage.CommitAndActivate.class));
+    void serversConvergeIfOnlySomeReceivedTheCommit(String receivers) {
+        Scenario scenario = three(4, 5);
+        ScriptedClient client = scenario.client(LEADER);
+        client.create("/before");
+        List<Integer> receiving = numbers(receivers);
+        dropExceptFor(scenario, receiving, PeerMessage.CommitAndActivate.class);
+        List<Match.Latch> hearing = new ArrayList<>();
+        for (int server : receiving) {
+            Match.Latch moment = new Match.Latch(Match.receives(PeerMessage.CommitAndActivate.class));
             hearing.add(moment);
-            stage.rule(server, moment, Gate.Verdict.PASS);
+            scenario.rule(server, moment, Interceptor.Decision.PASS);
         }
-        Moment.Awaited said = new Moment.Awaited(Moment.says(PeerMessage.CommitAndActivate.class));
-        stage.rule(LEADER, said, Gate.Verdict.PASS);
-        guest.changing("1,2", 4, 5);
-        stage.until(
+        Match.Latch said = new Match.Latch(Match.sends(PeerMessage.CommitAndActivate.class));
+        scenario.rule(LEADER, said, Interceptor.Decision.PASS);
+        client.reconfigureAsync("1,2", 4, 5);
+        scenario.until(
                 "some servers have the commit",
-                () -> said.hasCome() && hearing.stream().allMatch(Moment.Awaited::hasCome));
-        stage.crash(LEADER);
-        stage.forgetRules();
-        stage.awaitServing(4, 5);
-        stage.guest(stage.awaitLeader(4, 5)).create("/after");
-        stage.crash(1, 2);
-        stage.start(LEADER);
-        stage.allEndsWell();
-        stage.allHave("/before", "/after");
-        assertThat(stage.members()).containsExactly(3, 4, 5);
+                () -> said.hasMatched() && hearing.stream().allMatch(Match.Latch::hasMatched));
+        scenario.crash(LEADER);
+        scenario.clearRules();
+        scenario.awaitServing(4, 5);
+        scenario.client(scenario.awaitLeader(4, 5)).create("/after");
+        scenario.crash(1, 2);
+        scenario.start(LEADER);
+        scenario.assertConverges();
+        scenario.assertAllHave("/before", "/after");
+        assertThat(scenario.members()).containsExactly(3, 4, 5);
     }
 
     /// I-CONFIG-FILE: a leader's history contains a reconfiguration that may be uncommitted. The leader sends a
     /// snapshot to a follower, and crashes before NEWLEADER announces the proposed configuration.
     @Test
-    void whoGetsAWholeStateKnowsOfTheChangeInIt() {
-        Stage stage = Stage.changingForgetfully(3).start(1, 2, 3);
-        int leader = stage.fallBehind(1);
-        Guest guest = stage.guest(leader);
-        stage.lose(leader, Moment.says(PeerMessage.Proposal.class));
-        stage.killBefore(leader, Moment.learns(Event.LogFlushed.class));
+    void aFollowerAdoptsTheConfigurationInASnapshot() {
+        Scenario scenario = Scenario.reconfigurableWithSmallCache(3).start(1, 2, 3);
+        int leader = scenario.fallBehind(1);
+        ScriptedClient client = scenario.client(leader);
+        scenario.drop(leader, Match.sends(PeerMessage.Proposal.class));
+        scenario.killBefore(leader, Match.handles(Event.LogFlushed.class));
         // Only the version changes.
-        guest.changing(null, 1);
-        stage.awaitDown(leader);
-        stage.forgetRules();
-        stage.crash(stage.others(1, leader));
-        stage.killBefore(leader, Moment.says(PeerMessage.NewLeader.class));
-        Moment.Awaited installed = new Moment.Awaited(Moment.learns(Event.SnapshotInstalled.class));
-        stage.rule(1, installed, Gate.Verdict.PASS);
-        stage.launch(leader, 1);
-        stage.awaitDown(leader);
-        stage.until("the snapshot is on disk", installed::hasCome);
-        stage.crash(1);
-        stage.launch(1);
-        stage.allEndsWell();
+        client.reconfigureAsync(null, 1);
+        scenario.awaitDown(leader);
+        scenario.clearRules();
+        scenario.crash(scenario.others(1, leader));
+        scenario.killBefore(leader, Match.sends(PeerMessage.NewLeader.class));
+        Match.Latch installed = new Match.Latch(Match.handles(Event.SnapshotInstalled.class));
+        scenario.rule(1, installed, Interceptor.Decision.PASS);
+        scenario.launch(leader, 1);
+        scenario.awaitDown(leader);
+        scenario.until("the snapshot is on disk", installed::hasMatched);
+        scenario.crash(1);
+        scenario.launch(1);
+        scenario.assertConverges();
     }
 
     /// A removed follower keeps running without a vote until it is stopped, and its observers stay connected to
     /// it.
     @Test
     void observersStayWithAMasterThatIsRemovedUntilItIsStopped() {
-        Stage stage = Stage.changingWithMasters(2, 2).startAll();
-        int leader = stage.leader();
+        Scenario scenario = Scenario.reconfigurableWithObserverMasters(2, 2).startAll();
+        int leader = scenario.leader();
         int master = 3 - leader;
-        assertThat(stage.status(master).learners().observers()).isEqualTo(2);
-        stage.guest(leader).changing(String.valueOf(master)).await();
-        stage.allEndsWell();
-        assertThat(stage.status(master).learners().observers()).isEqualTo(2);
-        stage.crash(master);
-        stage.guest(leader).create("/after");
-        stage.allEndsWell();
-        stage.allHave("/after");
-        assertThat(stage.status(leader).learners().observers()).isEqualTo(2);
+        assertThat(scenario.status(master).learners().observers()).isEqualTo(2);
+        scenario.client(leader).reconfigureAsync(String.valueOf(master)).await();
+        scenario.assertConverges();
+        assertThat(scenario.status(master).learners().observers()).isEqualTo(2);
+        scenario.crash(master);
+        scenario.client(leader).create("/after");
+        scenario.assertConverges();
+        scenario.assertAllHave("/after");
+        assertThat(scenario.status(leader).learners().observers()).isEqualTo(2);
     }
 
     private static List<Integer> numbers(String text) {
@@ -263,10 +263,10 @@ final class ReconfigurationScenarioTest {
     }
 
     /// Drops messages of this type for all but the given servers, as if the sender had crashed.
-    private static void deafen(Stage stage, List<Integer> but, Class<? extends PeerMessage> kind) {
-        for (int server : stage.others(LEADER)) {
+    private static void dropExceptFor(Scenario scenario, List<Integer> but, Class<? extends PeerMessage> kind) {
+        for (int server : scenario.others(LEADER)) {
             if (!but.contains(server)) {
-                stage.lose(server, Moment.hears(kind));
+                scenario.drop(server, Match.receives(kind));
             }
         }
     }

@@ -10,7 +10,7 @@ import io.quorate.model.StoredStat;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.peer.PeerMessage;
-import io.quorate.simulation.world.Gate;
+import io.quorate.simulation.world.Interceptor;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -20,135 +20,138 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Sessions, their ephemerals, and the ordering guarantees for their requests.
 final class SessionScenarioTest {
     /// Long enough for an isolated leader to step down.
-    private static final long PATIENCE_SECONDS = 30;
+    private static final long STEP_DOWN_SECONDS = 30;
 
     /// I-EPHEMERAL: an old bug has left an ephemeral whose session does not exist. The leader closes that
     /// session with a txn, so the znode is deleted on all servers and disks.
     @Test
-    void aSessionThatNobodyKnowsIsEndedByATxn() {
+    void anUnknownOwnerSessionIsClosedByATxn() {
         StoredStat owned = new StoredStat(2, 2, 0, 0, 0, 0, 0, 0x100000000000077L, 2);
-        Stage stage = Stage.unjudged(3);
-        stage.beginWith(Platter.stateWith("/stray", owned));
+        Scenario scenario = Scenario.unchecked(3);
+        scenario.beginWith(DiskCopy.stateWith("/stray", owned));
 
-        stage.startAll();
-        stage.guest(stage.leader()).create("/a");
-        stage.crash(stage.leader());
-        stage.allEndsWell();
-        stage.noneHas("/stray");
-        for (int server : stage.everybody()) {
-            assertThat(stage.diskHas(server, "/stray")).isFalse();
-            assertThat(stage.disk(server).tree().zxid().isAfter(Zxid.of(2, 1))).isTrue();
+        scenario.startAll();
+        scenario.client(scenario.leader()).create("/a");
+        scenario.crash(scenario.leader());
+        scenario.assertConverges();
+        scenario.assertNoneHas("/stray");
+        for (int server : scenario.allServers()) {
+            assertThat(scenario.diskHas(server, "/stray")).isFalse();
+            assertThat(scenario.disk(server).tree().zxid().isAfter(Zxid.of(2, 1)))
+                    .isTrue();
         }
     }
 
     /// I-SYNC: an isolated leader does not reply to a sync, even before it learns that there is a new leader.
     @Test
     void aSyncIsNotAnsweredByALeaderThatIsCutOff() {
-        Stage stage = Stage.of(3).startAll();
-        int old = stage.leader();
-        Guest reader = stage.guest(old);
+        Scenario scenario = Scenario.of(3).startAll();
+        int old = scenario.leader();
+        ScriptedClient reader = scenario.client(old);
         reader.create("/before");
-        stage.isolate(old);
-        stage.pass(1);
-        Guest.Pending early = reader.syncing();
-        int leader = stage.awaitLeader(stage.others(old));
-        stage.guest(leader).create("/w");
-        stage.pass(PATIENCE_SECONDS);
+        scenario.isolate(old);
+        scenario.pass(1);
+        ScriptedClient.Pending early = reader.syncAsync();
+        int leader = scenario.awaitLeader(scenario.others(old));
+        scenario.client(leader).create("/w");
+        scenario.pass(STEP_DOWN_SECONDS);
         assertThat(early.isAnswered()).isFalse();
-        stage.heal();
-        Guest again = stage.guest(stage.others(old)[0]).comeTo(old);
+        scenario.heal();
+        ScriptedClient again = scenario.client(scenario.others(old)[0]).connectTo(old);
         again.sync();
-        assertThat(again.sees("/w")).isTrue();
-        stage.allEndsWell();
+        assertThat(again.exists("/w")).isTrue();
+        scenario.assertConverges();
     }
 
     /// I-SYNC, the hardest case: the others elect a leader and commit a write before the old leader times out.
     /// The sync is sent after that commit.
     @Test
     void aSyncAfterAWriteElsewhereShowsItOrFails() {
-        Stage stage = Stage.of(3).startAll();
-        int old = stage.leader();
-        int[] others = stage.others(old);
-        Guest reader = stage.guest(old);
+        Scenario scenario = Scenario.of(3).startAll();
+        int old = scenario.leader();
+        int[] others = scenario.others(old);
+        ScriptedClient reader = scenario.client(old);
         // The old leader's messages no longer arrive, and only the others notice that the links are broken.
         for (int other : others) {
-            stage.fate().cut(old, other);
-            stage.fate().breakLinks(old, other, other);
+            scenario.faults().cut(old, other);
+            scenario.faults().breakLinks(old, other, other);
         }
-        int leader = stage.awaitLeader(others);
-        Guest writer = stage.guest(leader);
+        int leader = scenario.awaitLeader(others);
+        ScriptedClient writer = scenario.client(leader);
         writer.create("/w");
-        boolean stillLeads = stage.isLeading(old);
+        boolean stillLeads = scenario.isLeading(old);
         if (reader.isConnected()) {
-            Guest.Pending sync = reader.syncing();
-            Guest.Pending read = reader.tell(new Request.Watchable(OpCode.EXISTS, "/w", false));
-            stage.pass(PATIENCE_SECONDS);
+            ScriptedClient.Pending sync = reader.syncAsync();
+            ScriptedClient.Pending read = reader.send(new Request.Watchable(OpCode.EXISTS, "/w", false));
+            scenario.pass(STEP_DOWN_SECONDS);
             assertThat(sync.isAnswered()).isFalse();
             assertThat(read.isAnswered()).isFalse();
         }
         assertThat(stillLeads)
                 .as("the old leader has not noticed when it is asked")
                 .isTrue();
-        stage.allEndsWell();
+        scenario.assertConverges();
     }
 
     /// I-SYNC: a follower's old ping reply arrives after the sync request, when the follower has already joined
     /// another leader. It must not confirm the sync.
     @Test
-    void aSyncIsNotConfirmedByWhatWasSaidBeforeIt() {
-        Stage stage = Stage.of(3).startAll();
-        int old = stage.leader();
-        int[] others = stage.others(old);
-        Guest reader = stage.guest(old, 40_000);
+    void aSyncIsNotConfirmedByAnOldPingReply() {
+        Scenario scenario = Scenario.of(3).startAll();
+        int old = scenario.leader();
+        int[] others = scenario.others(old);
+        ScriptedClient reader = scenario.client(old, 40_000);
         // Slow the link down gradually, so that the leader does not time out.
         for (int times = 10_000; times <= 60_000; times += 10_000) {
-            stage.fate().slowDown(others[1], old, times);
-            stage.pass(4);
+            scenario.faults().slowDown(others[1], old, times);
+            scenario.pass(4);
         }
-        stage.fate().cut(old, others[0]);
-        stage.fate().cut(old, others[1]);
-        int leader = stage.awaitLeader(others);
-        stage.guest(leader).create("/w");
+        scenario.faults().cut(old, others[0]);
+        scenario.faults().cut(old, others[1]);
+        int leader = scenario.awaitLeader(others);
+        scenario.client(leader).create("/w");
 
-        assertThat(stage.isLeading(old)).as("the old leader has not noticed").isTrue();
-        Moment.Awaited late = new Moment.Awaited(Moment.hears(PeerMessage.LearnerPing.class));
-        stage.rule(old, late, Gate.Verdict.PASS);
-        Guest.Pending sync = reader.syncing();
-        stage.until("an old ping reply arrives", late::hasCome);
-        stage.pass(PATIENCE_SECONDS);
+        assertThat(scenario.isLeading(old)).as("the old leader has not noticed").isTrue();
+        Match.Latch late = new Match.Latch(Match.receives(PeerMessage.LearnerPing.class));
+        scenario.rule(old, late, Interceptor.Decision.PASS);
+        ScriptedClient.Pending sync = reader.syncAsync();
+        scenario.until("an old ping reply arrives", late::hasMatched);
+        scenario.pass(STEP_DOWN_SECONDS);
         assertThat(sync.isAnswered()).isFalse();
-        stage.allEndsWell();
+        scenario.assertConverges();
     }
 
     /// I-READ-LIN: with linearizable reads, an isolated leader does not reply. A lagging follower returns the
     /// latest state or nothing.
     @Test
-    void aReadIsNotAnsweredByWhoIsCutOff() {
-        Stage stage = Stage.linearizable(3).startAll();
-        int old = stage.leader();
-        Guest reader = stage.guest(old);
+    void anIsolatedLeaderDoesNotAnswerALinearizableRead() {
+        Scenario scenario = Scenario.linearizable(3).startAll();
+        int old = scenario.leader();
+        ScriptedClient reader = scenario.client(old);
         reader.create("/before");
-        assertThat(reader.sees("/before")).isTrue();
-        stage.isolate(old);
-        stage.pass(1);
-        Guest.Pending early = reader.tell(new Request.Watchable(OpCode.EXISTS, "/w", false));
-        int leader = stage.awaitLeader(stage.others(old));
-        stage.guest(leader).create("/w");
-        stage.pass(PATIENCE_SECONDS);
+        assertThat(reader.exists("/before")).isTrue();
+        scenario.isolate(old);
+        scenario.pass(1);
+        ScriptedClient.Pending early = reader.send(new Request.Watchable(OpCode.EXISTS, "/w", false));
+        int leader = scenario.awaitLeader(scenario.others(old));
+        scenario.client(leader).create("/w");
+        scenario.pass(STEP_DOWN_SECONDS);
         assertThat(early.isAnswered()).isFalse();
-        stage.heal();
-        for (int server : stage.everybody()) {
-            assertThat(stage.guest(server).sees("/w")).as("server %d", server).isTrue();
+        scenario.heal();
+        for (int server : scenario.allServers()) {
+            assertThat(scenario.client(server).exists("/w"))
+                    .as("server %d", server)
+                    .isTrue();
         }
-        stage.allEndsWell();
+        scenario.assertConverges();
     }
 
     /// A session owns more ephemerals than one txn can list. Closing it still deletes all of them, and every
     /// server can read its log afterwards.
     @Test
     void aSessionMayOwnMoreThanATxnCanList() {
-        Stage stage = Stage.of(3).startAll();
-        Guest owner = stage.guest(stage.leader());
+        Scenario scenario = Scenario.of(3).startAll();
+        ScriptedClient owner = scenario.client(scenario.leader());
         String length = "x".repeat(20_000);
         int count = 0;
         for (int i = 0; i < 30; i++) {
@@ -159,15 +162,15 @@ final class SessionScenarioTest {
             }
             owner.multi(creations.toArray(Request[]::new));
         }
-        assertThat(stage.tree(stage.leader()).ephemeralCount()).isEqualTo(120);
-        owner.leave();
-        Guest guest = stage.guest(stage.followers()[0]);
-        guest.create("/after");
-        stage.crashAll();
-        stage.allEndsWell();
-        stage.allHave("/after");
-        for (int server : stage.everybody()) {
-            assertThat(stage.tree(server).ephemeralCount()).isZero();
+        assertThat(scenario.tree(scenario.leader()).ephemeralCount()).isEqualTo(120);
+        owner.closeSession();
+        ScriptedClient client = scenario.client(scenario.followers()[0]);
+        client.create("/after");
+        scenario.crashAll();
+        scenario.assertConverges();
+        scenario.assertAllHave("/after");
+        for (int server : scenario.allServers()) {
+            assertThat(scenario.tree(server).ephemeralCount()).isZero();
         }
     }
 
@@ -175,106 +178,106 @@ final class SessionScenarioTest {
     /// timeout, so the client can resume its session and keeps its ephemerals.
     @Test
     void aSessionOutlivesALongElection() {
-        Stage stage = Stage.of(3).startAll();
-        int leader = stage.leader();
-        Guest guest = stage.guest(leader, 6_000);
-        guest.createEphemeral("/mine");
-        int[] others = stage.others(leader);
-        stage.crash(leader, others[0]);
-        stage.pass(60);
-        stage.launch(leader);
-        stage.awaitLeader(leader, others[1]);
-        guest.comeTo(stage.awaitLeader(leader, others[1]));
-        assertThat(guest.isExpired()).isFalse();
-        assertThat(guest.sees("/mine")).isTrue();
-        stage.allEndsWell();
-        stage.allHave("/mine");
+        Scenario scenario = Scenario.of(3).startAll();
+        int leader = scenario.leader();
+        ScriptedClient client = scenario.client(leader, 6_000);
+        client.createEphemeral("/mine");
+        int[] others = scenario.others(leader);
+        scenario.crash(leader, others[0]);
+        scenario.pass(60);
+        scenario.launch(leader);
+        scenario.awaitLeader(leader, others[1]);
+        client.connectTo(scenario.awaitLeader(leader, others[1]));
+        assertThat(client.isExpired()).isFalse();
+        assertThat(client.exists("/mine")).isTrue();
+        scenario.assertConverges();
+        scenario.assertAllHave("/mine");
     }
 
     /// A client that is silent for too long learns on reconnect that its session has expired. Its ephemerals
     /// are deleted on all servers.
     @Test
     void aSessionEndsWhoseClientIsSilent() {
-        Stage stage = Stage.of(3).startAll();
-        int follower = stage.followers()[0];
-        Guest guest = stage.guest(follower, 6_000);
-        guest.createEphemeral("/mine");
-        guest.vanish();
-        stage.pass(15);
-        guest.comeTo(stage.followers()[1]);
-        assertThat(guest.isExpired()).isTrue();
-        stage.allEndsWell();
-        stage.noneHas("/mine");
+        Scenario scenario = Scenario.of(3).startAll();
+        int follower = scenario.followers()[0];
+        ScriptedClient client = scenario.client(follower, 6_000);
+        client.createEphemeral("/mine");
+        client.disconnect();
+        scenario.pass(15);
+        client.connectTo(scenario.followers()[1]);
+        assertThat(client.isExpired()).isTrue();
+        scenario.assertConverges();
+        scenario.assertNoneHas("/mine");
     }
 
     /// Clock jumps, drift and pauses neither expire an active session nor cause duplicate session ids.
     @ParameterizedTest
     @ValueSource(longs = {-3_600_000, 3_600_000})
     void clocksThatJumpEndNoSession(long millis) {
-        Stage stage = Stage.of(3).startAll();
-        int leader = stage.leader();
-        int follower = stage.followers()[0];
-        Guest guest = stage.guest(follower, 6_000);
-        guest.createEphemeral("/mine");
-        stage.fate().jumpClock(leader, millis);
-        stage.fate().driftClock(follower, 50_000);
-        stage.fate().freeze(leader, 5_000);
-        stage.pass(20);
-        assertThat(guest.isConnected()).isTrue();
-        assertThat(guest.sees("/mine")).isTrue();
+        Scenario scenario = Scenario.of(3).startAll();
+        int leader = scenario.leader();
+        int follower = scenario.followers()[0];
+        ScriptedClient client = scenario.client(follower, 6_000);
+        client.createEphemeral("/mine");
+        scenario.faults().jumpClock(leader, millis);
+        scenario.faults().driftClock(follower, 50_000);
+        scenario.faults().freeze(leader, 5_000);
+        scenario.pass(20);
+        assertThat(client.isConnected()).isTrue();
+        assertThat(client.exists("/mine")).isTrue();
 
-        Guest first = stage.guest(leader);
-        stage.fate().jumpClock(follower, -millis);
-        stage.crash(follower);
-        stage.start(follower);
-        Guest second = stage.guest(follower);
-        assertThat(List.of(guest.session(), first.session())).doesNotContain(second.session());
-        stage.allEndsWell();
+        ScriptedClient first = scenario.client(leader);
+        scenario.faults().jumpClock(follower, -millis);
+        scenario.crash(follower);
+        scenario.start(follower);
+        ScriptedClient second = scenario.client(follower);
+        assertThat(List.of(client.session(), first.session())).doesNotContain(second.session());
+        scenario.assertConverges();
     }
 
     /// I-MOVED: a client moves to another server while its closeSession is in flight through the first one. The
     /// session is closed, and requests at the new server cannot keep it alive.
     @Test
     void aSessionThatEndsOnOneServerDoesNotGoOnAtAnother() {
-        Stage stage = Stage.of(3).startAll();
-        int slow = stage.followers()[0];
-        int other = stage.followers()[1];
-        Guest guest = stage.guest(slow);
-        guest.createEphemeral("/mine");
-        stage.fate().slowDown(slow, stage.leader(), 1000);
-        guest.tell(new Request.Bare(OpCode.CLOSE_SESSION));
-        stage.passMillis(5);
+        Scenario scenario = Scenario.of(3).startAll();
+        int slow = scenario.followers()[0];
+        int other = scenario.followers()[1];
+        ScriptedClient client = scenario.client(slow);
+        client.createEphemeral("/mine");
+        scenario.faults().slowDown(slow, scenario.leader(), 1000);
+        client.send(new Request.Bare(OpCode.CLOSE_SESSION));
+        scenario.passMillis(5);
 
-        guest.dial(other);
-        stage.until("the client is told", () -> guest.isConnected() || guest.isExpired());
-        SessionId session = guest.session();
-        if (guest.isConnected()) {
-            guest.creating("/too-late");
+        client.startConnecting(other);
+        scenario.until("the client is told", () -> client.isConnected() || client.isExpired());
+        SessionId session = client.session();
+        if (client.isConnected()) {
+            client.createAsync("/too-late");
         }
-        stage.heal();
-        stage.pass(3);
-        stage.allEndsWell();
-        stage.noneHas("/mine");
-        assertThat(stage.tree(1).sessions().get(session)).isNull();
+        scenario.heal();
+        scenario.pass(3);
+        scenario.assertConverges();
+        scenario.assertNoneHas("/mine");
+        assertThat(scenario.tree(1).sessions().get(session)).isNull();
     }
 
     /// I-MOVED: a write that is in flight through the previous server is rejected once the client has written
     /// through the new one.
     @Test
     void aWriteThroughTheFormerServerComesTooLate() {
-        Stage stage = Stage.of(3).startAll();
-        int slow = stage.followers()[0];
-        Guest guest = stage.guest(slow);
-        guest.create("/a");
-        stage.fate().slowDown(slow, stage.leader(), 1000);
-        guest.creating("/left-behind");
-        stage.passMillis(5);
-        guest.comeTo(stage.followers()[1]);
-        guest.create("/b");
-        stage.pass(3);
-        stage.allEndsWell();
-        stage.allHave("/b");
-        stage.noneHas("/left-behind");
+        Scenario scenario = Scenario.of(3).startAll();
+        int slow = scenario.followers()[0];
+        ScriptedClient client = scenario.client(slow);
+        client.create("/a");
+        scenario.faults().slowDown(slow, scenario.leader(), 1000);
+        client.createAsync("/left-behind");
+        scenario.passMillis(5);
+        client.connectTo(scenario.followers()[1]);
+        client.create("/b");
+        scenario.pass(3);
+        scenario.assertConverges();
+        scenario.assertAllHave("/b");
+        scenario.assertNoneHas("/left-behind");
     }
 
     /// ZOOKEEPER-2355 and 4541 from the user's view: despite crashes, no server keeps an ephemeral of a closed
@@ -282,61 +285,61 @@ final class SessionScenarioTest {
     @Test
     void noEphemeralOutlivesItsSessionOnAnyServer() {
         for (long seed = 1; seed <= 4; seed++) {
-            Stage stage = Stage.of(3, 4, 2, seed).startAll();
-            int away = stage.followers()[0];
-            Guest owner = stage.guest(stage.followers()[1]);
+            Scenario scenario = Scenario.of(3, 4, 2, seed).startAll();
+            int away = scenario.followers()[0];
+            ScriptedClient owner = scenario.client(scenario.followers()[1]);
             owner.createEphemeral("/e");
-            stage.crash(away);
+            scenario.crash(away);
             Request close = new Request.Bare(OpCode.CLOSE_SESSION);
-            assertThat(owner.ask(close).error()).isEqualTo(ErrorCode.OK);
-            stage.crash(stage.leader());
-            stage.launch(stage.everybody());
-            stage.allEndsWell();
-            stage.noneHas("/e");
+            assertThat(owner.call(close).error()).isEqualTo(ErrorCode.OK);
+            scenario.crash(scenario.leader());
+            scenario.launch(scenario.allServers());
+            scenario.assertConverges();
+            scenario.assertNoneHas("/e");
         }
     }
 
     /// I-SESSION-ID: a server restarts with its clock set back, after its newest session was closed. Its state
     /// no longer contains that session, but new sessions still get different ids.
     @Test
-    void anIdDoesNotComeBackWithTheTimeOfDay() {
-        Stage stage = Stage.of(3).startAll();
-        int server = stage.others(stage.leader())[0];
-        Guest stays = stage.guest(server);
-        Guest leaves = stage.guest(server);
+    void aSessionIdIsNotReusedAfterTheClockIsSetBack() {
+        Scenario scenario = Scenario.of(3).startAll();
+        int server = scenario.others(scenario.leader())[0];
+        ScriptedClient stays = scenario.client(server);
+        ScriptedClient leaves = scenario.client(server);
         stays.create("/a");
         SessionId gone = leaves.session();
-        leaves.leave();
-        stage.crash(server);
-        stage.fate().jumpClock(server, -3_600_000);
-        stage.start(server);
-        stage.awaitServing(server);
-        stays.comeTo(server);
-        assertThat(stage.guest(server).session().value()).isGreaterThan(gone.value());
-        stage.allEndsWell();
+        leaves.closeSession();
+        scenario.crash(server);
+        scenario.faults().jumpClock(server, -3_600_000);
+        scenario.start(server);
+        scenario.awaitServing(server);
+        stays.connectTo(server);
+        assertThat(scenario.client(server).session().value()).isGreaterThan(gone.value());
+        scenario.assertConverges();
     }
 
     /// I-SESSION-ID: a server's clock is set back, and its disk is replaced twice. Each time it knows only the
     /// same live sessions, but must not reuse an id.
     @Test
-    void anIdDoesNotComeBackWithAnEmptyDisk() {
-        Stage stage = Stage.of(3).startAll();
-        int server = stage.others(stage.leader())[0];
-        Guest stays = stage.guest(server);
+    void aSessionIdIsNotReusedAfterADiskReplacement() {
+        Scenario scenario = Scenario.of(3).startAll();
+        int server = scenario.others(scenario.leader())[0];
+        ScriptedClient stays = scenario.client(server);
         stays.create("/a");
-        stays.comeTo(stage.leader());
-        stage.fate().jumpClock(server, -3_600_000);
+        stays.connectTo(scenario.leader());
+        scenario.faults().jumpClock(server, -3_600_000);
         List<SessionId> given = new ArrayList<>();
         for (int i = 0; i < 2; i++) {
-            stage.crash(server);
-            stage.fate().wipe(server);
-            stage.start(server);
-            stage.awaitServing(server);
-            Guest leaves = stage.guest(server);
+            scenario.crash(server);
+            scenario.faults().wipe(server);
+            scenario.start(server);
+            scenario.awaitServing(server);
+            ScriptedClient leaves = scenario.client(server);
             given.add(leaves.session());
-            leaves.leave();
+            leaves.closeSession();
         }
         assertThat(given).doesNotHaveDuplicates();
-        stage.allEndsWell();
+        scenario.assertConverges();
     }
 }

@@ -19,51 +19,51 @@ final class SnapshotScenarioTest {
     private static final int STRIDE = 7;
 
     /// Servers start a snapshot after every one or two txns.
-    private static Stage withSnapshotsAllTheTime() {
-        return Stage.of(3, 2, 500).startAll();
+    private static Scenario withSnapshotsAllTheTime() {
+        return Scenario.of(3, 2, 500).startAll();
     }
 
     /// Restarts all servers from their disks.
-    private static void restart(Stage stage) {
-        stage.crashAll();
-        stage.allEndsWell();
+    private static void restart(Scenario scenario) {
+        scenario.crashAll();
+        scenario.assertConverges();
     }
 
     /// ZOOKEEPER-3127, I-ATOMIC-MULTI: no snapshot contains part of a multi.
     @Test
     void aMultiIsInASnapshotAsAWholeOrNotAtAll() {
-        Stage stage = withSnapshotsAllTheTime();
-        Guest guest = stage.guest(stage.leader());
+        Scenario scenario = withSnapshotsAllTheTime();
+        ScriptedClient client = scenario.client(scenario.leader());
         for (int i = 0; i < 30; i++) {
-            guest.multi(
-                    Guest.creation("/m" + i, 0),
-                    Guest.creation("/m" + i + "/a", 0),
-                    Guest.creation("/m" + i + "/b", 0),
+            client.multi(
+                    ScriptedClient.createRequest("/m" + i, 0),
+                    ScriptedClient.createRequest("/m" + i + "/a", 0),
+                    ScriptedClient.createRequest("/m" + i + "/b", 0),
                     new Request.Delete("/m" + i + "/a", -1));
-            stage.passMillis(70);
+            scenario.passMillis(70);
         }
-        restart(stage);
-        stage.allHave("/m0/b", "/m29/b");
-        stage.noneHas("/m29/a");
+        restart(scenario);
+        scenario.assertAllHave("/m0/b", "/m29/b");
+        scenario.assertNoneHas("/m29/a");
     }
 
     /// ZOOKEEPER-3144, I-SNAPSHOT: sessions are opened and closed while snapshots are written. A snapshot
     /// contains exactly the sessions at its zxid.
     @Test
     void aSnapshotKnowsTheSessionsOfItsZxid() {
-        Stage stage = withSnapshotsAllTheTime();
-        int leader = stage.leader();
+        Scenario scenario = withSnapshotsAllTheTime();
+        int leader = scenario.leader();
         for (int i = 0; i < 15; i++) {
-            Guest stays = stage.guest(leader);
+            ScriptedClient stays = scenario.client(leader);
             stays.createEphemeral("/e" + i);
-            Guest goes = stage.guest(leader);
+            ScriptedClient goes = scenario.client(leader);
             goes.createEphemeral("/f" + i);
-            stage.passMillis(130);
-            goes.leave();
+            scenario.passMillis(130);
+            goes.closeSession();
         }
-        restart(stage);
-        stage.noneHas("/f14");
-        assertThat(stage.tree(1).sessionCount()).isEqualTo(15);
+        restart(scenario);
+        scenario.assertNoneHas("/f14");
+        assertThat(scenario.tree(1).sessionCount()).isEqualTo(15);
     }
 
     /// ZOOKEEPER-3145, I-REPLAY-IDEMPOTENT: sessions are closed while a snapshot is written. After a restart,
@@ -72,32 +72,32 @@ final class SnapshotScenarioTest {
     @Test
     void theEndOfASessionDuringASnapshotShowsInItsParent() {
         for (long seed = 1; seed <= 4; seed++) {
-            Stage stage = Stage.of(3, 2, 500, seed).startAll();
-            int leader = stage.leader();
-            Guest watcher = stage.guest(stage.followers()[0]);
-            List<Guest> owners = new ArrayList<>();
+            Scenario scenario = Scenario.of(3, 2, 500, seed).startAll();
+            int leader = scenario.leader();
+            ScriptedClient watcher = scenario.client(scenario.followers()[0]);
+            List<ScriptedClient> owners = new ArrayList<>();
             for (int i = 0; i < SESSIONS; i++) {
                 watcher.create("/p" + i);
-                owners.add(stage.guest(leader));
+                owners.add(scenario.client(leader));
                 owners.get(i).createEphemeral("/p" + i + "/e");
             }
             // Close the sessions in an order that differs from the snapshot's.
             for (int i = 0; i < SESSIONS; i++) {
-                owners.get(STRIDE * i % SESSIONS).leave();
-                stage.passMillis(30);
+                owners.get(STRIDE * i % SESSIONS).closeSession();
+                scenario.passMillis(30);
             }
             watcher.sync();
             List<Stat> before = parents(watcher);
-            restart(stage);
-            watcher.comeTo(stage.followers()[0]);
+            restart(scenario);
+            watcher.connectTo(scenario.followers()[0]);
             assertThat(parents(watcher)).isEqualTo(before);
             assertThat(watcher.children("/p0", false)).isEmpty();
         }
     }
 
-    private static List<Stat> parents(Guest guest) {
+    private static List<Stat> parents(ScriptedClient client) {
         return IntStream.range(0, SESSIONS)
-                .mapToObj(i -> Objects.requireNonNull(guest.stat("/p" + i, false)))
+                .mapToObj(i -> Objects.requireNonNull(client.stat("/p" + i, false)))
                 .toList();
     }
 
@@ -105,20 +105,20 @@ final class SnapshotScenarioTest {
     /// Replaying old txns lowers neither the parent's pzxid nor its cversion.
     @Test
     void replayingOldChangesDoesNotTakeAParentBack() {
-        Stage stage = withSnapshotsAllTheTime();
-        Guest guest = stage.guest(stage.leader());
-        guest.create("/p");
+        Scenario scenario = withSnapshotsAllTheTime();
+        ScriptedClient client = scenario.client(scenario.leader());
+        client.create("/p");
         for (int i = 0; i < 20; i++) {
-            guest.create("/p/same");
-            stage.passMillis(37);
-            guest.delete("/p/same");
-            guest.create("/p/other" + i);
-            guest.ask(creationWithStat("/p/last" + i));
+            client.create("/p/same");
+            scenario.passMillis(37);
+            client.delete("/p/same");
+            client.create("/p/other" + i);
+            client.call(creationWithStat("/p/last" + i));
         }
-        var before = guest.stat("/p", false);
-        restart(stage);
-        guest.comeTo(stage.leader());
-        assertThat(guest.stat("/p", false)).isEqualTo(before);
+        var before = client.stat("/p", false);
+        restart(scenario);
+        client.connectTo(scenario.leader());
+        assertThat(client.stat("/p", false)).isEqualTo(before);
     }
 
     /// Replaying a create2 for an existing znode does not update the parent, so it cannot hide an error.
@@ -129,45 +129,45 @@ final class SnapshotScenarioTest {
     /// ZOOKEEPER-3306 and 4846: new ACLs come into use while snapshots are written. Every znode keeps its ACL.
     @Test
     void aclsSurviveSnapshotsThatAreWrittenMeanwhile() {
-        Stage stage = withSnapshotsAllTheTime();
-        Guest guest = stage.guest(stage.leader());
+        Scenario scenario = withSnapshotsAllTheTime();
+        ScriptedClient client = scenario.client(scenario.leader());
         for (int i = 0; i < 30; i++) {
-            Acl acl = Guest.digestAcl("user" + i + ":hash");
-            guest.create("/n" + i, acl);
+            Acl acl = ScriptedClient.digestAcl("user" + i + ":hash");
+            client.create("/n" + i, acl);
             if (i % 3 == 0) {
-                guest.create("/s" + i);
-                guest.ask(new Request.SetAcl("/s" + i, List.of(acl), -1));
+                client.create("/s" + i);
+                client.call(new Request.SetAcl("/s" + i, List.of(acl), -1));
             }
-            stage.passMillis(60);
+            scenario.passMillis(60);
         }
-        restart(stage);
-        for (int server : stage.everybody()) {
-            var znode = stage.tree(server).find("/n29");
+        restart(scenario);
+        for (int server : scenario.allServers()) {
+            var znode = scenario.tree(server).find("/n29");
             assertThat(znode).isNotNull();
-            assertThat(Objects.requireNonNull(znode).acl()).containsExactly(Guest.digestAcl("user29:hash"));
+            assertThat(Objects.requireNonNull(znode).acl()).containsExactly(ScriptedClient.digestAcl("user29:hash"));
         }
     }
 
     /// I-SNAPSHOT: a snapshot contains no txn that could still be truncated.
     @Test
     void aTxnThatIsNotCommittedIsInNoSnapshot() {
-        Stage stage = withSnapshotsAllTheTime();
-        int leader = stage.leader();
-        Guest guest = stage.guest(leader);
-        guest.create("/a");
-        stage.isolate(leader);
-        guest.creating("/orphan1");
-        guest.creating("/orphan2");
-        guest.creating("/orphan3");
-        stage.awaitLooking(leader);
-        int other = stage.awaitLeader(stage.others(leader));
-        stage.crash(leader);
-        stage.heal();
-        stage.launch(leader);
-        stage.awaitServing(leader);
-        assertThat(stage.isLeading(other)).isTrue();
-        restart(stage);
-        stage.noneHas("/orphan1");
+        Scenario scenario = withSnapshotsAllTheTime();
+        int leader = scenario.leader();
+        ScriptedClient client = scenario.client(leader);
+        client.create("/a");
+        scenario.isolate(leader);
+        client.createAsync("/orphan1");
+        client.createAsync("/orphan2");
+        client.createAsync("/orphan3");
+        scenario.awaitLooking(leader);
+        int other = scenario.awaitLeader(scenario.others(leader));
+        scenario.crash(leader);
+        scenario.heal();
+        scenario.launch(leader);
+        scenario.awaitServing(leader);
+        assertThat(scenario.isLeading(other)).isTrue();
+        restart(scenario);
+        scenario.assertNoneHas("/orphan1");
     }
 
     /// I-PURGE: old files are purged while snapshots are written, and then the power fails. The remaining files
@@ -175,18 +175,18 @@ final class SnapshotScenarioTest {
     @Test
     void aPurgeLeavesEnoughToStartFrom() {
         for (long seed = 1; seed <= 5; seed++) {
-            Stage stage = Stage.of(3, 4, 500, seed).startAll();
-            Guest guest = stage.guest(stage.leader());
+            Scenario scenario = Scenario.of(3, 4, 500, seed).startAll();
+            ScriptedClient client = scenario.client(scenario.leader());
             for (int i = 0; i < 30; i++) {
-                guest.create("/n" + i);
-                stage.passMillis(100);
+                client.create("/n" + i);
+                scenario.passMillis(100);
                 if (i % 5 == 4) {
-                    stage.fate().purge(stage.followers()[0], 1);
-                    stage.fate().purge(stage.leader(), 1);
+                    scenario.faults().purge(scenario.followers()[0], 1);
+                    scenario.faults().purge(scenario.leader(), 1);
                 }
             }
-            restart(stage);
-            stage.allHave("/n0", "/n29");
+            restart(scenario);
+            scenario.assertAllHave("/n0", "/n29");
         }
     }
 }

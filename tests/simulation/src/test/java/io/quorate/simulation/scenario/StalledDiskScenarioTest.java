@@ -8,37 +8,37 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// A disk that needs hours for a flush, but reports no error.
 final class StalledDiskScenarioTest {
-    private static final int HANGING = 10_000_000;
+    private static final int STALLED = 10_000_000;
 
     /// I-STALE-BOUND: the followers' ACKs commit txns that the leader cannot apply. Unless it steps down, its
     /// clients read stale data for as long as its disk stalls.
     @ParameterizedTest
     @ValueSource(ints = {3, 5})
     void aLeaderWhoseDiskHangsIsReplacedAndComesBackWithItsDisk(int servers) {
-        Stage stage = Stage.of(servers).startAll();
-        int former = stage.leader();
-        int[] others = stage.others(former);
-        Guest reader = stage.guest(former);
-        Guest writer = stage.guest(others[0]);
-        stage.pass(1);
+        Scenario scenario = Scenario.of(servers).startAll();
+        int former = scenario.leader();
+        int[] others = scenario.others(former);
+        ScriptedClient reader = scenario.client(former);
+        ScriptedClient writer = scenario.client(others[0]);
+        scenario.pass(1);
 
-        stage.fate().slowDisk(former, HANGING);
+        scenario.faults().slowDisk(former, STALLED);
         writer.create("/committed");
-        assertThat(reader.sees("/committed")).isFalse();
-        int next = stage.awaitLeader(others);
-        stage.awaitServing(others);
-        assertThat(reader.comeTo(next).sees("/committed")).isTrue();
+        assertThat(reader.exists("/committed")).isFalse();
+        int next = scenario.awaitLeader(others);
+        scenario.awaitServing(others);
+        assertThat(reader.connectTo(next).exists("/committed")).isTrue();
 
         // The former leader has the highest id, but takes no part in the next election.
-        stage.crash(next);
-        stage.launch(next);
-        stage.awaitServing(others);
-        stage.guest(stage.awaitLeader(others)).create("/later");
-        assertThat(stage.status(former).state()).isEqualTo(ServerState.LOOKING);
+        scenario.crash(next);
+        scenario.launch(next);
+        scenario.awaitServing(others);
+        scenario.client(scenario.awaitLeader(others)).create("/later");
+        assertThat(scenario.status(former).state()).isEqualTo(ServerState.LOOKING);
 
-        stage.fate().repairDisk(former);
-        stage.awaitServing(former);
-        stage.allEndsWell();
-        stage.allHave("/committed", "/later");
+        scenario.faults().repairDisk(former);
+        scenario.awaitServing(former);
+        scenario.assertConverges();
+        scenario.assertAllHave("/committed", "/later");
     }
 }

@@ -6,7 +6,7 @@ import io.quorate.model.OpCode;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.replica.Recovered;
-import io.quorate.simulation.world.Gate;
+import io.quorate.simulation.world.Interceptor;
 import io.quorate.storage.memory.DiskOperation;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,41 +22,41 @@ final class StorageScenarioTest {
     private static final int FIRST_SESSION_OFFSET = 20;
 
     /// A copy of a follower's disk, with several log files and snapshots.
-    private static Platter usedDisk(int snapCount) {
-        Stage stage = Stage.of(3, snapCount, 500).startAll();
-        Guest guest = stage.guest(stage.leader());
-        Guest owner = stage.guest(stage.leader());
+    private static DiskCopy usedDisk(int snapCount) {
+        Scenario scenario = Scenario.of(3, snapCount, 500).startAll();
+        ScriptedClient client = scenario.client(scenario.leader());
+        ScriptedClient owner = scenario.client(scenario.leader());
         owner.createEphemeral("/ephemeral");
         for (int i = 0; i < 12; i++) {
-            guest.create("/n" + i);
-            stage.passMillis(500);
+            client.create("/n" + i);
+            scenario.passMillis(500);
         }
-        owner.leave();
+        owner.closeSession();
         for (int restart = 0; restart < 2; restart++) {
-            int follower = stage.followers()[0];
-            stage.crash(follower);
-            stage.start(follower);
-            guest.create("/r" + restart);
+            int follower = scenario.followers()[0];
+            scenario.crash(follower);
+            scenario.start(follower);
+            client.create("/r" + restart);
         }
-        int follower = stage.followers()[0];
-        stage.allEndsWell();
-        return Platter.copyOf(stage, follower);
+        int follower = scenario.followers()[0];
+        scenario.assertConverges();
+        return DiskCopy.copyOf(scenario, follower);
     }
 
     /// I-DURABLE: the power fails right after the first txn of a new log file is acknowledged. The file's
     /// directory entry must be durable too.
     @Test
-    void theFirstTxnOfANewLogFileSurvivesThePower() {
+    void theFirstTxnOfANewLogFileSurvivesAPowerFailure() {
         for (long seed = 1; seed <= 6; seed++) {
-            Stage stage = Stage.of(3, 2, 500, seed).startAll();
-            Guest guest = stage.guest(stage.leader());
-            guest.create("/a");
-            guest.create("/b");
-            stage.passMillis(1100);
-            guest.create("/first");
-            stage.crashAll();
-            stage.allEndsWell();
-            stage.allHave("/a", "/b", "/first");
+            Scenario scenario = Scenario.of(3, 2, 500, seed).startAll();
+            ScriptedClient client = scenario.client(scenario.leader());
+            client.create("/a");
+            client.create("/b");
+            scenario.passMillis(1100);
+            client.create("/first");
+            scenario.crashAll();
+            scenario.assertConverges();
+            scenario.assertAllHave("/a", "/b", "/first");
         }
     }
 
@@ -64,11 +64,11 @@ final class StorageScenarioTest {
     /// state with a gap.
     @Test
     void aDamagedRecordInAnOldLogFileIsNotPassedOver() {
-        Platter platter = usedDisk(1000);
-        List<Path> logs = platter.logs();
+        DiskCopy diskCopy = usedDisk(1000);
+        List<Path> logs = diskCopy.logs();
         assertThat(logs).hasSizeGreaterThan(1);
-        platter.flipIn(logs.getFirst(), "/n5");
-        platter.refusesToStart(logs.getFirst().getFileName().toString());
+        diskCopy.flipIn(logs.getFirst(), "/n5");
+        diskCopy.refusesToStart(logs.getFirst().getFileName().toString());
     }
 
     /// How a snapshot is damaged.
@@ -84,21 +84,21 @@ final class StorageScenarioTest {
     @ParameterizedTest
     @EnumSource
     void aDamagedSnapshotDoesNotCount(Damage damage) {
-        Platter platter = usedDisk(4);
-        Recovered before = platter.recover();
-        List<Path> snapshots = platter.snapshots();
+        DiskCopy diskCopy = usedDisk(4);
+        Recovered before = diskCopy.recover();
+        List<Path> snapshots = diskCopy.snapshots();
         assertThat(snapshots).hasSizeGreaterThan(2);
         Path newest = snapshots.getLast();
         switch (damage) {
-            case CUT -> platter.cutTo(newest, platter.content(newest).length / 2);
-            case SESSION -> platter.flipAt(newest, FIRST_SESSION_OFFSET);
-            case ZNODE -> platter.flipIn(newest, "/n0");
+            case CUT -> diskCopy.truncateTo(newest, diskCopy.content(newest).length / 2);
+            case SESSION -> diskCopy.flipAt(newest, FIRST_SESSION_OFFSET);
+            case ZNODE -> diskCopy.flipIn(newest, "/n0");
         }
 
-        assertSameHistory(platter.recover(), before);
-        platter.purge(1);
-        assertThat(platter.snapshots()).hasSizeGreaterThan(1);
-        assertSameHistory(platter.recover(), before);
+        assertSameHistory(diskCopy.recover(), before);
+        diskCopy.purge(1);
+        assertThat(diskCopy.snapshots()).hasSizeGreaterThan(1);
+        assertSameHistory(diskCopy.recover(), before);
     }
 
     /// Ignores `/zookeeper/config`, whose timestamps are local to a server.
@@ -112,22 +112,22 @@ final class StorageScenarioTest {
     /// `snapshot.trust.empty` is set; then it replays the logs.
     @Test
     void aLogWithoutASnapshotIsRefused() {
-        Platter platter = usedDisk(1000);
-        Recovered before = platter.recover();
-        platter.snapshots().forEach(platter::delete);
-        platter.refusesToStart("snapshot.trust.empty");
-        assertThat(platter.trustingLogs().recover().tree().sameAs(before.tree()))
+        DiskCopy diskCopy = usedDisk(1000);
+        Recovered before = diskCopy.recover();
+        diskCopy.snapshots().forEach(diskCopy::delete);
+        diskCopy.refusesToStart("snapshot.trust.empty");
+        assertThat(diskCopy.trustingLogs().recover().tree().contentEquals(before.tree()))
                 .isTrue();
     }
 
     /// I-RECOVERY: a temporary epoch file is ignored, regardless of its content.
     @Test
-    void anUnfinishedEpochFileIsNotBelieved() {
-        Platter platter = usedDisk(1000);
-        Recovered before = platter.recover();
-        platter.put(Platter.epochFile("currentEpoch.tmp"), "9");
-        platter.put(Platter.epochFile("acceptedEpoch.tmp"), "");
-        Recovered after = platter.recover();
+    void aTemporaryEpochFileIsIgnored() {
+        DiskCopy diskCopy = usedDisk(1000);
+        Recovered before = diskCopy.recover();
+        diskCopy.put(DiskCopy.epochFile("currentEpoch.tmp"), "9");
+        diskCopy.put(DiskCopy.epochFile("acceptedEpoch.tmp"), "");
+        Recovered after = diskCopy.recover();
         assertThat(after.currentEpoch()).isEqualTo(before.currentEpoch());
         assertThat(after.acceptedEpoch()).isEqualTo(before.acceptedEpoch());
     }
@@ -137,24 +137,24 @@ final class StorageScenarioTest {
     /// acceptedEpoch may not.
     @Test
     void epochFilesThatDoNotFitTheHistoryAreMendedOrRefused() {
-        Platter behind = usedDisk(1000);
+        DiskCopy behind = usedDisk(1000);
         long epoch = behind.recover().currentEpoch();
-        behind.put(Platter.epochFile("currentEpoch"), "0");
+        behind.put(DiskCopy.epochFile("currentEpoch"), "0");
         assertThat(behind.recover().currentEpoch()).isEqualTo(epoch);
-        behind.delete(Platter.epochFile("currentEpoch"));
+        behind.delete(DiskCopy.epochFile("currentEpoch"));
         assertThat(behind.recover().currentEpoch()).isEqualTo(epoch);
 
-        Platter ahead = usedDisk(1000);
-        ahead.put(Platter.epochFile("acceptedEpoch"), "7");
+        DiskCopy ahead = usedDisk(1000);
+        ahead.put(DiskCopy.epochFile("acceptedEpoch"), "7");
         assertThat(ahead.recover().acceptedEpoch()).isEqualTo(7);
-        ahead.put(Platter.epochFile("currentEpoch"), "8");
+        ahead.put(DiskCopy.epochFile("currentEpoch"), "8");
         ahead.refusesToStart("acceptedEpoch");
 
-        Platter broken = usedDisk(1000);
-        broken.put(Platter.epochFile("acceptedEpoch"), "0");
-        broken.put(Platter.epochFile("currentEpoch"), "0");
+        DiskCopy broken = usedDisk(1000);
+        broken.put(DiskCopy.epochFile("acceptedEpoch"), "0");
+        broken.put(DiskCopy.epochFile("currentEpoch"), "0");
         broken.refusesToStart("acceptedEpoch");
-        broken.put(Platter.epochFile("acceptedEpoch"), "");
+        broken.put(DiskCopy.epochFile("acceptedEpoch"), "");
         broken.refusesToStart("acceptedEpoch");
     }
 
@@ -162,10 +162,10 @@ final class StorageScenarioTest {
     @Test
     void anEmptyLastLogFileDoesNotStopTheStart() {
         for (int bytes : new int[] {0, 7, 16, 4096}) {
-            Platter platter = usedDisk(1000);
-            Recovered before = platter.recover();
-            platter.put(Platter.logFile(before.tree().zxid().next().value()), new byte[bytes]);
-            assertThat(platter.recover().tree().sameAs(before.tree()))
+            DiskCopy diskCopy = usedDisk(1000);
+            Recovered before = diskCopy.recover();
+            diskCopy.put(DiskCopy.logFile(before.tree().zxid().next().value()), new byte[bytes]);
+            assertThat(diskCopy.recover().tree().contentEquals(before.tree()))
                     .as("%d bytes", bytes)
                     .isTrue();
         }
@@ -173,79 +173,79 @@ final class StorageScenarioTest {
 
     /// ZOOKEEPER-2249: txns that are larger than the log's preallocation step.
     @Test
-    void aTxnMayBeLargerThanTheRoomPreparedForIt() {
-        Stage stage = Stage.of(3).startAll();
-        Guest guest = stage.guest(stage.leader());
-        guest.create("/a");
-        guest.set("/a", "x".repeat(100_000));
-        guest.set("/a", "y".repeat(4096));
-        guest.create("/b");
-        stage.crashAll();
-        stage.allEndsWell();
-        stage.allHave("/b");
-        assertThat(Objects.requireNonNull(stage.tree(1).find("/a")).data()).hasSize(4096);
+    void aTxnMayBeLargerThanThePreallocation() {
+        Scenario scenario = Scenario.of(3).startAll();
+        ScriptedClient client = scenario.client(scenario.leader());
+        client.create("/a");
+        client.set("/a", "x".repeat(100_000));
+        client.set("/a", "y".repeat(4096));
+        client.create("/b");
+        scenario.crashAll();
+        scenario.assertConverges();
+        scenario.assertAllHave("/b");
+        assertThat(Objects.requireNonNull(scenario.tree(1).find("/a")).data()).hasSize(4096);
     }
 
     /// ZOOKEEPER-3701, I-PREFIX: the disk fails or is full during a truncation. The server exits instead of
     /// continuing with the untruncated log.
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
-    void aCutThatFailsEndsTheServer(int operation) {
-        Stage stage = Stage.of(3).startAll();
-        int cut = stage.leader();
-        Guest guest = stage.guest(cut);
-        guest.create("/common");
-        stage.logsAloneAndCrashes(cut, guest, "/orphan");
-        Moment.Awaited trunc = new Moment.Awaited(Moment.hears(PeerMessage.Trunc.class));
-        stage.rule(
+    void aFailedTruncationStopsTheServer(int operation) {
+        Scenario scenario = Scenario.of(3).startAll();
+        int cut = scenario.leader();
+        ScriptedClient client = scenario.client(cut);
+        client.create("/common");
+        scenario.logsAloneAndCrashes(cut, client, "/orphan");
+        Match.Latch trunc = new Match.Latch(Match.receives(PeerMessage.Trunc.class));
+        scenario.rule(
                 cut,
                 what -> {
-                    if (Moment.hears(PeerMessage.Trunc.class).test(what) && !trunc.hasCome()) {
+                    if (Match.receives(PeerMessage.Trunc.class).test(what) && !trunc.hasMatched()) {
                         if (operation == 0) {
-                            stage.fate().fillDisk(cut, 0);
+                            scenario.faults().fillDisk(cut, 0);
                         } else {
-                            stage.fate().failDisk(cut, operation);
+                            scenario.faults().failDisk(cut, operation);
                         }
                     }
                     return trunc.test(what);
                 },
-                Gate.Verdict.PASS);
-        stage.launch(cut);
-        stage.until("server " + cut + " receives TRUNC", trunc::hasCome);
-        stage.pass(5);
-        if (stage.isServing(cut)) {
-            assertThat(stage.diskHas(cut, "/orphan")).isFalse();
+                Interceptor.Decision.PASS);
+        scenario.launch(cut);
+        scenario.until("server " + cut + " receives TRUNC", trunc::hasMatched);
+        scenario.pass(5);
+        if (scenario.isServing(cut)) {
+            assertThat(scenario.diskHas(cut, "/orphan")).isFalse();
         }
-        stage.fate().repairDisk(cut);
-        stage.crash(cut);
-        stage.allEndsWell();
-        stage.noneHas("/orphan");
+        scenario.faults().repairDisk(cut);
+        scenario.crash(cut);
+        scenario.assertConverges();
+        scenario.assertNoneHas("/orphan");
     }
 
     /// ZOOKEEPER-3701: only the truncation itself fails. All other disk operations work, so a server that
     /// ignored the error could continue.
     @Test
-    void aServerDoesNotGoOnWithALogThatCouldNotBeCut() {
-        Stage stage = Stage.of(3).startAll();
-        int cut = stage.leader();
-        Guest guest = stage.guest(cut);
-        guest.create("/common");
-        stage.logsAloneAndCrashes(cut, guest, "/orphan");
-        stage.rule(
+    void aServerDoesNotContinueWithAnUntruncatedLog() {
+        Scenario scenario = Scenario.of(3).startAll();
+        int cut = scenario.leader();
+        ScriptedClient client = scenario.client(cut);
+        client.create("/common");
+        scenario.logsAloneAndCrashes(cut, client, "/orphan");
+        scenario.rule(
                 cut,
                 what -> {
-                    if (Moment.hears(PeerMessage.Trunc.class).test(what)) {
-                        stage.failDisk(cut, DiskOperation.RESIZE);
+                    if (Match.receives(PeerMessage.Trunc.class).test(what)) {
+                        scenario.failDisk(cut, DiskOperation.RESIZE);
                     }
                     return false;
                 },
-                Gate.Verdict.PASS);
-        stage.launch(cut);
-        stage.until(
-                "the server receives TRUNC", () -> stage.synchronisationOf(cut).equals("trunc"));
-        stage.awaitDown(cut);
-        stage.allEndsWell();
-        stage.noneHas("/orphan");
+                Interceptor.Decision.PASS);
+        scenario.launch(cut);
+        scenario.until(
+                "the server receives TRUNC", () -> scenario.syncModeOf(cut).equals("trunc"));
+        scenario.awaitDown(cut);
+        scenario.assertConverges();
+        scenario.assertNoneHas("/orphan");
     }
 
     /// The disk becomes full while a txn, a snapshot, a new log file or an epoch is written. The server exits,
@@ -254,22 +254,22 @@ final class StorageScenarioTest {
     @ValueSource(longs = {0, 1, 600, 3000, 5000, 9000})
     void aFullDiskEndsTheServerAndLosesNothing(long bytesLeft) {
         for (boolean leads : new boolean[] {false, true}) {
-            Stage stage = Stage.of(3, 2, 500, bytesLeft).startAll();
-            int victim = leads ? stage.leader() : stage.followers()[0];
-            Guest guest = stage.guest(stage.followers()[1]);
-            guest.create("/before");
-            stage.fate().fillDisk(victim, bytesLeft);
-            for (int i = 0; i < 200 && stage.isUp(victim) && guest.isConnected(); i++) {
-                guest.creating("/n" + i);
-                stage.passMillis(150);
+            Scenario scenario = Scenario.of(3, 2, 500, bytesLeft).startAll();
+            int victim = leads ? scenario.leader() : scenario.followers()[0];
+            ScriptedClient client = scenario.client(scenario.followers()[1]);
+            client.create("/before");
+            scenario.faults().fillDisk(victim, bytesLeft);
+            for (int i = 0; i < 200 && scenario.isUp(victim) && client.isConnected(); i++) {
+                client.createAsync("/n" + i);
+                scenario.passMillis(150);
             }
-            stage.awaitDown(victim);
-            stage.guest(stage.awaitLeader(stage.others(victim))).create("/meanwhile");
-            stage.launch(victim);
-            stage.pass(10);
-            stage.fate().repairDisk(victim);
-            stage.allEndsWell();
-            stage.allHave("/before", "/meanwhile");
+            scenario.awaitDown(victim);
+            scenario.client(scenario.awaitLeader(scenario.others(victim))).create("/meanwhile");
+            scenario.launch(victim);
+            scenario.pass(10);
+            scenario.faults().repairDisk(victim);
+            scenario.assertConverges();
+            scenario.assertAllHave("/before", "/meanwhile");
         }
     }
 
@@ -278,19 +278,19 @@ final class StorageScenarioTest {
     @Test
     void anErrorInAnyDiskOperationIsSurvivedByARestart() {
         for (int operation = 1; operation <= 30; operation++) {
-            Stage stage = Stage.of(3, 2, 500, operation).startAll();
-            int victim = stage.followers()[0];
-            Guest guest = stage.guest(stage.leader());
-            stage.fate().failDisk(victim, operation);
+            Scenario scenario = Scenario.of(3, 2, 500, operation).startAll();
+            int victim = scenario.followers()[0];
+            ScriptedClient client = scenario.client(scenario.leader());
+            scenario.faults().failDisk(victim, operation);
             for (int i = 0; i < 4; i++) {
-                guest.create("/n" + i);
-                stage.passMillis(200);
+                client.create("/n" + i);
+                scenario.passMillis(200);
             }
-            stage.crash(stage.leader());
-            stage.pass(5);
-            stage.fate().repairDisk(victim);
-            stage.allEndsWell();
-            stage.allHave("/n0", "/n1", "/n2", "/n3");
+            scenario.crash(scenario.leader());
+            scenario.pass(5);
+            scenario.faults().repairDisk(victim);
+            scenario.assertConverges();
+            scenario.assertAllHave("/n0", "/n1", "/n2", "/n3");
         }
     }
 
@@ -298,21 +298,21 @@ final class StorageScenarioTest {
     @Test
     void theLossOfPowerInAnyDiskOperationIsSurvivedByARestart() {
         for (int operation = 1; operation <= 40; operation++) {
-            Stage stage = Stage.of(3, 2, 500, operation).startAll();
-            int victim = operation % 2 == 0 ? stage.leader() : stage.followers()[0];
-            Guest guest = stage.guest(stage.followers()[1]);
-            stage.fate().powerOffInOperation(victim, operation);
-            Guest.Pending last = guest.creating("/n0");
-            for (int i = 1; i < 6 && guest.isConnected(); i++) {
-                last = guest.creating("/n" + i);
-                stage.passMillis(150);
+            Scenario scenario = Scenario.of(3, 2, 500, operation).startAll();
+            int victim = operation % 2 == 0 ? scenario.leader() : scenario.followers()[0];
+            ScriptedClient client = scenario.client(scenario.followers()[1]);
+            scenario.faults().powerOffInOperation(victim, operation);
+            ScriptedClient.Pending last = client.createAsync("/n0");
+            for (int i = 1; i < 6 && client.isConnected(); i++) {
+                last = client.createAsync("/n" + i);
+                scenario.passMillis(150);
             }
-            stage.pass(8);
+            scenario.pass(8);
             boolean answered = last.isAnswered();
-            stage.crash(victim);
-            stage.allEndsWell();
+            scenario.crash(victim);
+            scenario.assertConverges();
             if (answered) {
-                stage.allHave("/n0");
+                scenario.assertAllHave("/n0");
             }
         }
     }
@@ -321,77 +321,77 @@ final class StorageScenarioTest {
     /// stalled.
     @Test
     void aRepairedDiskFinishesWhatASlowOneHadBegun() {
-        Stage stage = Stage.of(3).startAll();
-        int follower = stage.others(stage.leader())[0];
-        stage.fate().slowDisk(follower, 1_000_000);
-        stage.guest(stage.leader()).create("/written");
-        stage.passMillis(1000);
-        assertThat(stage.diskHas(follower, "/written")).isFalse();
-        stage.fate().repairDisk(follower);
-        stage.passMillis(2000);
-        assertThat(stage.diskHas(follower, "/written")).isTrue();
+        Scenario scenario = Scenario.of(3).startAll();
+        int follower = scenario.others(scenario.leader())[0];
+        scenario.faults().slowDisk(follower, 1_000_000);
+        scenario.client(scenario.leader()).create("/written");
+        scenario.passMillis(1000);
+        assertThat(scenario.diskHas(follower, "/written")).isFalse();
+        scenario.faults().repairDisk(follower);
+        scenario.passMillis(2000);
+        assertThat(scenario.diskHas(follower, "/written")).isTrue();
     }
 
     /// ZOOKEEPER-4712 and 4541, I-PREFIX: a leader steps down while log writes are pending. Txns that reach the
     /// disk later are applied exactly once.
     @Test
-    void whatIsStillOnItsWayToTheDiskBelongsToTheHistory() {
-        Stage stage = Stage.of(3).startAll();
-        int old = stage.leader();
-        Guest guest = stage.guest(old);
-        Guest owner = stage.guest(old);
+    void pendingLogWritesBelongToTheHistory() {
+        Scenario scenario = Scenario.of(3).startAll();
+        int old = scenario.leader();
+        ScriptedClient client = scenario.client(old);
+        ScriptedClient owner = scenario.client(old);
         owner.createEphemeral("/ephemeral");
-        stage.fate().slowDisk(old, 20_000);
-        guest.creating("/slow1");
-        owner.tell(new Request.Bare(OpCode.CLOSE_SESSION));
-        guest.creating("/slow2");
-        stage.passMillis(50);
-        stage.isolate(old);
-        stage.awaitLeader(stage.others(old));
-        stage.awaitLooking(old);
-        assertThat(stage.diskHas(old, "/slow1"))
+        scenario.faults().slowDisk(old, 20_000);
+        client.createAsync("/slow1");
+        owner.send(new Request.Bare(OpCode.CLOSE_SESSION));
+        client.createAsync("/slow2");
+        scenario.passMillis(50);
+        scenario.isolate(old);
+        scenario.awaitLeader(scenario.others(old));
+        scenario.awaitLooking(old);
+        assertThat(scenario.diskHas(old, "/slow1"))
                 .as("the write is still pending")
                 .isFalse();
-        stage.heal();
-        stage.fate().repairDisk(old);
-        stage.awaitServing(old);
-        stage.crash(old);
-        stage.start(old);
-        stage.allEndsWell();
-        stage.allHave("/slow1", "/slow2");
-        stage.noneHas("/ephemeral");
+        scenario.heal();
+        scenario.faults().repairDisk(old);
+        scenario.awaitServing(old);
+        scenario.crash(old);
+        scenario.start(old);
+        scenario.assertConverges();
+        scenario.assertAllHave("/slow1", "/slow2");
+        scenario.assertNoneHas("/ephemeral");
     }
 
     /// ZOOKEEPER-4925 and 2418, I-LOG-CONTIGUOUS: a stale follower catches up and becomes leader. The history
     /// that it sends to another stale server has no gap, whether it comes from memory or from the log.
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void whoHasJustCaughtUpHandsOnEverything(boolean restarted) {
-        Stage stage = Stage.of(5, 1000, 500).startAll();
-        int leader = stage.leader();
-        Guest guest = stage.guest(leader);
-        guest.create("/before");
+    void aLeaderThatHasJustCaughtUpSendsNoGap(boolean restarted) {
+        Scenario scenario = Scenario.of(5, 1000, 500).startAll();
+        int leader = scenario.leader();
+        ScriptedClient client = scenario.client(leader);
+        client.create("/before");
         // With equal histories, the higher id wins the election.
-        int[] stale = {stage.followers()[0], stage.followers()[3]};
-        stage.crash(stale);
+        int[] stale = {scenario.followers()[0], scenario.followers()[3]};
+        scenario.crash(stale);
         for (int i = 0; i < 5; i++) {
-            guest.create("/n" + i);
+            client.create("/n" + i);
         }
-        stage.start(stale[1]);
-        assertThat(stage.synchronisationOf(stale[1])).isEqualTo("diff");
-        guest.create("/later");
+        scenario.start(stale[1]);
+        assertThat(scenario.syncModeOf(stale[1])).isEqualTo("diff");
+        client.create("/later");
         if (restarted) {
-            stage.crash(stale[1]);
-            stage.start(stale[1]);
+            scenario.crash(stale[1]);
+            scenario.start(stale[1]);
         }
         // Of the up-to-date servers, only this one and one other restart.
-        int[] full = stage.others(stale[0], stale[1]);
-        stage.crash(full);
-        stage.launch(stale[1], full[0]);
-        stage.launch(stale[0]);
-        assertThat(stage.awaitLeader(stale[1], full[0])).isEqualTo(stale[1]);
-        stage.awaitServing(stale);
-        stage.allEndsWell();
-        stage.allHave("/before", "/n0", "/n4", "/later");
+        int[] full = scenario.others(stale[0], stale[1]);
+        scenario.crash(full);
+        scenario.launch(stale[1], full[0]);
+        scenario.launch(stale[0]);
+        assertThat(scenario.awaitLeader(stale[1], full[0])).isEqualTo(stale[1]);
+        scenario.awaitServing(stale);
+        scenario.assertConverges();
+        scenario.assertAllHave("/before", "/n0", "/n4", "/later");
     }
 }

@@ -10,7 +10,7 @@ import io.quorate.model.StoredStat;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.snapshot.ZnodeImage;
-import io.quorate.simulation.report.Violation;
+import io.quorate.simulation.report.InvariantViolation;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TreeBuilder;
 import java.util.List;
@@ -23,15 +23,15 @@ final class ZooKeeperLimitsScenarioTest {
     private static final long FOURTH = 0b1000;
     private static final String LIMITS = "/zookeeper/quota/ /zookeeper_limits";
 
-    private static void createLevels(Guest guest, int levels) {
-        for (int level = 1; level <= levels; level++) {
-            guest.create("/a".repeat(level));
+    private static void createLevels(ScriptedClient client, int maxDepth) {
+        for (int level = 1; level <= maxDepth; level++) {
+            client.create("/a".repeat(level));
         }
     }
 
     private static Tree with(String... paths) {
         TreeBuilder past = new TreeBuilder();
-        Tree.fresh().znodes().forEachRemaining(past::znode);
+        Tree.initial().znodes().forEachRemaining(past::znode);
         for (String path : paths) {
             past.znode(new ZnodeImage(path, new byte[0], Acl.OPEN, new StoredStat(1, 1, 0, 0, 0, 0, 0, 0, 1)));
         }
@@ -39,43 +39,45 @@ final class ZooKeeperLimitsScenarioTest {
     }
 
     @Test
-    void limitsOfNothingThatAreThereStay() {
-        Stage stage = Stage.changingInCompany(3, 0, THIRD);
-        stage.beginWith(with("/zookeeper/quota/ ", LIMITS));
-        stage.start(1, 2);
-        Guest guest = stage.guest(stage.awaitLeader(1, 2));
-        stage.start(3);
+    void existingLimitsWithoutASubtreeCannotBeDeleted() {
+        Scenario scenario = Scenario.reconfigurableMixed(3, 0, THIRD);
+        scenario.beginWith(with("/zookeeper/quota/ ", LIMITS));
+        scenario.start(1, 2);
+        ScriptedClient client = scenario.client(scenario.awaitLeader(1, 2));
+        scenario.start(3);
         Request deletion = new Request.Delete(LIMITS, -1);
-        assertThat(guest.ask(deletion).error()).isEqualTo(ErrorCode.BAD_ARGUMENTS);
-        guest.ask(new Request.Multi(OpCode.MULTI, List.of(Guest.creation("/a", 0), deletion)));
-        assertThat(guest.sees("/a")).isFalse();
-        stage.allEndsWell();
-        assertThat(stage.tree(3).find(LIMITS)).isNotNull();
+        assertThat(client.call(deletion).error()).isEqualTo(ErrorCode.BAD_ARGUMENTS);
+        client.call(new Request.Multi(OpCode.MULTI, List.of(ScriptedClient.createRequest("/a", 0), deletion)));
+        assertThat(client.exists("/a")).isFalse();
+        scenario.assertConverges();
+        assertThat(scenario.tree(3).find(LIMITS)).isNotNull();
     }
 
     /// A joining server follows before it becomes a member.
     @Test
-    void aZooKeeperThatIsToJoinIsSparedAlready() {
-        Stage stage = Stage.changingInCompany(3, 1, FOURTH);
-        stage.start(1, 2, 3);
-        Guest guest = stage.guest(stage.awaitLeader(1, 2, 3));
-        createLevels(guest, 4);
-        stage.install(4);
-        assertThat(guest.ask(Guest.creation("/a".repeat(5), 0)).error()).isEqualTo(ErrorCode.BAD_ARGUMENTS);
-        assertThat(guest.changing(null, 4).await().error()).isEqualTo(ErrorCode.OK);
-        assertThat(guest.ask(Guest.creation("/a".repeat(5), 0)).error()).isEqualTo(ErrorCode.BAD_ARGUMENTS);
-        guest.create("/b");
-        stage.until("the new member has it", () -> stage.tree(4).find("/b") != null);
+    void aJoiningZooKeeperIsAlreadyProtected() {
+        Scenario scenario = Scenario.reconfigurableMixed(3, 1, FOURTH);
+        scenario.start(1, 2, 3);
+        ScriptedClient client = scenario.client(scenario.awaitLeader(1, 2, 3));
+        createLevels(client, 4);
+        scenario.install(4);
+        assertThat(client.call(ScriptedClient.createRequest("/a".repeat(5), 0)).error())
+                .isEqualTo(ErrorCode.BAD_ARGUMENTS);
+        assertThat(client.reconfigureAsync(null, 4).await().error()).isEqualTo(ErrorCode.OK);
+        assertThat(client.call(ScriptedClient.createRequest("/a".repeat(5), 0)).error())
+                .isEqualTo(ErrorCode.BAD_ARGUMENTS);
+        client.create("/b");
+        scenario.until("the new member has it", () -> scenario.tree(4).find("/b") != null);
     }
 
     /// This cannot be prevented. Operators are warned before they migrate back to ZooKeeper.
     @Test
-    void aZooKeeperThatComesToADeepTreeEnds() {
-        Stage stage = Stage.changingInCompany(3, 1, FOURTH);
-        stage.start(1, 2, 3);
-        createLevels(stage.guest(stage.awaitLeader(1, 2, 3)), 5);
-        assertThatThrownBy(() -> stage.install(4))
-                .isInstanceOf(Violation.class)
+    void aZooKeeperThatJoinsADeepTreeCrashes() {
+        Scenario scenario = Scenario.reconfigurableMixed(3, 1, FOURTH);
+        scenario.start(1, 2, 3);
+        createLevels(scenario.client(scenario.awaitLeader(1, 2, 3)), 5);
+        assertThatThrownBy(() -> scenario.install(4))
+                .isInstanceOf(InvariantViolation.class)
                 .hasMessageContaining("I-ZOOKEEPER")
                 .hasMessageContaining("/a/a/a/a/a");
     }

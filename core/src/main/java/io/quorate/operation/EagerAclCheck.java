@@ -1,0 +1,40 @@
+package io.quorate.operation;
+
+import io.quorate.model.Acl;
+import io.quorate.model.OpCode;
+import io.quorate.model.ZnodePath;
+import io.quorate.protocol.client.Request;
+import io.quorate.tree.Znode;
+import org.jspecify.annotations.Nullable;
+
+/// Lets a learner reject a write that lacks permission without forwarding it to the leader. Checks only the
+/// ACL, in the local tree, which may be stale. If the znode is not found, the write is forwarded and the leader
+/// decides.
+public final class EagerAclCheck {
+    private EagerAclCheck() {}
+
+    /// Whether the caller lacks permission for a create, create2, delete, setData or setACL. False for other
+    /// requests.
+    public static boolean rejects(Request request, Caller caller, ReadContext context) {
+        if (request instanceof Request.Create create) {
+            boolean plain = create.op() == OpCode.CREATE || create.op() == OpCode.CREATE2;
+            return plain && lacksPermission(Acl.CREATE, parent(create.path()), caller, context);
+        }
+        if (request instanceof Request.Delete delete) {
+            return lacksPermission(Acl.DELETE, parent(delete.path()), caller, context);
+        }
+        if (request instanceof Request.SetData set) {
+            return lacksPermission(Acl.WRITE, set.path(), caller, context);
+        }
+        return request instanceof Request.SetAcl set && lacksPermission(Acl.ADMIN, set.path(), caller, context);
+    }
+
+    private static @Nullable String parent(@Nullable String path) {
+        return path == null || path.indexOf('/') < 0 ? null : ZnodePath.parent(path);
+    }
+
+    private static boolean lacksPermission(int permission, @Nullable String path, Caller caller, ReadContext context) {
+        Znode znode = path == null || path.isEmpty() ? null : context.tree().find(path);
+        return znode != null && !context.allows(znode, permission, caller);
+    }
+}

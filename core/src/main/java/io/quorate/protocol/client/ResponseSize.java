@@ -1,0 +1,68 @@
+package io.quorate.protocol.client;
+
+import io.quorate.protocol.EncodedNames;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Estimates the memory that a reply holds until its client has read it. The estimate includes znode data,
+/// although that is shared with the tree until the znode changes.
+public final class ResponseSize {
+    private static final int MESSAGE_BYTES = 100;
+    private static final int NAME_BYTES = 56;
+
+    private ResponseSize() {}
+
+    public static long of(Response body) {
+        return switch (body) {
+            case Response.Data data -> ofData(data.data());
+            case Response.Names names -> of(names.names());
+            case Response.NamesAndStat names -> of(names.names());
+            case Response.Listing listing -> of(listing);
+            case Response.Multi(List<Response.Result> results) -> ofResults(results);
+            case Response.MultiRead(List<Response.Result> results) -> ofResults(results);
+            case Response.AclAndStat acl -> (long) acl.acl().size() * MESSAGE_BYTES;
+            case Response.Brief ignored -> 0;
+        };
+    }
+
+    /// The size of one result in a multi reply.
+    public static long of(Response.Result result) {
+        return MESSAGE_BYTES + of(result.body());
+    }
+
+    /// The size of one child in a list, including its stat and data if requested.
+    public static long ofChild(String name, boolean withStat, byte @Nullable [] data) {
+        return NAME_BYTES + name.length() + (withStat ? MESSAGE_BYTES : 0) + NAME_BYTES + ofData(data);
+    }
+
+    private static long ofData(byte @Nullable [] data) {
+        return data == null ? 0 : data.length;
+    }
+
+    private static long ofResults(List<Response.Result> results) {
+        long bytes = 0;
+        for (Response.Result result : results) {
+            bytes += of(result);
+        }
+        return bytes;
+    }
+
+    private static long of(Response.Listing listing) {
+        long bytes = of(listing.names()) + (long) listing.stats().size() * MESSAGE_BYTES;
+        for (byte[] data : listing.data()) {
+            bytes += NAME_BYTES + ofData(data);
+        }
+        return bytes;
+    }
+
+    private static long of(List<String> names) {
+        if (names instanceof EncodedNames encoded) {
+            return encoded.bytes().length;
+        }
+        long bytes = 0;
+        for (String name : names) {
+            bytes += NAME_BYTES + name.length();
+        }
+        return bytes;
+    }
+}

@@ -1,0 +1,290 @@
+package io.quorate.replica.roles;
+
+import io.quorate.model.ServerId;
+import io.quorate.model.SessionId;
+import io.quorate.model.Zxid;
+import io.quorate.protocol.client.Request;
+import io.quorate.protocol.peer.ElectionNotification;
+import io.quorate.protocol.peer.PeerMessage;
+import io.quorate.replica.Effect;
+import io.quorate.replica.Effects;
+import io.quorate.replica.Event;
+import io.quorate.replica.NewSessions;
+import io.quorate.replica.Recovered;
+import io.quorate.replica.SessionsAndWatches;
+import io.quorate.replica.Settings;
+import io.quorate.replica.Status;
+import io.quorate.replica.clients.RequestPipeline;
+import io.quorate.replica.state.History;
+import io.quorate.replica.state.Membership;
+import io.quorate.replica.state.Outbox;
+import io.quorate.replica.state.PeerTxnLimits;
+import io.quorate.replica.state.ReplicaClock;
+import io.quorate.replica.state.ServerContext;
+import io.quorate.replica.state.SnapshotSchedule;
+import io.quorate.tree.Tree;
+import io.quorate.zab.quorum.Configurations;
+import io.quorate.zab.quorum.EnsembleConfig;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// One server of the ensemble as a state machine: events in, effects out. It is driven by one thread and owns all
+/// replicated state.
+///
+/// A standalone server runs the same code with a quorum of one.
+public final class Replica {
+    /// With fewer znodes, prefetching costs more than it saves.
+    private static final int LARGE_TREE = 200_000;
+
+    private final ServerContext context;
+    private final History history;
+    private final Membership membership;
+    private final ReplicaClock clock;
+    private final Outbox outbox;
+    private final RequestPipeline pipeline;
+    private final SnapshotSchedule snapshotSchedule;
+    private Role role;
+
+    /// The zxid of a restore whose result is not known yet. It is known when the next epoch is established.
+    private @Nullable Zxid restoredZxid;
+
+    /// @param startMillis the current Unix time or later, and different from all earlier starts of this server.
+    /// New session ids are derived from it
+    public Replica(Settings settings, Configurations configurations, Recovered recovered, long startMillis) {
+        context = new ServerContext(settings, configurations, recovered, startMillis);
+        history = context.history();
+        membership = context.membership();
+        clock = context.clock();
+        outbox = context.outbox();
+        snapshotSchedule = new SnapshotSchedule(
+                settings.snapshots(),
+                recovered.tree().znodeCount(),
+                recovered.replayed(),
+                new SplittableRandom(settings.seed()));
+        pipeline = new RequestPipeline(context);
+        role = new Looking(context, pipeline);
+    }
+
+    /// Starts leader election. Call once, before the first {@link #step}.
+    public void start(Event.Tick now, Effects effects) {
+        outbox.collectInto(effects);
+        clock.set(now.nowNanos(), now.wallMillis());
+        membership.discardUnloggedProposal();
+        membership.writeConfigNode();
+        transitionTo(role.enter());
+        context.disk().check();
+    }
+
+    /// Prefetches the znodes that the upcoming `events` need, if the tree is too large for the CPU caches.
+    /// Fetching them together is faster than one at a time. Changes no state.
+    public void prefetch(List<Event> events) {
+        Tree tree = history.tree();
+        if (tree.znodeCount() < LARGE_TREE || !pipeline.isServing()) {
+            return;
+        }
+        List<String> read = new ArrayList<>(events.size());
+        List<String> written = new ArrayList<>();
+        for (Event event : events) {
+            if (event instanceof Event.ClientRequest next) {
+                switch (next.request()) {
+                    case Request.Watchable(var op, String path, boolean watch) when path != null -> read.add(path);
+                    case Request.PathOnly(var op, String path) when path != null -> read.add(path);
+                    case Request.SetData(String path, var data, int version) when path != null -> written.add(path);
+                    case Request.Delete(String path, int version) when path != null -> written.add(path);
+                    default -> {
+                        // The request needs no znode, or several.
+                    }
+                }
+            }
+        }
+        // Writes use the prepared tree, not this one, but they also benefit once the memory is cached.
+        read.addAll(written);
+        if (read.size() > 1) {
+            tree.lookAhead(read);
+        }
+    }
+
+    /// Processes one event and appends its effects to `effects`. The caller must execute them in order.
+    public void step(Event event, Effects effects) {
+        outbox.collectInto(effects);
+        handleInEveryRole(event);
+        context.disk().check();
+        transitionTo(role.step(event));
+        context.disk().check();
+        if (role.isBroadcasting()) {
+            reportRestoreResult();
+            Tree tree = history.tree();
+            if (snapshotSchedule.isDue(tree.zxid(), tree.znodeCount(), history.loggedBytes(), clock.nowNanos())) {
+                effects.add(new Effect.TakeSnapshot(tree));
+            }
+        }
+    }
+
+    /// The processing that is the same in all roles: time, clients, storage completions and election notifications.
+    private void handleInEveryRole(Event event) {
+        switch (event) {
+            case Event.Tick(long nowNanos, long wallMillis) -> {
+                clock.set(nowNanos, wallMillis);
+                pipeline.onTick();
+            }
+            case Event.ClientHandshake handshake -> pipeline.onHandshake(handshake);
+            case Event.ClientRequest(var connection, int xid, var request) ->
+                pipeline.onRequest(connection, xid, request);
+            case Event.SaslEvaluated negotiated -> pipeline.onSaslEvaluated(negotiated);
+            case Event.ClientDisconnected(var connection) -> pipeline.onDisconnect(connection);
+            case Event.NotificationReceived(var from, var notification) -> {
+                recordTxnLimit(from, notification.maxTxnBytes());
+                if (adoptNewerConfig(notification)) {
+                    // Before the vote is counted, as the new configuration may add or remove this server as a voter.
+                    transitionTo(role.step(event));
+                }
+                if (!(role instanceof Looking looking && looking.isWithdrawn())) {
+                    context.election().onNotification(from, notification, clock.nowNanos());
+                }
+            }
+            case Event.PeerLost(var peer) -> context.election().onPeerLost(peer, clock.nowNanos());
+            case Event.OracleRead(boolean mayLeadAlone, long readAtNanos) ->
+                context.oracle().onRead(mayLeadAlone, readAtNanos);
+            case Event.LogFlushed(var zxid) -> history.onFlushed(zxid);
+            case Event.EpochsSaved(long accepted, long current) -> history.onEpochsSaved(accepted, current);
+            case Event.LogTruncated(var tree, var recent) -> history.onTruncated(tree, recent);
+            case Event.TruncationRefused ignored -> history.onTruncationRefused();
+            case Event.SnapshotInstalled(var zxid) -> history.onSnapshotInstalled(zxid);
+            case Event.SnapshotTaken ignored -> snapshotSchedule.onSnapshotTaken(clock.nowNanos());
+            case Event.SessionTerminated(var session) -> pipeline.terminate(session);
+            case Event.RestoreRequested(var tree) -> restore(tree);
+            case Event.FromLearner(var ignored, PeerMessage.LearnerInfo info) ->
+                recordTxnLimit(info.server(), info.maxTxnBytes());
+            case Event.LinkEvent ignored -> {
+                // The role handles it.
+            }
+        }
+    }
+
+    /// Records the maximum txn size that a server has reported; 0 if it reported none.
+    private void recordTxnLimit(ServerId server, int readsBytes) {
+        PeerTxnLimits limits = context.peerTxnLimits();
+        if (limits.recordLimit(server, readsBytes, membership.configurations())) {
+            outbox.emit(new Effect.SavePeerTxnLimits(limits.reported()));
+        }
+    }
+
+    private void restore(Tree tree) {
+        if (role instanceof Leading leading
+                && leading.isBroadcasting()
+                && !membership.configurations().isChanging()) {
+            restoredZxid = leading.restore(tree);
+        } else {
+            String failure = "only an active leader can restore a snapshot, and not during a reconfiguration";
+            outbox.emit(new Effect.Restored(tree.zxid(), failure));
+        }
+    }
+
+    /// A restore has succeeded if this server leads the next epoch.
+    private void reportRestoreResult() {
+        if (restoredZxid != null) {
+            String failure =
+                    role instanceof Leading ? "" : "the other servers elected a leader with their previous state";
+            outbox.emit(new Effect.Restored(restoredZxid, failure));
+            restoredZxid = null;
+        }
+    }
+
+    /// During an election, adopts a newer configuration from another server's notification. Notifications carry
+    /// only committed configurations.
+    ///
+    /// @return whether the active configuration has changed
+    private boolean adoptNewerConfig(ElectionNotification notification) {
+        if (!context.election().isSearching()
+                || !context.settings().membership().reconfigurable()) {
+            return false;
+        }
+        EnsembleConfig received = membership.tryParse(notification.config());
+        if (received == null || received.version() <= membership.config().version()) {
+            return false;
+        }
+        // The sender may be outdated too. If this server's history has a newer configuration, both need a quorum.
+        membership.proposeFromRecoveredTree();
+        if (!membership.activate(received)) {
+            return false;
+        }
+        membership.writeConfigNode();
+        return true;
+    }
+
+    private void transitionTo(Role next) {
+        Role target = next;
+        while (target != role) {
+            role.leave();
+            role = target;
+            target = role.enter();
+        }
+    }
+
+    /// When the next {@link Event.Tick} is due, in monotonic nanoseconds; `Long.MAX_VALUE` if no timer is pending.
+    public long wakeAtNanos() {
+        return Math.min(context.disk().wakeAtNanos(), Math.min(role.wakeAtNanos(), pipeline.wakeAtNanos()));
+    }
+
+    /// Whether a write is pending and the disk has completed nothing for `syncLimit`.
+    public boolean isDiskStalled() {
+        return context.disk().isStalled();
+    }
+
+    /// The state after all applied txns. It is immutable, so any thread may read it.
+    public Tree tree() {
+        return history.tree();
+    }
+
+    public Status status() {
+        Tree tree = history.tree();
+        Leading leading = role instanceof Leading l ? l : null;
+        return new Status(
+                role.state(),
+                role.phase(),
+                pipeline.isServing() && !(role instanceof ReadOnly),
+                role instanceof ReadOnly,
+                context.settings().standalone(),
+                role instanceof Looking || (role instanceof Following learner && !learner.knowsLeader())
+                        ? null
+                        : context.election().leader(),
+                role instanceof Following following ? following.master() : null,
+                history.currentEpoch(),
+                tree.zxid(),
+                new Status.Counts(
+                        tree.znodeCount(),
+                        pipeline.watches().count(),
+                        pipeline.watches().watcherCount(),
+                        pipeline.watches().pathCount(),
+                        tree.ephemeralCount(),
+                        tree.approximateDataSize(),
+                        tree.sessionCount(),
+                        context.localSessions().size(),
+                        pipeline.connections()),
+                role.learners(),
+                leading == null ? 0 : leading.outstandingProposals(),
+                membership.config(),
+                tree.pastDigests());
+    }
+
+    /// Lists all sessions and watches. This visits each of them, so it is much more expensive than {@link #status()}.
+    public SessionsAndWatches sessionsAndWatches() {
+        boolean hasLocal = context.settings().service().newSessions() != NewSessions.GLOBAL;
+        return new SessionsAndWatches(
+                tree(),
+                role instanceof Leading leading ? toWallClock(leading.expiries()) : null,
+                hasLocal ? toWallClock(context.localSessions().expiries()) : null,
+                pipeline.listWatches());
+    }
+
+    /// Converts the keys from monotonic time to wall-clock time.
+    private SortedMap<Long, List<SessionId>> toWallClock(SortedMap<Long, List<SessionId>> expiries) {
+        SortedMap<Long, List<SessionId>> shifted = new TreeMap<>();
+        expiries.forEach((millis, sessions) -> shifted.put(millis - clock.nowMillis() + clock.wallMillis(), sessions));
+        return shifted;
+    }
+}

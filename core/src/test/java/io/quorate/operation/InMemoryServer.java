@@ -1,0 +1,232 @@
+package io.quorate.operation;
+
+import io.quorate.auth.AuthSettings;
+import io.quorate.model.Acl;
+import io.quorate.model.ErrorCode;
+import io.quorate.model.Identity;
+import io.quorate.model.OpCode;
+import io.quorate.model.SessionId;
+import io.quorate.model.Zxid;
+import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.Response;
+import io.quorate.protocol.txn.Txn;
+import io.quorate.protocol.txn.TxnCodec;
+import io.quorate.protocol.txn.TxnHeader;
+import io.quorate.tree.Applied;
+import io.quorate.tree.RecentChanges;
+import io.quorate.tree.Tree;
+import io.quorate.tree.Znode;
+import io.quorate.watch.Watches;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// A minimal server without replication or disk: each write is prepared, applied and answered at once.
+final class InMemoryServer {
+    static final Identity LOCALHOST = new Identity("ip", "127.0.0.1");
+    static final Identity ALICE = new Identity("digest", "alice:hash");
+    static final Identity SUPER = new Identity("super", "");
+    static final SessionId SESSION = new SessionId(0x1000);
+
+    private static final byte[] DATA = {1};
+
+    final Watches watches = new Watches(1);
+    Tree tree = with(SESSION, Tree.initial());
+    RecentChanges recent = new RecentChanges(1 << 20, tree.zxid());
+    long nowMillis = 1000;
+    WriteSettings settings = WriteSettings.DEFAULT;
+    FeatureNodes features = FeatureNodes.NONE;
+    ReadSettings reads = ReadSettings.DEFAULT;
+    int maxTxnBytes = WriteContext.DEFAULT_MAX_TXN_BYTES;
+    final List<String> warnings = new ArrayList<>();
+    private Caller caller = new Caller(SESSION, 7, "127.0.0.1", List.of(LOCALHOST));
+
+    // ---- the caller
+
+    InMemoryServer as(Identity... identities) {
+        caller = new Caller(caller.session(), caller.watcher(), caller.address(), List.of(identities));
+        return this;
+    }
+
+    /// Acts as a client that has read the feature znodes.
+    InMemoryServer asKeeperClient() {
+        caller = new Caller(caller.session(), caller.watcher(), caller.address(), caller.identities(), true);
+        return this;
+    }
+
+    /// Switches to a global session, and creates it if needed.
+    InMemoryServer inSession(SessionId session) {
+        tree = tree.sessions().get(session) == null ? with(session, tree) : tree;
+        return inLocalSession(session);
+    }
+
+    /// Switches to a local session.
+    InMemoryServer inLocalSession(SessionId session) {
+        caller = new Caller(session, session.value(), caller.address(), caller.identities());
+        return this;
+    }
+
+    private static Tree with(SessionId session, Tree tree) {
+        TxnHeader header = new TxnHeader(session, 0, tree.zxid().next(), 0);
+        return tree.apply(header, new Txn.CreateSession(10_000)).tree();
+    }
+
+    long watcher() {
+        return caller.watcher();
+    }
+
+    // ---- executing requests
+
+    Txn prepare(Request request) {
+        return Operations.prepare(
+                request, caller, new WriteContext(tree, nowMillis, AuthSettings.DEFAULT, settings, warnings::add));
+    }
+
+    /// Prepares a request with a different maximum txn size.
+    Txn prepareWithin(int maxTxnBytes, Request request) {
+        return Operations.prepare(
+                request,
+                caller,
+                new WriteContext(tree, nowMillis, AuthSettings.DEFAULT, maxTxnBytes, settings, warnings::add));
+    }
+
+    /// Prepares a request as if a member might be a ZooKeeper server.
+    Txn prepareForZooKeepers(Request request) {
+        return Operations.prepare(
+                request,
+                caller,
+                new WriteContext(
+                        tree,
+                        nowMillis,
+                        AuthSettings.DEFAULT,
+                        WriteContext.DEFAULT_MAX_TXN_BYTES,
+                        true,
+                        settings,
+                        new WriteWarnings() {
+                            @Override
+                            public void quotaExceeded(String sentence) {
+                                warnings.add(sentence);
+                            }
+
+                            @Override
+                            public void rejectedForZooKeeper(String sentence) {
+                                warnings.add(sentence);
+                            }
+                        }));
+    }
+
+    /// Executes a write. The txn is encoded and decoded, as it would be for the log.
+    OperationResult write(Request request) {
+        TxnHeader header = new TxnHeader(caller.session(), 1, tree.zxid().next(), nowMillis);
+        Txn txn =
+                TxnCodec.decode(TxnCodec.encode(header, prepare(request), null)).txn();
+        Applied applied = tree.apply(header, txn);
+        tree = applied.tree();
+        recent.add(tree.zxid(), applied.changes());
+        return Operations.reply(request, applied.result());
+    }
+
+    ErrorCode errorOf(Request request) {
+        return write(request).error();
+    }
+
+    OperationResult read(Request request) {
+        return Operations.read(
+                request,
+                caller,
+                new ReadContext(tree, watches, recent, AuthSettings.DEFAULT, features, maxTxnBytes, reads));
+    }
+
+    // ---- test data
+
+    InMemoryServer create(String path) {
+        return execute(createRequest(path, 0));
+    }
+
+    InMemoryServer create(String path, Acl... acl) {
+        return execute(new Request.Create(OpCode.CREATE, path, DATA, List.of(acl), 0, 0));
+    }
+
+    InMemoryServer createEphemeral(String path) {
+        return execute(createRequest(path, 1));
+    }
+
+    InMemoryServer createContainer(String path) {
+        return execute(new Request.Create(OpCode.CREATE_CONTAINER, path, DATA, List.copyOf(Acl.OPEN), 4, 0));
+    }
+
+    InMemoryServer execute(Request request) {
+        OperationResult answer = write(request);
+        if (answer.error() != ErrorCode.OK) {
+            throw new AssertionError(request + " failed with " + answer.error());
+        }
+        return this;
+    }
+
+    Znode znode(String path) {
+        Znode znode = tree.find(path);
+        if (znode == null) {
+            throw new AssertionError("there is no " + path);
+        }
+        return znode;
+    }
+
+    Zxid zxid() {
+        return tree.zxid();
+    }
+
+    // ---- requests
+
+    static Request createRequest(@Nullable String path, int flags) {
+        return new Request.Create(OpCode.CREATE, path, DATA, List.copyOf(Acl.OPEN), flags, 0);
+    }
+
+    static Request create2Request(String path, int flags) {
+        return new Request.Create(OpCode.CREATE2, path, DATA, List.copyOf(Acl.OPEN), flags, 0);
+    }
+
+    static Request delete(String path) {
+        return new Request.Delete(path, -1);
+    }
+
+    static Request setData(String path, int version) {
+        return new Request.SetData(path, new byte[] {2, 2}, version);
+    }
+
+    static Request check(String path, int version) {
+        return new Request.Check(path, version);
+    }
+
+    static Request multi(Request... operations) {
+        return new Request.Multi(OpCode.MULTI, List.of(operations));
+    }
+
+    static Request watching(OpCode op, String path) {
+        return new Request.Watchable(op, path, true);
+    }
+
+    static Request createIfNotExistsRequest(@Nullable String path, int flags) {
+        return new Request.Create(OpCode.CREATE_IF_NOT_EXISTS, path, DATA, List.copyOf(Acl.OPEN), flags, 0);
+    }
+
+    static Request pathOnly(OpCode op, String path) {
+        return new Request.PathOnly(op, path);
+    }
+
+    static Request closeSession() {
+        return new Request.Bare(OpCode.CLOSE_SESSION);
+    }
+
+    static Acl grant(int permissions, Identity identity) {
+        return new Acl(permissions, identity);
+    }
+
+    /// Returns the path in the reply to a create.
+    static String path(OperationResult answer) {
+        return switch (answer.response()) {
+            case Response.Path(String path) when path != null -> path;
+            case Response.Created created -> created.path();
+            default -> throw new AssertionError("no path in " + answer);
+        };
+    }
+}

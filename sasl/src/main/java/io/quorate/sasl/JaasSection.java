@@ -1,0 +1,110 @@
+package io.quorate.sasl;
+
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import javax.security.auth.Subject;
+import javax.security.auth.login.AppConfigurationEntry;
+import javax.security.auth.login.Configuration;
+import javax.security.auth.login.LoginContext;
+import javax.security.auth.login.LoginException;
+import org.jspecify.annotations.Nullable;
+
+/// A section of the JAAS configuration (`java.security.auth.login.config`), with its modules.
+record JaasSection(String name, List<AppConfigurationEntry> modules) {
+    static final String CONFIG_PROPERTY = "java.security.auth.login.config";
+
+    /// The prefix of an option that defines a user's password.
+    static final String USER_PREFIX = "user_";
+
+    /// ZooKeeper's module, in any package, and Kafka's two. They only hold options, so their classes need not
+    /// be on the class path.
+    private static final List<String> PASSWORD_MODULES = List.of(
+            "DigestLoginModule",
+            "org.apache.kafka.common.security.plain.PlainLoginModule",
+            "org.apache.kafka.common.security.scram.ScramLoginModule");
+
+    /// Returns the section, or null if there is no JAAS configuration or no such section.
+    ///
+    /// @throws LoginFailure if the configuration cannot be read
+    static @Nullable JaasSection named(String name) throws LoginFailure {
+        if (System.getProperty(CONFIG_PROPERTY) == null) {
+            return null;
+        }
+        try {
+            AppConfigurationEntry[] modules = Configuration.getConfiguration().getAppConfigurationEntry(name);
+            return modules == null || modules.length == 0 ? null : new JaasSection(name, Arrays.asList(modules));
+        } catch (SecurityException e) {
+            throw new LoginFailure(
+                    "The JAAS configuration " + System.getProperty(CONFIG_PROPERTY) + " cannot be read: "
+                            + e.getMessage(),
+                    e);
+        }
+    }
+
+    /// Merges the options of all modules. As in ZooKeeper, the last module wins for a user's password, and the
+    /// first for all other options.
+    Map<String, String> options() {
+        Map<String, String> options = new HashMap<>();
+        for (AppConfigurationEntry module : modules) {
+            module.getOptions().forEach((key, value) -> {
+                if (key.startsWith(USER_PREFIX) || !options.containsKey(key)) {
+                    options.put(key, String.valueOf(value));
+                }
+            });
+        }
+        return options;
+    }
+
+    /// Guesses the mechanism without logging in. For a custom module, only a login gives a certain answer.
+    Mechanism expectedMechanism() {
+        boolean hasUsers = options().keySet().stream().anyMatch(key -> key.startsWith(USER_PREFIX));
+        return modulesToRun().findAny().isEmpty() || (hasUsers && !hasKerberosModule())
+                ? Mechanism.DIGEST_MD5
+                : Mechanism.GSSAPI;
+    }
+
+    boolean hasKerberosModule() {
+        return modulesToRun().anyMatch(module -> module.getLoginModuleName().endsWith("Krb5LoginModule"));
+    }
+
+    /// Runs all modules except the password modules. The subject is empty if there are no other modules.
+    Subject login() throws LoginFailure {
+        Subject subject = new Subject();
+        AppConfigurationEntry[] modulesToRun = modulesToRun().toArray(AppConfigurationEntry[]::new);
+        if (modulesToRun.length == 0) {
+            return subject;
+        }
+        Configuration filtered = new Configuration() {
+            @Override
+            public AppConfigurationEntry[] getAppConfigurationEntry(String ignored) {
+                return modulesToRun;
+            }
+        };
+        try {
+            // Only the two-argument constructor honors the security property auth.login.defaultCallbackHandler.
+            LoginContext context = modulesToRun.length == modules.size()
+                    ? new LoginContext(name, subject)
+                    : new LoginContext(name, subject, null, filtered);
+            context.login();
+            return subject;
+        } catch (LoginException | SecurityException e) {
+            throw new LoginFailure(
+                    "The login of section " + name + " of the JAAS configuration failed: " + e.getMessage(), e);
+        }
+    }
+
+    /// The modules to run. A password module always succeeds, so none runs after a `sufficient` one.
+    private Stream<AppConfigurationEntry> modulesToRun() {
+        return modules.stream()
+                .takeWhile(module -> !isPasswordModule(module)
+                        || !AppConfigurationEntry.LoginModuleControlFlag.SUFFICIENT.equals(module.getControlFlag()))
+                .filter(module -> !isPasswordModule(module));
+    }
+
+    private static boolean isPasswordModule(AppConfigurationEntry module) {
+        return PASSWORD_MODULES.stream().anyMatch(module.getLoginModuleName()::endsWith);
+    }
+}

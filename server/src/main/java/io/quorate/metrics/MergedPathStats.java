@@ -1,0 +1,47 @@
+package io.quorate.metrics;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// A merged view of several {@link PathStats}.
+public final class MergedPathStats {
+    private final Collection<PathStats> parts;
+
+    public MergedPathStats(Collection<PathStats> parts) {
+        this.parts = List.copyOf(parts);
+    }
+
+    /// A path and its accesses per second.
+    public record PathRate(String path, double perSecond) {}
+
+    /// Returns the distribution of access sizes per namespace.
+    public Map<String, Distribution> namespaces() {
+        Map<String, List<Distribution>> found = new TreeMap<>();
+        for (PathStats part : parts) {
+            part.namespaces()
+                    .forEach((namespace, sizes) -> found.computeIfAbsent(namespace, ignored -> new ArrayList<>())
+                            .add(sizes));
+        }
+        Map<String, Distribution> sums = new TreeMap<>();
+        found.forEach((namespace, distributions) -> sums.put(namespace, Distribution.of(distributions)));
+        return sums;
+    }
+
+    /// Returns the most used paths, in descending order.
+    public List<PathRate> hottest(int max) {
+        Map<String, Double> rates = new HashMap<>();
+        parts.forEach(part -> part.perSecond().forEach((path, rate) -> rates.merge(path, rate, Double::sum)));
+        return rates.entrySet().stream()
+                .map(entry -> new PathRate(entry.getKey(), entry.getValue()))
+                .sorted(Comparator.comparingDouble(PathRate::perSecond)
+                        .reversed()
+                        .thenComparing(PathRate::path))
+                .limit(max)
+                .toList();
+    }
+}

@@ -1,0 +1,43 @@
+package io.quorate.metrics;
+
+import java.util.concurrent.atomic.AtomicLong;
+import org.HdrHistogram.AtomicHistogram;
+import org.jspecify.annotations.Nullable;
+
+/// A thread-safe histogram of integers. It allocates its buckets when the first value is recorded.
+public final class SharedHistogram {
+    /// One hour in microseconds. Larger values are recorded as this value.
+    private static final long MAX_VALUE = 3_600_000_000L;
+
+    /// The precision: values that differ by less than 1 % may share a bucket.
+    private static final int DIGITS = 2;
+
+    private final AtomicLong sum = new AtomicLong();
+    private volatile @Nullable AtomicHistogram histogram;
+
+    public void add(long value) {
+        long counted = Math.clamp(value, 0, MAX_VALUE);
+        AtomicHistogram values = histogram;
+        (values == null ? allocate() : values).recordValue(counted);
+        sum.addAndGet(counted);
+    }
+
+    private synchronized AtomicHistogram allocate() {
+        AtomicHistogram begun = histogram;
+        if (begun == null) {
+            begun = new AtomicHistogram(MAX_VALUE, DIGITS);
+            histogram = begun;
+        }
+        return begun;
+    }
+
+    public synchronized void reset() {
+        histogram = null;
+        sum.set(0);
+    }
+
+    public Distribution now() {
+        AtomicHistogram values = histogram;
+        return values == null ? Distribution.EMPTY : new Distribution(values.copy(), sum.get());
+    }
+}

@@ -1,0 +1,43 @@
+package io.quorate.metrics;
+
+import org.HdrHistogram.Histogram;
+import org.jspecify.annotations.Nullable;
+
+/// A histogram with a single writer, which records a value in a few nanoseconds. Any thread may read or reset it.
+public final class SingleWriterHistogram {
+    private static final int DIGITS = 2;
+
+    private final long max;
+
+    /// Written last and read first, so that a reader sees all values that the sum includes.
+    private final SingleWriterCounter sum = new SingleWriterCounter();
+
+    private volatile @Nullable Histogram histogram;
+
+    /// @param max larger values are recorded as this value
+    public SingleWriterHistogram(long max) {
+        this.max = max;
+    }
+
+    public void add(long value) {
+        long counted = Math.clamp(value, 0, max);
+        Histogram values = histogram;
+        if (values == null) {
+            values = new Histogram(max, DIGITS);
+            histogram = values;
+        }
+        values.recordValue(counted);
+        sum.add(counted);
+    }
+
+    public void reset() {
+        histogram = null;
+        sum.reset();
+    }
+
+    public Distribution now() {
+        long sumNow = sum.value();
+        Histogram values = histogram;
+        return values == null ? Distribution.EMPTY : new Distribution(values.copy(), sumNow);
+    }
+}

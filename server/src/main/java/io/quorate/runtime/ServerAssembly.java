@@ -1,0 +1,289 @@
+package io.quorate.runtime;
+
+import io.quorate.admin.RecentEvents;
+import io.quorate.metrics.Measurements;
+import io.quorate.metrics.Metric;
+import io.quorate.replica.Audit;
+import io.quorate.replica.Recovered;
+import io.quorate.replica.Settings;
+import io.quorate.replica.roles.Replica;
+import io.quorate.runtime.audit.AuditLog;
+import io.quorate.runtime.audit.LoginLog;
+import io.quorate.runtime.clients.ClientPorts;
+import io.quorate.runtime.clients.SaslExchanges;
+import io.quorate.runtime.configuration.ConfigFileWatcher;
+import io.quorate.runtime.configuration.ConfigReload;
+import io.quorate.runtime.configuration.ServerConfig;
+import io.quorate.runtime.disk.LogScanner;
+import io.quorate.runtime.disk.MembershipFiles;
+import io.quorate.runtime.disk.SnapshotThread;
+import io.quorate.runtime.disk.StorageThread;
+import io.quorate.runtime.disk.StorageWork;
+import io.quorate.runtime.disk.TimedRecovery;
+import io.quorate.runtime.disk.TreeRecovery;
+import io.quorate.runtime.http.AdminPorts;
+import io.quorate.runtime.http.SnapshotEndpoints;
+import io.quorate.runtime.http.SnapshotRestorer;
+import io.quorate.runtime.lifecycle.ComponentStartException;
+import io.quorate.runtime.lifecycle.FailureKind;
+import io.quorate.runtime.lifecycle.FatalErrorHandler;
+import io.quorate.runtime.lifecycle.ShutdownSequence;
+import io.quorate.runtime.loop.EffectExecutor;
+import io.quorate.runtime.loop.EventInbox;
+import io.quorate.runtime.loop.ReplicaLoop;
+import io.quorate.runtime.loop.ReplicaMetrics;
+import io.quorate.runtime.monitoring.LiveServerStats;
+import io.quorate.runtime.monitoring.Monitors;
+import io.quorate.runtime.monitoring.ReplicaLogger;
+import io.quorate.runtime.peers.ObserverLinks;
+import io.quorate.runtime.peers.OracleFile;
+import io.quorate.runtime.peers.Peers;
+import io.quorate.sasl.Login;
+import io.quorate.sasl.LoginFailure;
+import io.quorate.storage.RealDisk;
+import io.quorate.storage.directory.DataDirectory;
+import io.quorate.storage.directory.StorageSettings;
+import io.quorate.transport.PortUnavailableException;
+import io.quorate.transport.SocketLoops;
+import io.quorate.transport.clients.ClientListener;
+import io.quorate.tree.Tree;
+import io.quorate.tree.TtlForms;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Builds a server in this order: storage, the replica with the recovered state, the ports, the threads. Each
+/// started part is added to `shutdown`, so it is stopped even if a later step fails.
+final class ServerAssembly {
+    private static final Logger LOG = LoggerFactory.getLogger(Server.class);
+
+    /// How long shutdown waits for a running snapshot. An unfinished snapshot is harmless.
+    private static final Duration SNAPSHOT_STOP_TIMEOUT = Duration.ofSeconds(5);
+
+    private final ServerConfig config;
+    private final FatalErrorHandler fatalErrors;
+    private final ShutdownSequence shutdown;
+
+    ServerAssembly(ServerConfig config, FatalErrorHandler fatalErrors, ShutdownSequence shutdown) {
+        this.config = config;
+        this.fatalErrors = fatalErrors;
+        this.shutdown = shutdown;
+    }
+
+    LiveServerStats assemble() {
+        AuditLog audit = auditLog();
+        DataDirectory directory = openDirectory();
+        Measurements measurements = new Measurements();
+        Recovered recovered = recover(directory, config.znodes().ttlForms(), measurements);
+        Replica replica = replica(recovered, directory.recordStart(System.currentTimeMillis()));
+        RecentEvents recentEvents = new RecentEvents();
+        LiveServerStats stats =
+                new LiveServerStats(config, Version.current().line(), measurements, recentEvents, replica);
+        EventInbox inbox = new EventInbox();
+        SocketLoops loops = SocketLoops.forThisMachine();
+        shutdown.add(loops::close);
+        SnapshotThread snapshots = new SnapshotThread(
+                directory, inbox::postWithoutBlocking, measurements, stats.diskCondition(), fatalErrors);
+        StorageThread storage = new StorageThread(
+                directory,
+                membershipFiles(),
+                config.znodes().ttlForms(),
+                snapshots,
+                inbox::postWithoutBlocking,
+                config.storage().flushWarningMillis(),
+                measurements,
+                fatalErrors);
+        startOracle(inbox);
+        SnapshotRestorer restorer = new SnapshotRestorer(inbox::postWithoutBlocking);
+        // The admin server starts first: scripts wait for the client port and then send HTTP requests.
+        ShutdownSequence web = new ShutdownSequence();
+        shutdown.add(web::stop);
+        AdminPorts.open(config, stats, recentEvents, new SnapshotEndpoints(config, stats, snapshots, restorer), web);
+        ClientPorts clientPorts = new ClientPorts(config, stats, shutdown);
+        ClientListener clients = clientPorts.open(loops, inbox);
+        Peers peers = openPeerPorts(loops, inbox, directory, recentEvents, audit);
+        ReplicaMetrics replicaMetrics = new ReplicaMetrics(measurements, System::nanoTime);
+        ReplicaLogger replicaLog =
+                new ReplicaLogger(System::nanoTime, measurements, audit, recentEvents, restorer::onRestored);
+        EffectExecutor effects = new EffectExecutor(
+                clients,
+                clientPorts.binding(clients),
+                saslExchanges(inbox, audit),
+                peers,
+                storage,
+                stats,
+                replicaMetrics,
+                replicaLog);
+        ReplicaLoop loop =
+                new ReplicaLoop(replica, loops.replicaLoop(), inbox, effects, stats, replicaMetrics, fatalErrors);
+        stats.attach(loop);
+        if (peers != null) {
+            stats.attach(new ObserverLinks(peers.quorum()));
+        }
+        startDisk(snapshots, storage);
+        if (audit != null) {
+            audit.serverStarted();
+        }
+        startLoop(loop, clients, peers);
+        // The admin server also stops early, so that a stopping server does not report itself as ready.
+        shutdown.add(web::stop);
+        new Monitors(config, stats, shutdown).start(clients);
+        watchFile(reload -> {
+            stats.onReload(reload);
+            clientPorts.reload(clients, reload.config());
+            storage.setFlushWarningMillis(reload.config().storage().flushWarningMillis());
+            purge(snapshots, reload.config().storage());
+        });
+        // Shutdown begins here: no new client is accepted while the other parts stop.
+        shutdown.add(clients::stopListening);
+        return stats;
+    }
+
+    private void watchFile(Consumer<ConfigReload> onReload) {
+        if (config.file() != null) {
+            ConfigFileWatcher file = new ConfigFileWatcher(config.file(), onReload);
+            shutdown.add(file::stop);
+            file.watch();
+        }
+    }
+
+    private static void purge(SnapshotThread snapshots, ServerConfig.Storage storage) {
+        snapshots.purgeEvery(storage.purgeInterval(), storage.retainedSnapshots());
+    }
+
+    private DataDirectory openDirectory() {
+        ServerConfig.Storage storage = config.storage();
+        ServerConfig.Directories directories = config.directories();
+        StorageSettings settings = new StorageSettings(
+                storage.preallocationBytes(),
+                storage.logSizeLimitBytes(),
+                storage.sync(),
+                storage.recentTxns(),
+                storage.maxRecordBytes(),
+                directories.mayCreate(),
+                storage.mayStartEmpty(),
+                storage.trustEmptySnapshot(),
+                storage.snapshotForm());
+        DataDirectory directory = DataDirectory.open(new RealDisk(), directories.data(), directories.log(), settings);
+        shutdown.add(directory::close);
+        return directory;
+    }
+
+    private @Nullable MembershipFiles membershipFiles() {
+        ServerConfig.Membership membership = config.membership();
+        Path file = membership.rewritten();
+        if (file == null) {
+            return null;
+        }
+        MembershipFiles files = new MembershipFiles(new RealDisk(), membership.self(), file);
+        files.syncDirectory();
+        files.backUp();
+        return files;
+    }
+
+    private static Recovered recover(DataDirectory directory, TtlForms forms, Measurements measurements) {
+        long began = System.nanoTime();
+        TimedRecovery recovery = new TimedRecovery(new TreeRecovery(forms));
+        Recovered recovered = StorageWork.recover(directory, recovery);
+        long tookNanos = System.nanoTime() - began;
+        recovery.report(measurements);
+        measurements.recordDuration(Metric.DBINITTIME, tookNanos);
+        Tree tree = recovered.tree();
+        LOG.info(
+                "Recovered {} znodes and {} sessions up to zxid {} in {} ms",
+                tree.znodeCount(),
+                tree.sessionCount(),
+                tree.zxid(),
+                TimeUnit.NANOSECONDS.toMillis(tookNanos));
+        return recovered;
+    }
+
+    private Replica replica(Recovered recovered, long startMillis) {
+        Settings settings = ReplicaSettings.of(config, new SecureRandom().nextLong());
+        return new Replica(settings, config.membership().configurations(), recovered, startMillis);
+    }
+
+    private SaslExchanges saslExchanges(EventInbox inbox, @Nullable AuditLog audit) {
+        ServerConfig.ClientSasl sasl = config.clientSasl();
+        if (sasl == null) {
+            return new SaslExchanges(null, null, inbox::postWithoutBlocking);
+        }
+        try {
+            Login login = Login.of(sasl.section(), sasl.renewal(), new LoginLog(audit));
+            shutdown.add(login::close);
+            String user = login.user();
+            if (audit != null && user != null) {
+                audit.serverLoggedInAs(user);
+            }
+            LOG.info(
+                    "Clients can authenticate with SASL, using {}",
+                    login.principal() == null ? "passwords" : "the Kerberos principal " + login.principal());
+            return new SaslExchanges(login, sasl, inbox::postWithoutBlocking);
+        } catch (LoginFailure e) {
+            throw new ComponentStartException(FailureKind.INVALID_CONFIGURATION, e);
+        }
+    }
+
+    private void startOracle(EventInbox inbox) {
+        Path file = config.membership().oracle();
+        if (file != null) {
+            OracleFile oracle = new OracleFile(file, inbox::postWithoutBlocking);
+            shutdown.add(oracle::stop);
+            oracle.pollEvery(Math.max(1, config.timing().tickMillis() / 2));
+        }
+    }
+
+    private @Nullable Peers openPeerPorts(
+            SocketLoops loops,
+            EventInbox inbox,
+            DataDirectory directory,
+            RecentEvents recentEvents,
+            @Nullable AuditLog audit) {
+        if (config.membership().standalone()) {
+            return null;
+        }
+        LogScanner scanner = new LogScanner(directory.log(), inbox::post, fatalErrors);
+        Peers peers =
+                new Peers(config, loops, inbox, inbox::postWithoutBlocking, scanner, recentEvents, new LoginLog(audit));
+        shutdown.add(peers::stop);
+        try {
+            peers.start();
+        } catch (PortUnavailableException e) {
+            throw new ComponentStartException(FailureKind.QUORUM_PORT, e);
+        }
+        return peers;
+    }
+
+    private @Nullable AuditLog auditLog() {
+        if (config.membership().service().audit() == Audit.NOTHING) {
+            return null;
+        }
+        AuditLog log = new AuditLog(work -> fatalErrors.thread("audit", FailureKind.UNEXPECTED, work));
+        shutdown.add(log::close);
+        return log;
+    }
+
+    private void startDisk(SnapshotThread snapshots, StorageThread storage) {
+        purge(snapshots, config.storage());
+        shutdown.add(() -> snapshots.stop(SNAPSHOT_STOP_TIMEOUT));
+        storage.start();
+        shutdown.add(storage::stop);
+    }
+
+    private void startLoop(ReplicaLoop loop, ClientListener clients, @Nullable Peers peers) {
+        // Close the peer connections before the client connections, which can take long. If this server leads,
+        // the others drop their clients and elect a leader. Clients from here should arrive after that, or they
+        // are dropped twice.
+        shutdown.add(clients::close);
+        if (peers != null) {
+            shutdown.add(peers::stop);
+        }
+        loop.start();
+        shutdown.add(loop::stop);
+    }
+}

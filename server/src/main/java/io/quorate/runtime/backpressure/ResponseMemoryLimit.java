@@ -1,0 +1,66 @@
+package io.quorate.runtime.backpressure;
+
+import io.quorate.operation.ResponseMemory;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/// Back-pressure for large replies: limits the bytes that clients have not read yet to a share of the heap.
+/// Only the replica thread uses it.
+public final class ResponseMemoryLimit implements ResponseMemory {
+    /// Within this time a reply reaches its connection, which then counts it as unread.
+    private static final long IN_TRANSIT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /// If no client reads anything for this long, the next reply is allowed anyway. A client that never reads
+    /// must not block the others; it is closed as a slow reader once the total output limit is exceeded.
+    private static final long MAX_STALL_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    private final long limitBytes;
+    private final LongSupplier nanoClock;
+    private LongSupplier unread = () -> 0;
+    private long inTransitBytes;
+    private long lastNanos;
+
+    /// The lowest number of unread bytes since the limit was reached, and when it was seen.
+    private long minUnreadBytes = Long.MAX_VALUE;
+
+    private long lastProgressNanos;
+
+    public ResponseMemoryLimit(long limitBytes) {
+        this(limitBytes, System::nanoTime);
+    }
+
+    ResponseMemoryLimit(long limitBytes, LongSupplier nanoClock) {
+        this.limitBytes = limitBytes;
+        this.nanoClock = nanoClock;
+    }
+
+    /// Sets the source of the total unread bytes of all clients. Call it before the replica starts.
+    public void setUnreadBytes(LongSupplier bytes) {
+        unread = bytes;
+    }
+
+    @Override
+    public boolean isThere() {
+        long now = nanoClock.getAsLong();
+        if (inTransitBytes > 0 && now - lastNanos > IN_TRANSIT_NANOS) {
+            inTransitBytes = 0;
+        }
+        long bytes = inTransitBytes + unread.getAsLong();
+        if (bytes < limitBytes) {
+            minUnreadBytes = Long.MAX_VALUE;
+            return true;
+        }
+        if (bytes < minUnreadBytes) {
+            minUnreadBytes = bytes;
+            lastProgressNanos = now;
+        }
+        return now - lastProgressNanos > MAX_STALL_NANOS;
+    }
+
+    @Override
+    public void taken(long bytes) {
+        inTransitBytes += bytes;
+        lastNanos = nanoClock.getAsLong();
+        minUnreadBytes = Long.MAX_VALUE;
+    }
+}

@@ -1,0 +1,110 @@
+package io.quorate.runtime.configuration;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeSet;
+
+/// Warns once about each key that has no effect, whether it is set in the file or as a system property.
+final class ConfigWarnings {
+    private static final String CLIENT_KEY_STORE_PREFIX = "ssl.client.keyStore.";
+
+    /// ZooKeeper's clients and loggers have properties with the same prefix.
+    private static final Set<String> NON_SERVER_PREFIXES = Set.of(
+            "log.",
+            "auditlog.",
+            "tracelog.",
+            "root.",
+            "console.",
+            "client.",
+            CLIENT_KEY_STORE_PREFIX,
+            "sasl.client",
+            "server.",
+            "request.timeout",
+            "clientCnxnSocket",
+            "disableAutoWatchReset",
+            "shuffle",
+            "jmx.");
+
+    /// ZooKeeper reads these only from the file. This server also accepts them as system properties.
+    private static final Set<String> ALSO_PROPERTIES = Set.of("metricsProvider.", "jvm.pause.", "multiAddress.");
+
+    private final ConfigValues values;
+    private final List<String> ignoredKeys = new ArrayList<>();
+
+    private ConfigWarnings(ConfigValues values) {
+        this.values = values;
+    }
+
+    static void collect(ConfigValues values, Map<String, String> entries, Properties system) {
+        ConfigWarnings warnings = new ConfigWarnings(values);
+        entries.forEach((key, value) -> {
+            if (key.startsWith(KnownKeys.PREFIX)) {
+                warnings.checkPrefixedKey(key, KnownKeys.withoutPrefix(key));
+            } else {
+                warnings.checkKey(key, key, value);
+            }
+        });
+        for (String name : new TreeSet<>(system.stringPropertyNames())) {
+            String key = KnownKeys.withoutPrefix(name);
+            if (!key.equals(name) && !entries.containsKey(key) && !startsWithAny(NON_SERVER_PREFIXES, key)) {
+                warnings.checkProperty(key, "-D" + name, system.getProperty(name));
+            }
+        }
+        if (!warnings.ignoredKeys.isEmpty()) {
+            values.warn("These keys tune ZooKeeper internals and have no effect here: "
+                    + String.join(", ", warnings.ignoredKeys) + ".");
+        }
+    }
+
+    /// ZooKeeper ignores a prefixed key in the file, because it adds the prefix a second time.
+    private void checkPrefixedKey(String name, String key) {
+        if (values.prefixedKeys().contains(key)) {
+            values.warn(name + " takes effect because it restricts access, but ZooKeeper ignores it: remove the prefix"
+                    + " and write " + key + ".");
+        } else {
+            values.warn(name + " has no effect in the file: remove the prefix and write " + key + ".");
+        }
+    }
+
+    private void checkProperty(String key, String name, String value) {
+        if (KnownKeys.isSetting(key) && !startsWithAny(ALSO_PROPERTIES, key)) {
+            values.warn(name + " has no effect: " + key + " is read only from the configuration file.");
+        } else {
+            checkKey(key, name, value);
+        }
+    }
+
+    /// @param name the key as the operator wrote it
+    private void checkKey(String key, String name, String value) {
+        if (KnownKeys.isNotYetSupported(key)) {
+            if (!isDisabled(value)) {
+                // The value is omitted: it may be a password.
+                values.warn(ConfigWarningKind.HARMLESS, name + " is not supported yet and has no effect.");
+            }
+        } else if (KnownKeys.isWithoutEffect(key)) {
+            ignoredKeys.add(name);
+        } else if (key.startsWith(CLIENT_KEY_STORE_PREFIX)) {
+            values.warn(
+                    ConfigWarningKind.HARMLESS,
+                    name + " is for clients; in a server's configuration it has no effect.");
+        } else if (!KnownKeys.isSupported(key)) {
+            String nearest = KnownKeys.nearest(key);
+            values.warn(
+                    nearest == null ? ConfigWarningKind.HARMLESS : ConfigWarningKind.GENERAL,
+                    name + " is not a known key and has no effect"
+                            + (nearest == null ? "." : "; did you mean " + name.replace(key, nearest) + "?"));
+        }
+    }
+
+    private static boolean isDisabled(String value) {
+        return Set.of("", "false", "no", "0", "-1").contains(value.toLowerCase(Locale.ROOT));
+    }
+
+    private static boolean startsWithAny(Set<String> prefixes, String key) {
+        return prefixes.stream().anyMatch(key::startsWith);
+    }
+}

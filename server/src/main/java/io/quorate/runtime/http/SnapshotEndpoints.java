@@ -1,0 +1,190 @@
+package io.quorate.runtime.http;
+
+import io.quorate.admin.Fields;
+import io.quorate.metrics.Measurements;
+import io.quorate.metrics.Metric;
+import io.quorate.model.Zxid;
+import io.quorate.protocol.MalformedException;
+import io.quorate.replica.Effect;
+import io.quorate.runtime.configuration.ServerConfig;
+import io.quorate.runtime.disk.SnapshotThread;
+import io.quorate.runtime.monitoring.LiveServerStats;
+import io.quorate.storage.snapshot.SnapshotExport;
+import io.quorate.storage.snapshot.SnapshotFile;
+import io.quorate.transport.web.WebRequest;
+import io.quorate.transport.web.WebResponse;
+import io.quorate.tree.Tree;
+import io.quorate.tree.TreeBuilder;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.HashMap;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// ZooKeeper's HTTP commands `snapshot`, which downloads a snapshot, and `restore`, which replaces the whole
+/// state with an uploaded one.
+///
+/// Transfers do not block the server: a download is read from a file, and an upload is built into a separate tree.
+public final class SnapshotEndpoints {
+    private static final Logger LOG = LoggerFactory.getLogger("io.quorate.Snapshot");
+
+    static final String SNAPSHOT = "snapshot";
+    static final String RESTORE = "restore";
+    static final Map<String, String> NAMES =
+            Map.of(SNAPSHOT, SNAPSHOT, "snap", SNAPSHOT, RESTORE, RESTORE, "rest", RESTORE);
+
+    /// The size of a znode in a snapshot, without its path and data.
+    private static final long ZNODE_BYTES = 76;
+
+    /// Disk space to leave free for the log, which keeps growing.
+    private static final long RESERVE_BYTES = 64L << 20;
+
+    private final ServerConfig config;
+    private final SnapshotThread snapshots;
+    private final SnapshotRestorer restorer;
+    private final Measurements measurements;
+    private final AuthorizedCommands authorized;
+    private final CommandRateLimit snapshotRateLimit;
+    private final CommandRateLimit restoreRateLimit;
+
+    public SnapshotEndpoints(
+            ServerConfig config, LiveServerStats stats, SnapshotThread snapshots, SnapshotRestorer restorer) {
+        this.config = config;
+        this.snapshots = snapshots;
+        this.restorer = restorer;
+        this.measurements = stats.measurements();
+        this.authorized = new AuthorizedCommands(config, stats);
+        this.snapshotRateLimit = new CommandRateLimit(config.admin().snapshots().interval());
+        this.restoreRateLimit = new CommandRateLimit(config.admin().snapshots().interval());
+    }
+
+    /// Whether `name` is the primary name or an alias of one of the two commands.
+    static boolean handles(String name) {
+        return NAMES.containsKey(name);
+    }
+
+    /// Returns the HTTP method that the command requires.
+    static String method(String name) {
+        return RESTORE.equals(NAMES.get(name)) ? "POST" : "GET";
+    }
+
+    WebResponse answer(String name, WebRequest request) {
+        String command = NAMES.getOrDefault(name, name);
+        return authorized.answer(
+                command, request, tree -> command.equals(RESTORE) ? restore(request) : snapshot(request, tree));
+    }
+
+    private void checkSettings(boolean enabled, String key) throws CommandRejectedException {
+        if (!enabled) {
+            throw new CommandRejectedException(503, "This command is disabled by " + key + "=false.");
+        }
+        if (!config.storage().snapshotForm().sections().lastZxid()) {
+            throw new CommandRejectedException(500, "This command requires serializeLastProcessedZxid.enabled=true.");
+        }
+    }
+
+    /// Rejects a snapshot that would fill the disk, because a full disk stops the server.
+    private void checkFreeSpace(Tree tree) throws CommandRejectedException {
+        long needed = tree.approximateDataSize() + ZNODE_BYTES * tree.znodeCount();
+        long free = config.directories().snapshots().toFile().getUsableSpace();
+        if (free < needed + RESERVE_BYTES) {
+            throw new CommandRejectedException(
+                    500,
+                    "The snapshot needs about %d bytes in %s, but only %d are free."
+                            .formatted(needed, config.directories().snapshots(), free));
+        }
+    }
+
+    private void checkRateLimit(CommandRateLimit rateLimit, Metric rejections) throws CommandRejectedException {
+        if (!rateLimit.tryAcquire(System.nanoTime())) {
+            measurements.count(rejections);
+            throw new CommandRejectedException(
+                    429,
+                    "This command is allowed once every %d ms (admin.rateLimiterIntervalInMS)."
+                            .formatted(config.admin().snapshots().interval().toMillis()));
+        }
+    }
+
+    // ---- snapshot
+
+    private WebResponse snapshot(WebRequest request, Tree tree) throws CommandRejectedException, InterruptedException {
+        checkSettings(config.admin().snapshots().mayTake(), "admin.snapshot.enabled");
+        checkRateLimit(snapshotRateLimit, Metric.SNAPSHOT_RATE_LIMITED_COUNT);
+        checkFreeSpace(tree);
+        SnapshotExport export;
+        try {
+            export = snapshots.export(tree);
+        } catch (IOException e) {
+            measurements.count(Metric.SNAPSHOT_ERROR_COUNT);
+            LOG.warn("Could not write the snapshot that an operator requested", e);
+            throw new CommandRejectedException(500, "The snapshot could not be written: " + e.getMessage());
+        }
+        Map<String, String> headers = new HashMap<>();
+        headers.put("last_zxid", tree.zxid().toString());
+        headers.put("snapshot_size", Long.toString(export.sizeBytes()));
+        if (request.parameters().getOrDefault("streaming", "true").equalsIgnoreCase("true")) {
+            headers.put("content-disposition", "attachment; filename=\"" + export.name() + "\"");
+            return new WebResponse(200, "application/octet-stream", headers, out -> {
+                try (InputStream content = export.content()) {
+                    content.transferTo(out);
+                }
+            });
+        }
+        close(export);
+        return AuthorizedCommands.json(200, SNAPSHOT, new Fields(), null, headers);
+    }
+
+    private static void close(SnapshotExport export) {
+        try {
+            export.content().close();
+        } catch (IOException e) {
+            LOG.debug("Cannot close {} after reading it", export.name(), e);
+        }
+    }
+
+    // ---- restore
+
+    private WebResponse restore(WebRequest request) throws CommandRejectedException, InterruptedException {
+        checkSettings(config.admin().snapshots().mayRestore(), "admin.restore.enabled");
+        boolean forced = request.parameters().getOrDefault("force", "false").equalsIgnoreCase("true");
+        if (!config.membership().standalone() && !forced) {
+            throw new CommandRejectedException(
+                    409,
+                    "This server belongs to an ensemble, and a restore replaces the data on all its servers."
+                            + " To do that, send the request to the leader with ?force=true.");
+        }
+        checkRateLimit(restoreRateLimit, Metric.RESTORE_RATE_LIMITED_COUNT);
+        long began = System.nanoTime();
+        try {
+            Tree uploaded = read(request.body());
+            checkFreeSpace(uploaded);
+            Effect.Restored restored = restorer.restore(uploaded);
+            if (restored == null || !restored.failure().isEmpty()) {
+                throw new CommandRejectedException(
+                        500,
+                        restored == null
+                                ? "The snapshot is on this server's disk, but no leader has been elected since."
+                                : "The snapshot was not restored: " + restored.failure() + ".");
+            }
+            measurements.recordDuration(Metric.RESTORE_TIME, System.nanoTime() - began);
+            return AuthorizedCommands.json(
+                    200, RESTORE, new Fields().with("last_zxid", restored.zxid().value()), null, Map.of());
+        } catch (CommandRejectedException e) {
+            measurements.count(Metric.RESTORE_ERROR_COUNT);
+            throw e;
+        }
+    }
+
+    private Tree read(InputStream body) throws CommandRejectedException {
+        TreeBuilder builder = new TreeBuilder(config.znodes().ttlForms());
+        try {
+            Zxid zxid = SnapshotFile.read(body, config.storage().maxRecordBytes(), builder);
+            return builder.build(zxid);
+        } catch (IOException | MalformedException e) {
+            throw new CommandRejectedException(
+                    500,
+                    "The request body is not a complete snapshot, so nothing was changed: " + e.getMessage() + ".");
+        }
+    }
+}

@@ -1,0 +1,130 @@
+package io.quorate.runtime.monitoring;
+
+import io.quorate.admin.RecentEvents;
+import io.quorate.metrics.Measurements;
+import io.quorate.metrics.Metric;
+import io.quorate.model.Invariant;
+import io.quorate.model.Sentence;
+import io.quorate.protocol.peer.ServerState;
+import io.quorate.replica.Effect;
+import io.quorate.runtime.audit.AuditLog;
+import io.quorate.transport.LogRateLimit;
+import java.time.Duration;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Logs the replica's reports, with ZooKeeper's wording where operators search for it. Runs on the replica thread.
+public final class ReplicaLogger {
+    private static final Logger LOG = LoggerFactory.getLogger("io.quorate.Replica");
+    /// A separate logger, so that `quorate up` can find these lines and operators can silence them.
+    private static final Logger ELECTION = LoggerFactory.getLogger("io.quorate.election");
+
+    private static final int LINES_PER_SECOND = 20;
+
+    private final LongSupplier nanoClock;
+    private final LogRateLimit expiries = new LogRateLimit(LINES_PER_SECOND, Duration.ofSeconds(1));
+    private final LogRateLimit cleanings = new LogRateLimit(LINES_PER_SECOND, Duration.ofSeconds(1));
+    private final LogRateLimit quotas = new LogRateLimit(LINES_PER_SECOND, Duration.ofSeconds(1));
+    private final LogRateLimit warnings = new LogRateLimit(LINES_PER_SECOND, Duration.ofSeconds(1));
+    private final LogRateLimit recentEvents = new LogRateLimit(LINES_PER_SECOND, Duration.ofSeconds(1));
+    private final Measurements measurements;
+    private final @Nullable AuditLog audit;
+    private final RecentEvents recent;
+    private final Consumer<Effect.Restored> onRestored;
+    private @Nullable ServerState state;
+
+    /// @param audit null if the audit log is disabled
+    public ReplicaLogger(
+            LongSupplier nanoClock,
+            Measurements measurements,
+            @Nullable AuditLog audit,
+            RecentEvents recent,
+            Consumer<Effect.Restored> onRestored) {
+        this.recent = recent;
+        this.onRestored = onRestored;
+        this.audit = audit;
+        this.nanoClock = nanoClock;
+        this.measurements = measurements;
+    }
+
+    public void write(Effect.Report report) {
+        switch (report) {
+            case Effect.StateChanged(var now, String detail) -> {
+                if (now != state) {
+                    LOG.info("{}", now);
+                    state = now;
+                }
+                LOG.info("Peer state changed: {}", detail);
+            }
+            case Effect.Reconfigured(var config) ->
+                LOG.info("The configuration is now {}", config.text().replace('\n', ' '));
+            case Effect.ElectionProgress(Sentence sentence) -> {
+                if (recentEvents.allows(
+                        nanoClock.getAsLong(), count -> LOG.info("... and {} more lines like these", count))) {
+                    ELECTION.info("{}", sentence);
+                    recent.onElectionStep(sentence);
+                }
+            }
+            case Effect.LearnerSynchronized(var learner, String syncMode, var zxid) ->
+                LOG.info("Server {} is synchronized up to {} ({})", learner, zxid, syncMode);
+            case Effect.SessionExpired(var session, int timeoutMillis) -> {
+                measurements.count(Metric.STALE_SESSIONS_EXPIRED);
+                if (expiries.allows(nanoClock.getAsLong(), count -> LOG.info("Expired {} more sessions", count))) {
+                    LOG.info("Expiring session {}, timeout of {}ms exceeded", session, timeoutMillis);
+                }
+            }
+            case Effect.LocalSessionExpired(var session) -> {
+                measurements.count(Metric.STALE_SESSIONS_EXPIRED);
+                if (expiries.allows(nanoClock.getAsLong(), count -> LOG.info("Expired {} more sessions", count))) {
+                    LOG.info("Expired local session {}", session);
+                }
+            }
+            case Effect.TxnTooLarge(var session, int limitBytes, var reader) -> {
+                measurements.count(Metric.TXNS_TOO_LARGE);
+                if (warnings.allows(nanoClock.getAsLong(), count -> LOG.warn("... and {} more warnings", count))) {
+                    LOG.warn(
+                            "Rejected a write of session {}: its txn would exceed {} bytes, the limit of server {}"
+                                    + " (jute.maxbuffer plus jute.maxbuffer.extrasize). Start every server"
+                                    + " with the same -Djute.maxbuffer",
+                            session,
+                            limitBytes,
+                            reader);
+                }
+            }
+            case Effect.DeletingContainer(String path) -> {
+                if (cleanings.allows(nanoClock.getAsLong(), count -> LOG.info("... and {} more candidates", count))) {
+                    LOG.info("Attempting to delete candidate container: {}", path);
+                }
+            }
+            case Effect.QuotaExceeded(String sentence) -> {
+                if (quotas.allows(nanoClock.getAsLong(), count -> LOG.warn("... and {} more exceeded quotas", count))) {
+                    LOG.warn("{}", sentence);
+                }
+            }
+            case Effect.QuotaRejected(String path) ->
+                measurements.quotaRejections().add(path);
+            case Effect.Restored restored -> {
+                if (restored.failure().isEmpty()) {
+                    LOG.info("Restored an operator's snapshot as the state at {}", restored.zxid());
+                } else {
+                    LOG.warn("Did not restore an operator's snapshot: {}", restored.failure());
+                }
+                onRestored.accept(restored);
+            }
+            case Effect.RequestCompleted answered -> audit().write(answered);
+            case Effect.EphemeralsDeleted gone -> audit().write(gone);
+            case Effect.Warning(String sentence) -> {
+                if (warnings.allows(nanoClock.getAsLong(), count -> LOG.warn("... and {} more warnings", count))) {
+                    LOG.warn("{}", sentence);
+                }
+            }
+        }
+    }
+
+    private AuditLog audit() {
+        return Invariant.requireNonNull(audit, "got an audit report, but the audit log is disabled");
+    }
+}

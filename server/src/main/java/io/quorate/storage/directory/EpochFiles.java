@@ -1,0 +1,129 @@
+package io.quorate.storage.directory;
+
+import io.quorate.model.Invariant;
+import io.quorate.model.Zxid;
+import io.quorate.storage.Disk;
+import io.quorate.storage.StorageFailure;
+import io.quorate.storage.StorageFailure.Kind;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.OptionalLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The files `acceptedEpoch` (the highest epoch this server has promised to follow) and `currentEpoch` (the
+/// epoch whose history it has adopted). For the storage thread only.
+///
+/// {@link NumberFile} detects a corrupted digit. Without that check, the server could break its promise, or win
+/// an election with a history that it does not have.
+///
+/// Invariant on disk: current <= accepted. If both change, accepted is made durable first.
+public final class EpochFiles {
+    private static final Logger LOG = LoggerFactory.getLogger(EpochFiles.class);
+
+    public static final String ACCEPTED = "acceptedEpoch";
+    public static final String CURRENT = "currentEpoch";
+
+    private final NumberFile acceptedFile;
+    private final NumberFile currentFile;
+    private long accepted;
+    private long current;
+
+    EpochFiles(Disk disk, Path directory) {
+        acceptedFile = new NumberFile(disk, directory, ACCEPTED);
+        currentFile = new NumberFile(disk, directory, CURRENT);
+    }
+
+    /// The highest epoch this server has promised.
+    public long accepted() {
+        return accepted;
+    }
+
+    /// The epoch of the last leader whose history this server has adopted.
+    public long current() {
+        return current;
+    }
+
+    /// Returns once both epochs are durable. Neither may decrease.
+    public void save(long newAccepted, long newCurrent) {
+        Invariant.check(
+                newAccepted >= accepted && newCurrent >= current && newCurrent <= newAccepted,
+                "epochs go from accepted %s, current %s to accepted %s, current %s",
+                accepted,
+                current,
+                newAccepted,
+                newCurrent);
+        if (newAccepted != accepted) {
+            write(acceptedFile, newAccepted);
+            accepted = newAccepted;
+        }
+        if (newCurrent != current) {
+            write(currentFile, newCurrent);
+            current = newCurrent;
+        }
+    }
+
+    /// Reads both epochs and checks them against the last logged zxid.
+    ///
+    /// If that zxid is from an epoch above the current one, the server stopped while adopting that epoch. The
+    /// first txn of an epoch, or a snapshot in it, comes after the epoch's whole initial history. So that epoch
+    /// becomes the current one, provided that it was accepted.
+    void load(Zxid lastLogged) throws IOException {
+        long lastLoggedEpoch = Math.max(0, lastLogged.epoch());
+        OptionalLong storedAccepted = acceptedFile.read();
+        OptionalLong storedCurrent = currentFile.read();
+        if (storedAccepted.isEmpty() && storedCurrent.isPresent()) {
+            // `acceptedEpoch` is always created first, so it has been lost.
+            throw new StorageFailure(
+                    Kind.UNUSABLE_DATA,
+                    acceptedFile + " is missing although " + currentFile + " contains " + storedCurrent.getAsLong()
+                            + ": the epoch that this server has accepted is unknown");
+        }
+        long foundAccepted = storedAccepted.orElse(lastLoggedEpoch);
+        long foundCurrent = storedCurrent.orElse(lastLoggedEpoch);
+        if (foundCurrent > foundAccepted) {
+            throw new StorageFailure(
+                    Kind.UNUSABLE_DATA,
+                    acceptedFile + " contains " + foundAccepted + ", expected at least " + foundCurrent + ", as in "
+                            + currentFile);
+        }
+        if (lastLoggedEpoch > foundAccepted) {
+            throw new StorageFailure(
+                    Kind.UNUSABLE_DATA,
+                    acceptedFile + " contains " + foundAccepted + ", expected at least " + lastLoggedEpoch
+                            + ", the epoch of the last txn " + lastLogged);
+        }
+        if (lastLoggedEpoch > foundCurrent) {
+            LOG.info(
+                    "The current epoch was {} when the server stopped while adopting epoch {}",
+                    foundCurrent,
+                    lastLoggedEpoch);
+            foundCurrent = lastLoggedEpoch;
+        }
+        if (storedAccepted.isEmpty()) {
+            write(acceptedFile, foundAccepted);
+        }
+        if (storedCurrent.isEmpty() || storedCurrent.getAsLong() != foundCurrent) {
+            write(currentFile, foundCurrent);
+        }
+        acceptedFile.deleteUnfinished();
+        currentFile.deleteUnfinished();
+        accepted = foundAccepted;
+        current = foundCurrent;
+    }
+
+    /// The highest epoch in the epoch files of `directory`; 0 if there are none.
+    static long highest(Disk disk, Path directory) throws IOException {
+        EpochFiles files = new EpochFiles(disk, directory);
+        return Math.max(
+                files.acceptedFile.read().orElse(0), files.currentFile.read().orElse(0));
+    }
+
+    private static void write(NumberFile file, long epoch) {
+        try {
+            file.write(epoch);
+        } catch (IOException cause) {
+            throw new StorageFailure(Kind.DIRECTORY, "cannot write the epoch " + epoch + " to " + file, cause);
+        }
+    }
+}

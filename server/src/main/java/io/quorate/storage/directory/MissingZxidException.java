@@ -1,0 +1,20 @@
+package io.quorate.storage.directory;
+
+import io.quorate.model.Zxid;
+
+/// The log cannot be truncated, because it does not contain the zxid. Nothing has changed. The server can
+/// recover with a snapshot from the leader.
+public final class MissingZxidException extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    private final long zxid;
+
+    MissingZxidException(Zxid zxid, String reason) {
+        super("cannot truncate the log to " + zxid + ": " + reason);
+        this.zxid = zxid.value();
+    }
+
+    public Zxid zxid() {
+        return new Zxid(zxid);
+    }
+}

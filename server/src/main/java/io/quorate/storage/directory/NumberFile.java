@@ -1,0 +1,97 @@
+package io.quorate.storage.directory;
+
+import io.quorate.storage.Disk;
+import io.quorate.storage.StorageFailure;
+import io.quorate.storage.StorageFailure.Kind;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.OptionalLong;
+import java.util.zip.CRC32;
+
+/// A file that holds one non-negative decimal number.
+///
+/// A second line, which ZooKeeper ignores, holds a checksum of the file name and the number. ZooKeeper writes
+/// no second line, so a file without one is accepted.
+public final class NumberFile {
+    /// ZooKeeper's suffix for a file that is being written.
+    private static final String UNFINISHED_SUFFIX = ".tmp";
+
+    private static final int MAX_BYTES = 64;
+
+    private final Disk disk;
+    private final Path directory;
+    private final String name;
+    private final Path path;
+
+    public NumberFile(Disk disk, Path directory, String name) {
+        this.disk = disk;
+        this.directory = directory;
+        this.name = name;
+        path = directory.resolve(name);
+    }
+
+    /// Returns empty if the file does not exist.
+    ///
+    /// @throws StorageFailure if the content is not a number, or the checksum is wrong
+    public OptionalLong read() throws IOException {
+        if (!disk.exists(path)) {
+            return OptionalLong.empty();
+        }
+        String text;
+        try (InputStream in = disk.read(path, 0)) {
+            text = new String(in.readNBytes(MAX_BYTES), StandardCharsets.ISO_8859_1);
+        }
+        try {
+            int end = text.indexOf('\n');
+            long number = Long.parseLong((end < 0 ? text : text.substring(0, end)).strip());
+            boolean hasChecksum = end >= 0 && end < text.length() - 1;
+            if (number >= 0 && (!hasChecksum || text.equals(textOf(number)))) {
+                return OptionalLong.of(number);
+            }
+        } catch (NumberFormatException ignored) {
+            // Reported below.
+        }
+        throw new StorageFailure(
+                Kind.UNUSABLE_DATA,
+                path + " contains '" + text.strip().replace("\n", "', '")
+                        + "', expected a number, 0 or more, and its checksum if there is a second line");
+    }
+
+    /// Replaces the number atomically and durably.
+    public void write(long number) throws IOException {
+        Path unfinished = unfinished();
+        byte[] text = textOf(number).getBytes(StandardCharsets.UTF_8);
+        try (Disk.Output output = disk.create(unfinished)) {
+            output.write(text, 0, text.length);
+            output.sync();
+        }
+        disk.rename(unfinished, path);
+        disk.syncDirectory(directory);
+    }
+
+    /// Deletes the temporary file of an interrupted {@link #write}. ZooKeeper would use an epoch in that file,
+    /// complete or not, if the history extends beyond the current epoch.
+    void deleteUnfinished() throws IOException {
+        if (disk.exists(unfinished())) {
+            disk.delete(unfinished());
+        }
+    }
+
+    private Path unfinished() {
+        return directory.resolve(name + UNFINISHED_SUFFIX);
+    }
+
+    private String textOf(long number) {
+        CRC32 checksum = new CRC32();
+        checksum.update((name + number).getBytes(StandardCharsets.UTF_8));
+        return number + "\n" + HexFormat.of().toHexDigits((int) checksum.getValue()) + "\n";
+    }
+
+    @Override
+    public String toString() {
+        return path.toString();
+    }
+}

@@ -1,0 +1,128 @@
+package io.quorate.storage.directory;
+
+import io.quorate.model.Zxid;
+import io.quorate.protocol.MalformedException;
+import io.quorate.storage.Disk;
+import io.quorate.storage.log.LogFile;
+import io.quorate.storage.log.LogReader;
+import io.quorate.storage.log.LogReader.Entry;
+import io.quorate.storage.log.LogReplayer;
+import io.quorate.storage.snapshot.SnapshotFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Truncates the history after one txn. Newer snapshots are deleted too, as they contain truncated txns.
+///
+/// A crash at any step leaves a prefix of the old history. The order is: snapshots, newest first; log files,
+/// newest first; the end of the file that holds the txn. Each step is durable before the next.
+final class Truncation {
+    private final Disk disk;
+    private final Path snapshotDirectory;
+    private final Path logDirectory;
+    private final StorageSettings settings;
+    private final Zxid zxid;
+
+    Truncation(DataDirectory data, Zxid zxid) {
+        this.disk = data.disk();
+        this.snapshotDirectory = data.snapshotDirectory();
+        this.logDirectory = data.logDirectory();
+        this.settings = data.settings();
+        this.zxid = zxid;
+    }
+
+    /// Checks that a snapshot and the log lead to exactly this txn.
+    void check() throws IOException, MissingZxidException {
+        Zxid base = null;
+        for (SnapshotFile snapshot : SnapshotFile.in(disk, snapshotDirectory)) {
+            if (snapshot.zxid().isAtMost(zxid) && isReadable(snapshot)) {
+                base = snapshot.zxid();
+                break;
+            }
+        }
+        if (base == null) {
+            throw new MissingZxidException(zxid, "no readable snapshot in " + snapshotDirectory + " is that old");
+        }
+        ZxidSearch search = new ZxidSearch(base.equals(zxid));
+        new LogReplayer(disk, LogFile.in(disk, logDirectory), settings.maxRecordBytes(), base, search).replay();
+        if (!search.found) {
+            throw new MissingZxidException(zxid, "it is not in the log after the snapshot at " + base);
+        }
+    }
+
+    private boolean isReadable(SnapshotFile snapshot) {
+        try {
+            snapshot.verify(disk, settings.maxRecordBytes());
+            return true;
+        } catch (MalformedException | IOException ignored) {
+            return false;
+        }
+    }
+
+    void execute() throws IOException {
+        List<Path> toDelete = new ArrayList<>();
+        for (SnapshotFile snapshot : SnapshotFile.in(disk, snapshotDirectory)) {
+            if (snapshot.zxid().isAfter(zxid)) {
+                toDelete.add(snapshot.path());
+            }
+        }
+        LogFile lastKeptFile = null;
+        for (LogFile file : LogFile.in(disk, logDirectory).reversed()) {
+            if (file.first().isAfter(zxid)) {
+                toDelete.add(file.path());
+            } else if (lastKeptFile == null) {
+                lastKeptFile = file;
+            }
+        }
+        for (Path file : toDelete) {
+            disk.delete(file);
+            disk.syncDirectory(parent(file));
+        }
+        if (lastKeptFile != null) {
+            truncateFile(lastKeptFile);
+        }
+    }
+
+    private Path parent(Path file) {
+        return file.startsWith(logDirectory) ? logDirectory : snapshotDirectory;
+    }
+
+    private void truncateFile(LogFile file) throws IOException {
+        long end;
+        try (LogReader reader = LogReader.open(disk, file, settings.maxRecordBytes())) {
+            end = reader.validBytes();
+            for (Entry entry = reader.next(); entry != null && entry.zxid().isAtMost(zxid); entry = reader.next()) {
+                end = entry.endOffset();
+            }
+        }
+        try (Disk.Output output = disk.open(file.path(), end)) {
+            output.truncateTo(end);
+            output.sync();
+        }
+    }
+
+    private final class ZxidSearch implements LogReplayer.Visitor {
+        private boolean found;
+        private @Nullable Entry last;
+
+        ZxidSearch(boolean found) {
+            this.found = found;
+        }
+
+        @Override
+        public void covered(Entry entry) {}
+
+        @Override
+        public void txn(Entry entry) {
+            found |= entry.zxid().equals(zxid);
+            last = entry;
+        }
+
+        @Override
+        public boolean isDuplicate(Entry entry) {
+            return last != null && last.zxid().isAfter(entry.zxid());
+        }
+    }
+}

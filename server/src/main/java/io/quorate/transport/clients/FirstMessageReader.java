@@ -1,0 +1,86 @@
+package io.quorate.transport.clients;
+
+import io.quorate.protocol.MalformedException;
+import io.quorate.protocol.client.ClientCodec;
+import io.quorate.protocol.client.ConnectRequest;
+import io.quorate.protocol.client.Request;
+import io.quorate.replica.Event;
+import io.quorate.transport.clients.statistics.CloseReason;
+import io.quorate.transport.tls.Encryption;
+
+/// Reads the first message of a client: a session handshake or a four-letter word. Runs on the connection's
+/// event loop.
+final class FirstMessageReader {
+    /// Far more than any handshake needs. The limit is low because the client is still anonymous.
+    private static final int MAX_HANDSHAKE_BYTES = 64 << 10;
+
+    private final ClientListener listener;
+
+    FirstMessageReader(ClientListener listener) {
+        this.listener = listener;
+    }
+
+    /// Returns whether a complete handshake was consumed.
+    boolean read(ClientConnection connection, IncomingFrames incoming) {
+        int length = incoming.length();
+        if (FourLetters.isWord(length)) {
+            readWord(connection, incoming, length);
+            return false;
+        }
+        int max = Math.min(listener.settings().requests().maxFrameBytes(), MAX_HANDSHAKE_BYTES);
+        if (length < 0 || length > max) {
+            connection.close(CloseReason.FRAME_LENGTH, "length " + length + ", expected 0 to " + max);
+            return false;
+        }
+        if (!incoming.isComplete(length)) {
+            return false;
+        }
+        dispatch(connection, incoming.take(length));
+        return true;
+    }
+
+    private void readWord(ClientConnection connection, IncomingFrames incoming, int letters) {
+        // A disabled word is rejected without waiting for its argument.
+        boolean allowed = listener.words().allows(FourLetters.word(letters));
+        int argumentBytes = allowed ? FourLetters.argumentBytes(letters) : 0;
+        if (!incoming.isComplete(argumentBytes)) {
+            return;
+        }
+        String word = FourLetters.word(letters, incoming.take(argumentBytes));
+        connection.awaitWord();
+        Thread.ofVirtual().name("four-letter-word").start(() -> {
+            String answer = null;
+            try {
+                answer = listener.words().answer(word, listener.table());
+            } finally {
+                connection.sendWordReply(letters, answer);
+            }
+        });
+    }
+
+    private void dispatch(ClientConnection connection, byte[] frame) {
+        ConnectRequest request;
+        try {
+            request = ClientCodec.readConnectRequest(frame);
+        } catch (MalformedException e) {
+            connection.close(CloseReason.BAD_HANDSHAKE, String.valueOf(e.getMessage()));
+            return;
+        }
+        String subject = Encryption.subject(connection.channel());
+        if (!listener.handshakes().admits(request, connection.remote().getAddress(), subject)) {
+            connection.close(CloseReason.TOO_MANY_HANDSHAKES, "the tokens of connection_throttle_tokens are used up");
+            return;
+        }
+        connection.awaitSession();
+        connection.onRequest(new Request.CreateSession(request.timeoutMillis()), 0, 0);
+        connection
+                .delivery()
+                .requestBatch()
+                .add(new Event.ClientHandshake(
+                        connection.id(),
+                        request,
+                        connection.address(),
+                        subject,
+                        InternalConnections.contains(connection.channel())));
+    }
+}

@@ -1,0 +1,61 @@
+package io.quorate.transport.clients;
+
+import io.quorate.metrics.SharedHistogram;
+import io.quorate.model.SessionId;
+import io.quorate.protocol.client.ConnectRequest;
+import io.quorate.transport.clients.statistics.ConnectionTable;
+import java.net.InetAddress;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/// Throttles and counts session handshakes. Thread-safe.
+final class HandshakeLimiter {
+    private volatile ConnectionThrottle throttle;
+    private final SharedHistogram tokenDeficits = new SharedHistogram();
+    private final AtomicLong local = new AtomicLong();
+    private final AtomicLong remote = new AtomicLong();
+    private final AtomicLong withCertificate = new AtomicLong();
+    private final AtomicLong resumptions = new AtomicLong();
+
+    HandshakeLimiter(ConnectionThrottle.Settings settings) {
+        throttle = throttle(settings);
+    }
+
+    private static ConnectionThrottle throttle(ConnectionThrottle.Settings settings) {
+        return new ConnectionThrottle(
+                settings, System::nanoTime, () -> ThreadLocalRandom.current().nextDouble());
+    }
+
+    void setLimits(ConnectionThrottle.Settings settings) {
+        throttle = throttle(settings);
+    }
+
+    /// Whether the throttle allows this handshake.
+    ///
+    /// @param subject the subject of the client's certificate; null without one
+    boolean admits(ConnectRequest request, InetAddress from, @Nullable String subject) {
+        AtomicLong withoutCertificate = from.isLoopbackAddress() ? local : remote;
+        (subject == null ? withoutCertificate : withCertificate).incrementAndGet();
+        boolean resumes = !request.session().equals(SessionId.NONE);
+        if (resumes) {
+            resumptions.incrementAndGet();
+        }
+        boolean admitted = throttle.admits(resumes);
+        tokenDeficits.add(throttle.deficit());
+        return admitted;
+    }
+
+    ConnectionTable.Limits limits(RequestThrottle requests, long waitingOutput) {
+        return new ConnectionTable.Limits(
+                local.get(),
+                remote.get(),
+                withCertificate.get(),
+                resumptions.get(),
+                requests.waits(),
+                requests.refusals(),
+                tokenDeficits.now(),
+                throttle.dropProbability(),
+                waitingOutput);
+    }
+}

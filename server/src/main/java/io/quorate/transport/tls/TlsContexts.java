@@ -1,0 +1,185 @@
+package io.quorate.transport.tls;
+
+import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.Security;
+import java.security.cert.CertPathValidator;
+import java.security.cert.PKIXBuilderParameters;
+import java.security.cert.PKIXRevocationChecker;
+import java.security.cert.PKIXRevocationChecker.Option;
+import java.security.cert.X509CertSelector;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import javax.net.ssl.CertPathTrustManagerParameters;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSession;
+import javax.net.ssl.TrustManagerFactory;
+import org.jspecify.annotations.Nullable;
+
+/// The TLS contexts for one version of the stores. Each key has passed a trial handshake.
+final class TlsContexts {
+    private final TlsSettings settings;
+    private final Map<KeyFile, StoreContent> contents;
+    private final SslContext accepting;
+    private final SslContext connecting;
+
+    /// The certificate that each key store presented in its trial handshake.
+    private final Map<KeyFile, X509Certificate> presented = new LinkedHashMap<>();
+
+    /// @param contents the contents of all files in `settings`
+    TlsContexts(TlsSettings settings, Map<KeyFile, StoreContent> contents) throws UnusableKeysException {
+        this.settings = settings;
+        this.contents = contents;
+        TlsSettings.Stores in = settings.accepting();
+        TlsSettings.Stores out = settings.connecting();
+        KeyManagerFactory serverKeys = KeyMaterial.keys(content(in.keys()));
+        boolean sameKeys = out.keys().equals(in.keys());
+        KeyManagerFactory clientKeys = sameKeys ? serverKeys : KeyMaterial.keys(content(out.keys()));
+        TrustManagerFactory ofClients = trust(in.trusted());
+        TrustManagerFactory ofServers = Objects.equals(in.trusted(), out.trusted()) ? ofClients : trust(out.trusted());
+        presented.put(in.keys(), trialHandshake(in.keys(), serverKeys, null));
+        if (!sameKeys) {
+            presented.put(out.keys(), trialHandshake(out.keys(), serverKeys, clientKeys));
+        }
+        try {
+            accepting = server(serverKeys, ofClients, clientAuth());
+            connecting = client(clientKeys, ofServers, settings.names().ofServers());
+        } catch (SSLException e) {
+            throw UnusableKeysException.of("TLS cannot be set up with the key store " + in.keys(), e);
+        }
+    }
+
+    Map<KeyFile, StoreContent> contents() {
+        return contents;
+    }
+
+    SslContext accepting() {
+        return accepting;
+    }
+
+    SslContext connecting() {
+        return connecting;
+    }
+
+    /// Describes a certificate of this server that is not valid now; null if all are valid.
+    @Nullable
+    String validityProblem(Instant now) {
+        for (Map.Entry<KeyFile, X509Certificate> entry : presented.entrySet()) {
+            String problem = Validity.problem(entry.getValue(), now);
+            if (problem != null) {
+                return "In the key store " + entry.getKey() + ", " + problem + ".";
+            }
+        }
+        return null;
+    }
+
+    private StoreContent content(KeyFile file) {
+        return Objects.requireNonNull(contents.get(file));
+    }
+
+    /// Runs a trial handshake. Both sides trust any certificate, because the trust store is for peers, which
+    /// may have a different CA. These contexts are never used on a socket.
+    ///
+    /// @param clientKeys the keys to test; null to test `serverKeys`
+    private X509Certificate trialHandshake(
+            KeyFile file, KeyManagerFactory serverKeys, @Nullable KeyManagerFactory clientKeys)
+            throws UnusableKeysException {
+        TrustManagerFactory any = InsecureTrustManagerFactory.INSTANCE;
+        try {
+            SSLSession session = TrialHandshake.between(
+                    server(serverKeys, any, clientKeys == null ? ClientAuth.NONE : ClientAuth.REQUIRE),
+                    client(clientKeys, any, false));
+            return (X509Certificate)
+                    (clientKeys == null ? session.getPeerCertificates() : session.getLocalCertificates())[0];
+        } catch (SSLException | IllegalArgumentException e) {
+            throw new UnusableKeysException(
+                    ("A trial handshake with the key store %s fails: %s. Check that the key belongs to its certificate,"
+                                    + " and that it fits the protocols (%s) and the ciphersuites (%s).")
+                            .formatted(
+                                    file,
+                                    e.getMessage(),
+                                    settings.protocols().isEmpty() ? "Java's" : String.join(",", settings.protocols()),
+                                    settings.ciphers().isEmpty() ? "Java's" : String.join(",", settings.ciphers())),
+                    e);
+        }
+    }
+
+    private ClientAuth clientAuth() {
+        return switch (settings.proof()) {
+            case NONE -> ClientAuth.NONE;
+            case WANT -> ClientAuth.OPTIONAL;
+            case NEED -> ClientAuth.REQUIRE;
+        };
+    }
+
+    private SslContext server(KeyManagerFactory keys, @Nullable TrustManagerFactory trust, ClientAuth clientAuth)
+            throws SSLException {
+        return build(SslContextBuilder.forServer(keys).clientAuth(clientAuth), trust);
+    }
+
+    private SslContext client(@Nullable KeyManagerFactory keys, @Nullable TrustManagerFactory trust, boolean checksName)
+            throws SSLException {
+        return build(
+                SslContextBuilder.forClient()
+                        .keyManager(keys)
+                        .endpointIdentificationAlgorithm(checksName ? "HTTPS" : null),
+                trust);
+    }
+
+    private SslContext build(SslContextBuilder builder, @Nullable TrustManagerFactory trust) throws SSLException {
+        if (!settings.protocols().isEmpty()) {
+            builder.protocols(settings.protocols());
+        }
+        if (!settings.ciphers().isEmpty()) {
+            builder.ciphers(settings.ciphers());
+        }
+        return builder.trustManager(trust).build();
+    }
+
+    /// Returns null for the JVM's default CAs.
+    private @Nullable TrustManagerFactory trust(@Nullable KeyFile file) throws UnusableKeysException {
+        if (file == null) {
+            return null;
+        }
+        KeyStore store = KeyMaterial.trusted(content(file));
+        try {
+            TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
+            if (settings.revocation().isChecked()) {
+                factory.init(withRevocation(store));
+            } else {
+                factory.init(store);
+            }
+            return factory;
+        } catch (GeneralSecurityException e) {
+            throw KeyMaterial.unusableTrustStore(file, e);
+        }
+    }
+
+    /// Some CAs publish only CRLs, others support only OCSP. The configured method is tried first and the other
+    /// is the fallback. A certificate whose status neither can determine is rejected.
+    private CertPathTrustManagerParameters withRevocation(KeyStore store) throws GeneralSecurityException {
+        PKIXRevocationChecker checker =
+                (PKIXRevocationChecker) CertPathValidator.getInstance("PKIX").getRevocationChecker();
+        Set<Option> options = EnumSet.noneOf(Option.class);
+        if (!settings.revocation().services()) {
+            options.add(Option.PREFER_CRLS);
+        }
+        if ("true".equalsIgnoreCase(Security.getProperty("com.sun.security.onlyCheckRevocationOfEECert"))) {
+            options.add(Option.ONLY_END_ENTITY);
+        }
+        checker.setOptions(options);
+        PKIXBuilderParameters parameters = new PKIXBuilderParameters(store, new X509CertSelector());
+        parameters.addCertPathChecker(checker);
+        return new CertPathTrustManagerParameters(parameters);
+    }
+}

@@ -1,0 +1,120 @@
+package io.quorate.storage.directory;
+
+import io.quorate.storage.StorageFailure;
+import io.quorate.storage.memory.FaultyDisk.PowerLost;
+import io.quorate.storage.memory.FaultyDisk.ProcessKilled;
+import io.quorate.storage.memory.FaultyDisk.Unsynced;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+/// Runs a fixed workload and crashes it at each disk operation in turn. Whatever happens to unsynced data,
+/// recovery must succeed, find all acknowledged txns, and find no truncated ones.
+class CrashTest {
+    private final long operations = countOperations();
+
+    @Test
+    void acknowledgedStateSurvivesAPowerFailureAtAnyPoint() {
+        for (int end = 1; end <= operations; end++) {
+            for (Unsynced unsynced : Unsynced.values()) {
+                FixedWorkload workload = runUntilPowerLoss(end);
+                workload.disk().crash(new Random(end), unsynced);
+                workload.checkStart("power lost at operation " + end + ", unsynced " + unsynced);
+            }
+        }
+    }
+
+    @Test
+    void acknowledgedStateSurvivesPartialLossOfUnsyncedData() {
+        for (int end = 1; end <= operations; end++) {
+            for (int seed = 0; seed < 3; seed++) {
+                FixedWorkload workload = runUntilPowerLoss(end);
+                workload.disk().crash(new Random(seed * 1000L + end), Unsynced.EITHER);
+                workload.checkStart("power lost at operation " + end + ", seed " + seed);
+            }
+        }
+    }
+
+    @Test
+    void recoverySurvivesAnotherPowerFailure() {
+        Random random = new Random(7);
+        for (int end = 1; end <= operations; end++) {
+            FixedWorkload workload = runUntilPowerLoss(end);
+            workload.disk().crash(random, Unsynced.EITHER);
+            for (int failure = 1; failure <= 8; failure++) {
+                workload.disk().losePowerDuringOperation(failure);
+                try {
+                    workload.start();
+                } catch (PowerLost _) {
+                    // The injected fault.
+                }
+                workload.disk().crash(random, Unsynced.EITHER);
+            }
+            workload.checkStart("power lost at operation " + end + " and in the starts after it");
+        }
+    }
+
+    /// The next process can read the unsynced writes of a killed process, but they are still not durable.
+    @Test
+    void recoveryAfterAKillSurvivesAPowerFailure() {
+        Random random = new Random(8);
+        for (int end = 1; end <= operations; end++) {
+            for (int failure = 1; failure <= 8; failure++) {
+                FixedWorkload workload = runUntilKilled(end, random);
+                workload.disk().restartProcess();
+                workload.disk().losePowerDuringOperation(failure);
+                try {
+                    workload.start();
+                } catch (PowerLost _) {
+                    // The injected fault.
+                }
+                workload.disk().crash(random, Unsynced.EITHER);
+                workload.checkStart(
+                        "killed in operation " + end + ", power lost in operation " + failure + " of the start");
+            }
+        }
+    }
+
+    private static FixedWorkload runUntilKilled(int end, Random random) {
+        FixedWorkload workload = new FixedWorkload();
+        workload.disk().killDuringOperation(end, random);
+        try {
+            workload.run();
+        } catch (ProcessKilled _) {
+            return workload;
+        }
+        throw new AssertionError("the workload has only " + workload.disk().operations() + " operations, not " + end);
+    }
+
+    @Test
+    void stateRecoveredAfterADiskErrorIsDurable() {
+        for (int end = 1; end <= operations; end++) {
+            FixedWorkload workload = new FixedWorkload();
+            workload.disk().failFromOperation(end);
+            try {
+                workload.run();
+            } catch (StorageFailure _) {
+                // The injected fault.
+            }
+            workload.disk().restartProcess();
+            // This also checks that the recovered state survives a power loss right after recovery.
+            workload.checkStart("disk failed at operation " + end);
+        }
+    }
+
+    private static FixedWorkload runUntilPowerLoss(int end) {
+        FixedWorkload workload = new FixedWorkload();
+        workload.disk().losePowerDuringOperation(end);
+        try {
+            workload.run();
+        } catch (PowerLost _) {
+            return workload;
+        }
+        throw new AssertionError("the workload has only " + workload.disk().operations() + " operations, not " + end);
+    }
+
+    private static long countOperations() {
+        FixedWorkload workload = new FixedWorkload();
+        workload.run();
+        return workload.disk().operations();
+    }
+}

@@ -1,0 +1,223 @@
+package io.quorate.test.server;
+
+import io.quorate.admin.Connections;
+import io.quorate.admin.ServerStats;
+import io.quorate.admin.words.FourLetterAnswers;
+import io.quorate.metrics.LearnerTimes;
+import io.quorate.metrics.Measurements;
+import io.quorate.metrics.MergedPathStats;
+import io.quorate.model.SessionId;
+import io.quorate.replica.SessionsAndWatches;
+import io.quorate.replica.Status;
+import io.quorate.runtime.Version;
+import io.quorate.runtime.configuration.ServerConfig;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/// The statistics behind the four-letter words. A test server records no metrics, so many values are empty.
+final class TestServerStats implements ServerStats {
+    private static final String WORD_WITH_ARGUMENT = "stmk";
+    private static final Path NO_PATH = Path.of("");
+    private static final String VERSION = Version.current().line();
+
+    private final InProcessServer server;
+    private final Measurements measurements = new Measurements();
+    private final AtomicLong traceMask = new AtomicLong();
+
+    private TestServerStats(InProcessServer server) {
+        this.server = server;
+    }
+
+    /// Returns the reply to a four-letter word, or null if the word is unknown.
+    static @Nullable String answer(InProcessServer server, String word) {
+        TestServerStats stats = new TestServerStats(server);
+        Set<String> allowed = new HashSet<>(FourLetterAnswers.KNOWN);
+        if (!server.config().fourLetterWords().contains("*")) {
+            allowed.retainAll(server.config().fourLetterWords());
+        }
+        allowed.remove(WORD_WITH_ARGUMENT);
+        return new FourLetterAnswers(allowed, stats).answer(word, stats.connections());
+    }
+
+    @Override
+    public String version() {
+        return VERSION;
+    }
+
+    @Override
+    public Status status() {
+        return server.replica().status();
+    }
+
+    @Override
+    public SessionsAndWatches sessionsAndWatches() {
+        return server.replica().sessionsAndWatches();
+    }
+
+    @Override
+    public List<String> ephemeralsOf(SessionId session) {
+        return server.replica().tree().ephemeralsOf(session).keyList();
+    }
+
+    @Override
+    public Connections connections() {
+        List<Connections.Row> rows = server.clients().connections().stream()
+                .filter(ClientConnection::isOpen)
+                .map(ClientConnection::row)
+                .toList();
+        long received = rows.stream().mapToLong(Connections.Row::received).sum();
+        long sent = rows.stream().mapToLong(Connections.Row::sent).sum();
+        int outstanding = rows.stream().mapToInt(Connections.Row::outstanding).sum();
+        return new Connections(rows, received, sent, outstanding, Map.of(), Sizes.NONE, Map.of());
+    }
+
+    @Override
+    public Configured configured() {
+        boolean standalone = status().standalone();
+        ServerConfig.Timing timing = server.config().timing();
+        return new Configured(
+                server.clients().number(),
+                server.clients().secureNumber(),
+                NO_PATH,
+                NO_PATH,
+                timing.tickMillis(),
+                server.config().clients().maxPerAddress(),
+                timing.minSessionTimeoutMillis(),
+                timing.maxSessionTimeoutMillis(),
+                ReservedPort.BACKLOG,
+                server.id().value(),
+                standalone ? null : new Membership(timing.initLimitTicks(), timing.syncLimitTicks(), 0, 0));
+    }
+
+    @Override
+    public SortedMap<String, String> changedSettings() {
+        return Collections.emptySortedMap();
+    }
+
+    @Override
+    public String initialConfiguration() {
+        return "";
+    }
+
+    @Override
+    public List<Peer> peers() {
+        return List.of();
+    }
+
+    @Override
+    public List<Quota> quotas() {
+        return List.of();
+    }
+
+    @Override
+    public @Nullable LastSnapshot lastSnapshot() {
+        return null;
+    }
+
+    @Override
+    public Measurements measurements() {
+        return measurements;
+    }
+
+    @Override
+    public MergedPathStats reads() {
+        return new MergedPathStats(List.of());
+    }
+
+    @Override
+    public MergedPathStats writes() {
+        return new MergedPathStats(List.of());
+    }
+
+    @Override
+    public long uptimeMillis() {
+        return server.uptimeMillis();
+    }
+
+    @Override
+    public long leaderUptimeMillis() {
+        return server.isLeading() ? server.uptimeMillis() : 0;
+    }
+
+    @Override
+    public Sizes proposalSizes() {
+        return Sizes.NONE;
+    }
+
+    @Override
+    public boolean isResponsive() {
+        return true;
+    }
+
+    @Override
+    public long snapshotBytes() {
+        return 0;
+    }
+
+    @Override
+    public long freeLogBytes() {
+        return 0;
+    }
+
+    @Override
+    public long logBytes() {
+        return 0;
+    }
+
+    @Override
+    public AtomicLong traceMask() {
+        return traceMask;
+    }
+
+    @Override
+    public void resetTotals() {
+        // The test server has only per-connection counters.
+    }
+
+    @Override
+    public void resetConnections() {
+        // Test connections are short-lived, so their counters are not reset.
+    }
+
+    @Override
+    public void terminateSession(SessionId session) {
+        throw unsupported();
+    }
+
+    @Override
+    public void terminateConnection(InetSocketAddress remote) {
+        throw unsupported();
+    }
+
+    @Override
+    public void resetConnection(InetSocketAddress remote) {
+        throw unsupported();
+    }
+
+    private static UnsupportedOperationException unsupported() {
+        return new UnsupportedOperationException("no four-letter word uses this operation");
+    }
+
+    @Override
+    public List<Observer> observers() {
+        return List.of();
+    }
+
+    @Override
+    public LearnerTimes learnerTimes() {
+        return new LearnerTimes();
+    }
+
+    @Override
+    public void resetObservers() {
+        // A test ensemble has no observers.
+    }
+}

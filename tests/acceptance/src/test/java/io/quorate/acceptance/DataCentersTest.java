@@ -1,0 +1,109 @@
+package io.quorate.acceptance;
+
+import static io.quorate.acceptance.harness.Flavor.QUORATE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Testbed;
+import io.quorate.harness.Eventually;
+import io.quorate.harness.Mode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooKeeper.States;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/// Failures in large ensembles: a cut link between data centers, and a lost disk.
+final class DataCentersTest {
+    private static final int TIMEOUT_MILLIS = 60_000;
+
+    @RegisterExtension
+    final Testbed testbed = new Testbed();
+
+    /// Three voters in one data center, two observers in another. While the link is cut, the voters continue and
+    /// the observers serve reads. An observer's session survives if it has not timed out.
+    @Test
+    void observersInAnotherDataCenterRejoinAfterAPartition() throws Exception {
+        Ensemble ensemble = testbed.proxiedEnsemble(
+                new Ensemble.Plan(Collections.nCopies(5, QUORATE), 5, Set.of(4, 5)),
+                Map.of("syncLimit", "6", "readonlymode.enabled", "true"));
+        ensemble.start();
+        List<Member> here = ensemble.members().subList(0, 3);
+        List<Member> there = ensemble.members().subList(3, 5);
+        there.forEach(observer -> assertThat(observer.mode()).isEqualTo(Optional.of(Mode.OBSERVER)));
+        try (Workload workload =
+                        new Workload(ensemble, here, 2, new Workload.Pace(TIMEOUT_MILLIS, Duration.ofMillis(15)));
+                StockClient client = StockClient.readOnlyAllowed(Ensemble.connectString(there), TIMEOUT_MILLIS)) {
+            client.awaitConnected();
+            String _ = client.zk().create("/there", "yes".getBytes(UTF_8), Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+            workload.awaitProgress();
+
+            ensemble.proxies().partition(here, there);
+            for (Member observer : there) {
+                Eventually.holds(
+                        observer + " lets read", () -> observer.ask("isro").equals("ro"));
+            }
+            workload.awaitProgress();
+            try (StockClient reader = StockClient.readOnlyAllowed(Ensemble.connectString(there), TIMEOUT_MILLIS)) {
+                Eventually.holds("a reader is let in", () -> reader.zk().getState() == States.CONNECTEDREADONLY);
+                assertThat(reader.zk().getData("/there", false, null)).isEqualTo("yes".getBytes(UTF_8));
+            }
+
+            ensemble.proxies().heal();
+            for (Member observer : there) {
+                Eventually.holds(observer + " observes", () -> observer.mode().equals(Optional.of(Mode.OBSERVER)));
+            }
+            client.awaitConnected();
+            assertThat(client.zk().exists("/there", false).getEphemeralOwner())
+                    .isEqualTo(client.zk().getSessionId());
+            workload.awaitProgress();
+            workload.pause();
+            workload.verify(Agreement.assertSameTrees(ensemble));
+        }
+    }
+
+    /// The server returns with its old id and no data. It must not vote before it is synchronized, or committed
+    /// txns could be lost.
+    @Test
+    void aServerWhoseDiskWasReplacedGetsEverythingBeforeItVotes() throws Exception {
+        Ensemble ensemble = testbed.ensemble(Collections.nCopies(3, QUORATE), Map.of("db.autocreate", "false"));
+        for (Member member : ensemble.members()) {
+            Files.createFile(member.dataDirectory().resolve("initialize"));
+        }
+        ensemble.start();
+        try (Workload workload = new Workload(ensemble, 2)) {
+            workload.awaitProgress();
+            Member replaced = ensemble.followers().getFirst();
+            replaced.kill();
+            Testbed.remove(replaced.versionTwo());
+            workload.awaitProgress();
+            Member leader = ensemble.leader();
+            leader.kill();
+            // The remaining server has all txns and the replaced one has none. They must not form a quorum.
+            replaced.start();
+            Eventually.holds("it says that it waits", () -> saysThatItWaits(replaced));
+            assertThat(ensemble.running()).allMatch(member -> member.mode().isEmpty());
+            leader.start();
+            ensemble.awaitServing();
+            workload.awaitProgress();
+            workload.pause();
+            workload.verify(Agreement.assertSameTrees(ensemble));
+        }
+    }
+
+    private static boolean saysThatItWaits(Member member) throws IOException {
+        return member.logLines().stream()
+                .anyMatch(line -> line.contains("has no data and was not initialized as a new server"));
+    }
+}

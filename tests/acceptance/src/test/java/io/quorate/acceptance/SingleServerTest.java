@@ -1,0 +1,99 @@
+package io.quorate.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import io.quorate.acceptance.harness.Flavor;
+import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Testbed;
+import io.quorate.harness.Mode;
+import io.quorate.harness.Ports;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.admin.ZooKeeperAdmin;
+import org.apache.zookeeper.data.Stat;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/// A single server with `reconfigEnabled=true`.
+final class SingleServerTest {
+    private static final int INVALID_CONFIGURATION = 2;
+
+    @RegisterExtension
+    final Testbed testbed = new Testbed();
+
+    @Test
+    void withoutAServerLineItIsStandaloneAndRejectsReconfig() throws Exception {
+        Member server = server("true");
+        server.start();
+        refusesToBeReconfigured(server);
+        // The files that it has written must not prevent a restart.
+        server.stop();
+        server.start();
+        refusesToBeReconfigured(server);
+    }
+
+    @Test
+    void withItsOwnServerLineItIsStandaloneAndRejectsReconfig() throws Exception {
+        Member server = server("true");
+        server.configure(line(server));
+        server.start();
+        refusesToBeReconfigured(server);
+    }
+
+    private static void refusesToBeReconfigured(Member server) throws Exception {
+        assertThat(server.awaitServing()).isEqualTo(Mode.STANDALONE);
+        try (StockClient client = StockClient.connect(server)) {
+            assertThat(client.zk().getConfig(false, new Stat())).isEmpty();
+        }
+        ZooKeeperAdmin admin = new ZooKeeperAdmin(server.address(), StockClient.SESSION_TIMEOUT_MILLIS, _ -> {});
+        try {
+            assertThatExceptionOfType(KeeperException.UnimplementedException.class)
+                    .isThrownBy(
+                            () -> admin.reconfigure(line(server) + ";" + server.clientPort(), null, null, -1, null));
+        } finally {
+            admin.close();
+        }
+    }
+
+    @Test
+    void withoutAServerLineItNeedsStandaloneMode() throws Exception {
+        Member server = server("false").asProcess();
+        server.start();
+        assertThat(server.awaitExit()).isEqualTo(INVALID_CONFIGURATION);
+    }
+
+    @Test
+    void anEnsembleOfOneIsReconfigured() throws Exception {
+        Member server = server("false");
+        String line = line(server);
+        server.configure(line);
+        server.start();
+        assertThat(server.awaitServing()).isEqualTo(Mode.LEADER);
+        ZooKeeperAdmin admin = new ZooKeeperAdmin(server.address(), StockClient.SESSION_TIMEOUT_MILLIS, _ -> {});
+        try {
+            String moved = line(server) + ":participant;" + server.address();
+            byte[] config = admin.reconfigure(null, null, moved, -1, new Stat());
+            assertThat(new String(config, StandardCharsets.UTF_8)).contains(moved);
+        } finally {
+            admin.close();
+        }
+        assertThat(server.awaitServing()).isEqualTo(Mode.LEADER);
+        server.stop();
+        server.start();
+        assertThat(server.awaitServing()).isEqualTo(Mode.LEADER);
+    }
+
+    private Member server(String standaloneEnabled) {
+        Map<String, String> settings =
+                Map.of("reconfigEnabled", "true", "skipACL", "yes", "standaloneEnabled", standaloneEnabled);
+        return testbed.ensemble(List.of(Flavor.underTest()), settings).member(1);
+    }
+
+    private static String line(Member server) {
+        return "server." + server.id() + "=127.0.0.1:" + Ports.reserve() + ":" + Ports.reserve();
+    }
+}

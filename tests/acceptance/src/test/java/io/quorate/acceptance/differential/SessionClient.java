@@ -1,0 +1,201 @@
+package io.quorate.acceptance.differential;
+
+import io.quorate.model.OpCode;
+import io.quorate.model.SessionId;
+import io.quorate.protocol.JuteReader;
+import io.quorate.protocol.JuteWriter;
+import io.quorate.protocol.client.ClientCodec;
+import io.quorate.protocol.client.ConnectRequest;
+import io.quorate.protocol.client.ConnectResponse;
+import io.quorate.protocol.client.Request;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// The client for one session number of a script. It reconnects, and opens a new session when the old one has
+/// ended.
+final class SessionClient implements AutoCloseable {
+    private static final int ENDS_WITHIN_MILLIS = 500;
+    private static final byte[] NO_PASSWORD = new byte[16];
+    private static final Frame PING = Frame.of(new Request.Bare(OpCode.PING));
+
+    private final int number;
+    private final int port;
+    private final Normalizer normalizer;
+    private @Nullable FrameConnection line;
+    private SessionId session = SessionId.NONE;
+    private byte[] password = NO_PASSWORD;
+    private int incarnation;
+    private long seen;
+    private int xid;
+
+    SessionClient(int number, int port, Normalizer normalizer) {
+        this.number = number;
+        this.port = port;
+        this.normalizer = normalizer;
+    }
+
+    boolean isConnected() {
+        return line != null;
+    }
+
+    boolean hasSession() {
+        return !session.equals(SessionId.NONE);
+    }
+
+    /// Connects if necessary. Opens a new session if the old one has ended.
+    void connect(List<TranscriptLine> transcript) throws IOException {
+        if (line == null) {
+            reconnect(Handshake.PLAIN, transcript);
+        }
+        if (line == null) {
+            session = SessionId.NONE;
+            password = NO_PASSWORD;
+            seen = 0;
+            reconnect(Handshake.PLAIN, transcript);
+        }
+        if (line == null) {
+            throw new AssertionError("session #" + number + " cannot be opened: " + transcript);
+        }
+    }
+
+    void reconnect(Handshake handshake, List<TranscriptLine> transcript) throws IOException {
+        reconnect(handshake.request(session, password, seen), transcript);
+        if (handshake == Handshake.NEGATIVE_TIMEOUT && line != null) {
+            // With the shortest timeout it would expire whenever the script takes a little longer.
+            reconnect(Handshake.PLAIN, transcript);
+        }
+    }
+
+    private void reconnect(ConnectRequest request, List<TranscriptLine> transcript) throws IOException {
+        disconnect();
+        FrameConnection fresh = new FrameConnection(port);
+        JuteWriter out = new JuteWriter();
+        ClientCodec.writeConnectRequest(request, out);
+        fresh.send(out);
+        byte[] frame = fresh.receive();
+        if (frame == null) {
+            transcript.add(TranscriptLine.of("no handshake"));
+            fresh.close();
+            return;
+        }
+        ConnectResponse response = ClientCodec.readConnectResponse(frame);
+        boolean accepted = response.timeoutMillis() > 0;
+        if (accepted && !response.session().equals(session)) {
+            session = response.session();
+            password = response.password();
+            normalizer.nameSession(session.value(), "#" + number + "." + ++incarnation);
+        }
+        transcript.add(TranscriptLine.of(
+                "handshake of " + frame.length + " bytes: timeout=" + response.timeoutMillis() + " session="
+                        + normalizer.session(response.session().value()) + " password="
+                        + (java.util.Arrays.equals(response.password(), NO_PASSWORD) ? "none" : "some") + " readOnly="
+                        + response.readOnly()));
+        if (accepted) {
+            line = fresh;
+        } else {
+            transcript.add(TranscriptLine.of(fresh.receive() == null ? "closed" : "not closed"));
+            fresh.close();
+        }
+    }
+
+    /// Sends a batch, and reads until all replies have arrived or the connection is closed.
+    void ask(List<Frame> frames, List<TranscriptLine> transcript) throws IOException {
+        FrameConnection current = line;
+        if (current == null) {
+            throw new IllegalStateException("session #" + number + " is not connected");
+        }
+        Map<Integer, Frame> outstanding = new HashMap<>();
+        List<byte[]> bytes = new ArrayList<>();
+        int waiting = 0;
+        for (Frame frame : frames) {
+            int own = frame.xid(++xid);
+            outstanding.put(own, frame);
+            bytes.add(frame.bytes(own, seen));
+            waiting++;
+        }
+        current.send(bytes);
+        while (waiting > 0) {
+            byte[] message = current.receive();
+            if (message == null) {
+                transcript.add(TranscriptLine.of("closed"));
+                disconnect();
+                return;
+            }
+            if (recordMessage(message, outstanding, transcript)) {
+                waiting--;
+            }
+        }
+    }
+
+    /// @return whether it is a reply
+    private boolean recordMessage(byte[] message, Map<Integer, Frame> outstanding, List<TranscriptLine> transcript) {
+        JuteReader in = new JuteReader(message);
+        int answered = in.readInt();
+        long zxid = in.readLong();
+        int error = in.readInt();
+        if (answered == ClientCodec.NOTIFICATION_XID) {
+            transcript.add(TranscriptLine.of(normalizer.event(zxid, in)));
+            return false;
+        }
+        seen = Math.max(seen, zxid);
+        Frame asked = outstanding.get(answered);
+        String to = asked == null ? " to nothing that was asked" : "";
+        transcript.add(new TranscriptLine(asked, error, normalizer.reply(asked, zxid, error, in) + to));
+        return true;
+    }
+
+    /// Waits briefly for the server to close the connection. A ping cannot show that, as a closing server may
+    /// still answer it.
+    void expectEnd(List<TranscriptLine> transcript) throws IOException {
+        if (line != null && line.isEndedWithin(ENDS_WITHIN_MILLIS)) {
+            transcript.add(TranscriptLine.of("closed"));
+            disconnect();
+        }
+    }
+
+    /// Reads all pending events.
+    void readEvents(List<TranscriptLine> transcript) throws IOException {
+        if (line != null) {
+            ask(List.of(PING), transcript);
+        }
+    }
+
+    void sendGarbage(byte[] bytes, List<TranscriptLine> transcript) throws IOException {
+        FrameConnection current = line;
+        if (current == null) {
+            throw new IllegalStateException("session #" + number + " is not connected");
+        }
+        current.sendBytes(bytes);
+        byte[] message = current.receive();
+        while (message != null) {
+            boolean _ = recordMessage(message, Map.of(), transcript);
+            message = current.receive();
+        }
+        transcript.add(TranscriptLine.of("closed"));
+        disconnect();
+    }
+
+    /// Reconnects with a short session timeout and disconnects, so that the session expires soon.
+    void shortenTimeout(int timeoutMillis, List<TranscriptLine> transcript) throws IOException {
+        reconnect(
+                new ConnectRequest(0, new io.quorate.model.Zxid(seen), timeoutMillis, session, password, true, false),
+                transcript);
+        disconnect();
+    }
+
+    void disconnect() throws IOException {
+        if (line != null) {
+            line.close();
+            line = null;
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        disconnect();
+    }
+}

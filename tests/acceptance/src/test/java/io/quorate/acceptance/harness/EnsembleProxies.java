@@ -1,0 +1,117 @@
+package io.quorate.acceptance.harness;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.quorate.harness.TcpProxy;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+
+/// The proxies of an ensemble. Each server reaches each other server through two proxies, for the quorum port and the
+/// election port. One more proxy stands in front of each client port.
+public final class EnsembleProxies implements AutoCloseable {
+    /// The connections that `from` opens to `to`.
+    private record Route(Member from, Member to) {}
+
+    private record Pair(TcpProxy quorum, TcpProxy election) {
+        Stream<TcpProxy> both() {
+            return Stream.of(quorum, election);
+        }
+    }
+
+    private final Map<Route, Pair> routes = new ConcurrentHashMap<>();
+    private final Map<Member, TcpProxy> toClients = new LinkedHashMap<>();
+
+    EnsembleProxies(List<Member> members) {
+        for (Member to : members) {
+            toClients.put(to, TcpProxy.to(to.clientPort()));
+            for (Member from : members) {
+                if (from != to) {
+                    TcpProxy election = TcpProxy.to(to.electionPort(), () -> rewriteAddress(from, to));
+                    routes.put(new Route(from, to), new Pair(TcpProxy.to(to.quorumPort()), election));
+                }
+            }
+        }
+    }
+
+    /// The first message of an election connection has the sender's own address, and a connection back to it would
+    /// bypass the proxies. All test ports have five digits, so the message keeps its length.
+    private TcpProxy.Interceptor rewriteAddress(Member from, Member to) {
+        String own = "127.0.0.1:" + from.electionPort();
+        String proxied = route(to, from).election().address();
+        var first = new AtomicBoolean(true);
+        return (direction, bytes) -> direction == TcpProxy.Direction.TO_TARGET && first.getAndSet(false)
+                ? ISO_8859_1.encode(ISO_8859_1.decode(bytes).toString().replace(own, proxied))
+                : bytes;
+    }
+
+    /// The `server.N` line of `member` in the configuration of `reader`.
+    String line(Member reader, Member member) {
+        Pair pair = routes.get(new Route(reader, member));
+        return pair == null
+                ? member.line()
+                : member.line(pair.quorum().port(), pair.election().port());
+    }
+
+    /// The proxy in front of the client port of `member`.
+    public TcpProxy toClients(Member member) {
+        return Objects.requireNonNull(toClients.get(member));
+    }
+
+    /// Holds back everything that `from` sends to `to`, whichever of them opened the connection.
+    public void stall(Member from, Member to) {
+        route(from, to).both().forEach(proxy -> proxy.stall(TcpProxy.Direction.TO_TARGET));
+        route(to, from).both().forEach(proxy -> proxy.stall(TcpProxy.Direction.TO_CLIENT));
+    }
+
+    /// Partitions the network between two groups of servers.
+    public void partition(List<Member> one, List<Member> other) {
+        one.forEach(a -> other.forEach(b -> between(a, b).forEach(TcpProxy::stall)));
+    }
+
+    /// Resets all connections between two servers, each in the middle of a message.
+    public void resetMidMessage(Member a, Member b) {
+        between(a, b).forEach(TcpProxy::resetMidMessage);
+    }
+
+    /// Adds latency between two servers.
+    public void delay(Member a, Member b, Duration oneWay) {
+        between(a, b).forEach(proxy -> proxy.delay(oneWay));
+    }
+
+    /// Limits the bandwidth of each connection between two servers.
+    public void throttle(Member a, Member b, long bytesPerSecond) {
+        between(a, b).forEach(proxy -> {
+            proxy.useSmallBuffers();
+            proxy.throttle(bytesPerSecond);
+        });
+    }
+
+    /// Ends all faults, delays and limits.
+    public void heal() {
+        all().forEach(TcpProxy::heal);
+    }
+
+    private Pair route(Member from, Member to) {
+        return Objects.requireNonNull(routes.get(new Route(from, to)));
+    }
+
+    private Stream<TcpProxy> between(Member a, Member b) {
+        return Stream.concat(route(a, b).both(), route(b, a).both());
+    }
+
+    private Stream<TcpProxy> all() {
+        return Stream.concat(
+                toClients.values().stream(), routes.values().stream().flatMap(Pair::both));
+    }
+
+    @Override
+    public void close() {
+        all().forEach(TcpProxy::close);
+    }
+}

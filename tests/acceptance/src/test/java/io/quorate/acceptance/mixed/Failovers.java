@@ -1,0 +1,95 @@
+package io.quorate.acceptance.mixed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.acceptance.Agreement;
+import io.quorate.acceptance.ApacheReader;
+import io.quorate.acceptance.TreeImage;
+import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.Flavor;
+import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.StockClient;
+import io.quorate.harness.Eventually;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.apache.zookeeper.CreateMode;
+
+/// Failovers and restarts, after which all servers must have the same data.
+final class Failovers {
+    private static final Feature DIGESTS =
+            new Feature("digests are equal at every zxid", Digests::agreeThroughFailovers);
+
+    static final List<Feature> FEATURES = List.of(
+            new Feature("the leader fails, another server leads", Failovers::killLeaders),
+            new Feature("each server is restarted", Failovers::restartEach),
+            DIGESTS,
+            new Feature("all servers have the same data", Failovers::agree));
+
+    private static final String MISMATCHES = "zk_digest_mismatches_count\t";
+
+    private Failovers() {}
+
+    /// The features that can be checked with these flavors.
+    static List<Feature> of(List<Flavor> flavors) {
+        return FEATURES.stream()
+                .filter(feature -> !feature.equals(DIGESTS) || flavors.stream().allMatch(Flavor::reportsDigests))
+                .toList();
+    }
+
+    /// Kills two leaders in a row. In a mixed ensemble the second may be of the other flavor.
+    static void killLeaders(Ensemble ensemble) throws Exception {
+        try (StockClient client = StockClient.connect(ensemble.connectString(), 60_000)) {
+            String kept = ClientFeatures.create(client.zk(), "/outlives-leaders", CreateMode.EPHEMERAL);
+            for (int i = 0; i < 2; i++) {
+                Member leader = ensemble.leader();
+                leader.kill();
+                goesOn(client, kept);
+                leader.start();
+                ensemble.awaitServing();
+            }
+        }
+    }
+
+    private static void restartEach(Ensemble ensemble) throws Exception {
+        try (StockClient client = StockClient.connect(ensemble.connectString(), 60_000)) {
+            String kept = ClientFeatures.create(client.zk(), "/outlives-servers", CreateMode.EPHEMERAL);
+            for (Member member : ensemble.members()) {
+                member.stop();
+                goesOn(client, kept);
+                member.start();
+                ensemble.awaitServing();
+            }
+        }
+    }
+
+    private static void goesOn(StockClient client, String kept) {
+        Eventually.passes("a write goes through", () -> {
+            client.awaitConnected();
+            ClientFeatures.create(client.zk(), "/goes-on-", CreateMode.PERSISTENT_SEQUENTIAL);
+            assertThat(client.zk().exists(kept, false).getEphemeralOwner())
+                    .isEqualTo(client.zk().getSessionId());
+        });
+    }
+
+    /// Stops the servers. Leaders send a digest with each txn, and ZooKeeper's followers count the mismatches.
+    private static void agree(Ensemble ensemble) throws Exception {
+        Eventually.holds(
+                "ephemerals are gone",
+                () -> TreeImage.through(ensemble.member(1)).znodes().values().stream()
+                        .allMatch(znode -> znode.stat().getEphemeralOwner() == 0));
+        TreeImage image = Agreement.assertSameTrees(ensemble);
+        for (Member member : ensemble.members()) {
+            assertThat(member.ask("mntr").lines().filter(line -> line.startsWith(MISMATCHES)))
+                    .as("%s has met with digests that do not agree", member)
+                    .allMatch(line -> line.equals(MISMATCHES + "0"));
+        }
+        ensemble.stop();
+        Agreement.assertFilesMatch(ensemble, image);
+        Set<Long> digests = new HashSet<>();
+        for (Member member : ensemble.members()) {
+            digests.add(ApacheReader.restore(member).tree().getTreeDigest());
+        }
+        assertThat(digests).hasSize(1);
+    }
+}

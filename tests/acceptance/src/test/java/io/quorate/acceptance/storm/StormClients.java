@@ -1,0 +1,124 @@
+package io.quorate.acceptance.storm;
+
+import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.EnsembleProxies;
+import io.quorate.acceptance.harness.Member;
+import io.quorate.harness.Eventually;
+import io.quorate.model.ServerId;
+import io.quorate.model.Zxid;
+import io.quorate.simulation.client.ClientEnvironment;
+import io.quorate.simulation.client.Clients;
+import io.quorate.simulation.report.Counters;
+import io.quorate.simulation.world.RandomStreams;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+
+/// All clients of a storm, connected through the proxies: the simulation's clients, which use every operation, and
+/// Curator clients. All requests and replies are recorded.
+final class StormClients implements AutoCloseable {
+    private static final long BETWEEN_OPERATIONS_NANOS = TimeUnit.MILLISECONDS.toNanos(6);
+
+    /// The number of txns that counts as progress.
+    private static final int PROGRESS = 20;
+
+    private final ClientHistory notes = new ClientHistory();
+    private final Counters tally = new Counters();
+    private final RealTime time = new RealTime();
+    private final SocketPorts ports;
+    private final Clients clients;
+    private final RandomGenerator choices;
+    private final List<CuratorUser> curatorUsers = new ArrayList<>();
+    private volatile boolean stopped;
+
+    StormClients(Ensemble ensemble, int count, RandomStreams chance) throws Exception {
+        EnsembleProxies proxies = ensemble.proxies();
+        Map<ServerId, Integer> proxyPorts = ensemble.members().stream()
+                .collect(Collectors.toMap(
+                        member -> new ServerId(member.id()),
+                        member -> proxies.toClients(member).port(),
+                        (a, _) -> a,
+                        TreeMap::new));
+        ports = new SocketPorts(proxyPorts, time);
+        clients = new Clients(
+                count,
+                new ClientEnvironment(
+                        ports, time.timeline(), List.copyOf(proxyPorts.keySet()), 500, true, notes, tally),
+                chance);
+        choices = chance.stream("what clients do");
+        for (int i = 1; i <= 2; i++) {
+            curatorUsers.add(new CuratorUser(new RecordingProxy(count + i, proxyPorts, notes)));
+        }
+    }
+
+    void start() {
+        time.post(() -> {
+            clients.start();
+            operate();
+        });
+        time.start();
+        curatorUsers.forEach(CuratorUser::start);
+    }
+
+    private void operate() {
+        if (!stopped) {
+            clients.operate(1 + choices.nextInt(clients.size()), choices.nextLong());
+            time.timeline().after(BETWEEN_OPERATIONS_NANOS, this::operate);
+        }
+    }
+
+    /// Blocks until clients have seen new writes.
+    void awaitProgress() {
+        Zxid before = notes.newest();
+        Eventually.holds("clients get on from " + before, () -> {
+            throwIfFailed();
+            Zxid now = notes.newest();
+            return now.epoch() > before.epoch() || now.value() >= before.value() + PROGRESS;
+        });
+    }
+
+    /// Stops new requests and waits for all replies.
+    void pause() throws Exception {
+        stopped = true;
+        for (CuratorUser user : curatorUsers) {
+            user.pause();
+        }
+        Eventually.holds("all are answered", () -> {
+            throwIfFailed();
+            return time.ask(clients::areIdle);
+        });
+    }
+
+    /// Compares the Curator clients' counts with the stored counter.
+    void verify(Member member) throws Exception {
+        CuratorUser.verify(curatorUsers, member);
+    }
+
+    private void throwIfFailed() {
+        time.failIfFailed();
+        curatorUsers.forEach(CuratorUser::throwIfFailed);
+    }
+
+    ClientHistory notes() {
+        return notes;
+    }
+
+    Counters tally() {
+        return tally;
+    }
+
+    @Override
+    public void close() throws IOException {
+        stopped = true;
+        for (CuratorUser user : curatorUsers) {
+            user.close();
+        }
+        time.close();
+        ports.close();
+    }
+}

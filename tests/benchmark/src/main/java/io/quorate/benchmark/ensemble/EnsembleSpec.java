@@ -1,0 +1,69 @@
+package io.quorate.benchmark.ensemble;
+
+/// The servers that a workload needs.
+///
+/// @param servers 1 for a standalone server
+/// @param observers how many of the servers are observers
+/// @param heapMegabytes the maximum heap of each server
+/// @param znodes the number of znodes to create before the workload
+/// @param distance the network between any two servers
+/// @param snapshots whether the servers take snapshots
+public record EnsembleSpec(
+        int servers, int observers, int heapMegabytes, int znodes, Distance distance, boolean snapshots) {
+    /// The default of Quorate's and ZooKeeper's start scripts.
+    private static final int DEFAULT_HEAP_MEGABYTES = 1000;
+
+    /// An upper bound for one of the benchmark's znodes, with room for short-lived objects.
+    private static final int HEAP_BYTES_PER_ZNODE = 700;
+
+    public static final EnsembleSpec STANDALONE = local(1);
+    public static final EnsembleSpec ENSEMBLE = local(3);
+
+    /// Servers that mostly wait for the network need little heap.
+    private static final int FAR_HEAP_MEGABYTES = 300;
+
+    private static EnsembleSpec local(int servers) {
+        return new EnsembleSpec(servers, 0, DEFAULT_HEAP_MEGABYTES, 0, Distance.NONE, true);
+    }
+
+    /// Five servers.
+    public static EnsembleSpec farApart(int observers, Distance distance) {
+        return new EnsembleSpec(5, observers, FAR_HEAP_MEGABYTES, 0, distance, true);
+    }
+
+    public boolean isFarApart() {
+        return !distance.equals(Distance.NONE);
+    }
+
+    /// The prefix of workload names: empty, `ensemble-`, `far-80-`, `far-80-100mbit-`.
+    public String prefix() {
+        if (!isFarApart()) {
+            return servers == 1 ? "" : "ensemble-";
+        }
+        int megabits = distance.megabitsPerSecond();
+        return "far-" + distance.roundTripMillis() + "-" + (megabits == 0 ? "" : megabits + "mbit-");
+    }
+
+    /// A copy with this many znodes, and a heap that is large enough for them.
+    public EnsembleSpec sizedFor(int count) {
+        int needed = (int) (((long) count * HEAP_BYTES_PER_ZNODE) >> 20);
+        return new EnsembleSpec(servers, observers, DEFAULT_HEAP_MEGABYTES + needed, count, distance, snapshots);
+    }
+
+    /// A copy with this many znodes and the same heap.
+    public EnsembleSpec withZnodes(int count) {
+        return new EnsembleSpec(servers, observers, heapMegabytes, count, distance, snapshots);
+    }
+
+    public EnsembleSpec withoutSnapshots() {
+        return new EnsembleSpec(servers, observers, heapMegabytes, znodes, distance, false);
+    }
+
+    @Override
+    public String toString() {
+        return (servers == 1 ? "one server" : servers + " servers")
+                + (observers == 0 ? "" : ", " + observers + " of them observers")
+                + (isFarApart() ? " with " + distance : "")
+                + (znodes == 0 ? "" : String.format(", %,d znodes", znodes));
+    }
+}

@@ -1,0 +1,71 @@
+package io.quorate.benchmark.load;
+
+import io.quorate.model.OpCode;
+import io.quorate.protocol.client.Request;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+
+/// Retries a request at servers that are starting or electing a leader, until one of them replies.
+public final class FirstReply {
+    /// The reply timeout is short, because a server may lose a request when it changes its role.
+    private static final Load.Timeouts SHORT_TIMEOUTS = new Load.Timeouts(10_000, 300);
+
+    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
+    /// The pause grows to a hundredth of the time waited. ZooKeeper logs a stack trace for each connection while it
+    /// loads its data, which would slow down the start that is measured.
+    private static final int PAUSES_PER_WAIT = 100;
+
+    /// ZooKeeper needs minutes for ten million znodes on a slow machine.
+    private static final int TIMEOUT_SECONDS = 600;
+
+    private FirstReply() {}
+
+    /// Returns when one of the servers has opened a session and answered a read.
+    public static void toRead(List<Endpoint> servers) throws LoadFailure {
+        await(servers, new Request.Watchable(OpCode.EXISTS, "/", false));
+    }
+
+    /// Returns when one of the servers has opened a session and acknowledged a write.
+    public static void toWrite(List<Endpoint> servers) throws LoadFailure {
+        await(servers, new Request.SetData("/", new byte[1], -1));
+    }
+
+    private static void await(List<Endpoint> servers, Request request) throws LoadFailure {
+        List<Callable<Boolean>> attempts = servers.stream()
+                .map(server -> (Callable<Boolean>) () -> retry(server, request))
+                .toList();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            threads.invokeAny(attempts, TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new LoadFailure("interrupted");
+        } catch (ExecutionException | TimeoutException e) {
+            throw new LoadFailure("no server replied within " + TIMEOUT_SECONDS + " s");
+        }
+    }
+
+    /// Retries until the request succeeds, or the thread is interrupted because another server has replied.
+    private static boolean retry(Endpoint server, Request request) {
+        var buffers = Connection.Buffers.small();
+        long begin = System.nanoTime();
+        while (!Thread.interrupted()) {
+            try (Load load = Load.connect(List.of(server), 1, SHORT_TIMEOUTS, buffers)) {
+                List<Script> once = List.of(Script.of(request));
+                if (load.run(once, 1, Load.UNTIL_EXHAUSTED).errorCount() == 0) {
+                    return true;
+                }
+            } catch (IOException | LoadFailure e) {
+                // The server is not ready yet.
+            }
+            LockSupport.parkNanos(Math.max(PAUSE_NANOS, (System.nanoTime() - begin) / PAUSES_PER_WAIT));
+        }
+        return false;
+    }
+}

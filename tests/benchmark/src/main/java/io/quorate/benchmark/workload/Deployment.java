@@ -1,0 +1,140 @@
+package io.quorate.benchmark.workload;
+
+import io.quorate.benchmark.ensemble.Ensemble;
+import io.quorate.benchmark.ensemble.EnsembleFailure;
+import io.quorate.benchmark.ensemble.EnsembleSpec;
+import io.quorate.benchmark.ensemble.ServerProcesses;
+import io.quorate.benchmark.ensemble.ServerUnderTest;
+import io.quorate.benchmark.load.Endpoint;
+import io.quorate.benchmark.load.Generator;
+import io.quorate.benchmark.load.LargeTree;
+import io.quorate.benchmark.load.Load;
+import io.quorate.benchmark.load.LoadFailure;
+import io.quorate.benchmark.load.LoadStats;
+import io.quorate.benchmark.load.RequestSource;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/// The running servers of one implementation. There is at most one ensemble at a time.
+public final class Deployment {
+    private static final int FILLING_CLIENTS = 20;
+    private static final int FILLING_IN_FLIGHT = 50;
+
+    private final ServerUnderTest candidate;
+    private final ServerProcesses processes;
+    private final int generatorThreads;
+
+    private @Nullable Ensemble running;
+    private @Nullable EnsembleSpec spec;
+    private String version = "";
+    private int numbers;
+
+    public Deployment(ServerUnderTest candidate, ServerProcesses processes, int generatorThreads) {
+        this.candidate = candidate;
+        this.processes = processes;
+        this.generatorThreads = generatorThreads;
+    }
+
+    public ServerUnderTest candidate() {
+        return candidate;
+    }
+
+    /// The version that the servers report; empty until one has served.
+    public String version() {
+        return version;
+    }
+
+    int generatorThreads() {
+        return generatorThreads;
+    }
+
+    /// Whether servers with this specification are running.
+    boolean isRunning(EnsembleSpec wanted) {
+        return running != null && wanted.equals(spec);
+    }
+
+    /// Returns the running servers, with their data, if they match the specification. Otherwise starts new ones.
+    Ensemble servers(EnsembleSpec wanted) throws IOException, EnsembleFailure, LoadFailure {
+        Ensemble found = running;
+        if (found != null && wanted.equals(spec)) {
+            return found;
+        }
+        discard();
+        Ensemble started = Ensemble.start(candidate, wanted, processes);
+        running = started;
+        version = started.version();
+        if (wanted.znodes() > 0) {
+            fill(started.leader(), wanted.znodes());
+            started.awaitIdle();
+        }
+        spec = wanted;
+        return started;
+    }
+
+    /// Creates a {@link LargeTree}.
+    static void fill(Endpoint leader, int znodes) throws IOException, LoadFailure {
+        try (Generator first = Generator.connect(List.of(leader), 1, 1)) {
+            expectNoError(first.run(List.of(LargeTree.parents(znodes)), FILLING_IN_FLIGHT, Load.UNTIL_EXHAUSTED));
+            first.closeSessions();
+        }
+        try (Generator clients = Generator.connect(List.of(leader), FILLING_CLIENTS, 1)) {
+            List<RequestSource> works = IntStream.range(0, FILLING_CLIENTS)
+                    .mapToObj(client -> LargeTree.fill(firstZnodeOf(client, znodes), firstZnodeOf(client + 1, znodes)))
+                    .toList();
+            expectNoError(clients.run(works, FILLING_IN_FLIGHT, Load.UNTIL_EXHAUSTED));
+            clients.closeSessions();
+        }
+    }
+
+    private static void expectNoError(LoadStats stats) throws LoadFailure {
+        if (stats.errorCount() > 0) {
+            throw new LoadFailure("errors while filling the tree: " + stats.errors());
+        }
+    }
+
+    private static int firstZnodeOf(int client, int znodes) {
+        return (int) ((long) client * znodes / FILLING_CLIENTS);
+    }
+
+    /// Replaces the running servers with new ones, which the caller must start.
+    Ensemble prepare(EnsembleSpec wanted) throws IOException {
+        discard();
+        Ensemble prepared = Ensemble.prepare(candidate, wanted, processes);
+        running = prepared;
+        return prepared;
+    }
+
+    /// The path for a new file on the servers' disk. The file is removed at the end of the run.
+    Path newFile() {
+        return processes.newPath("file");
+    }
+
+    /// Waits until the running servers, if any, are idle.
+    public void awaitIdle() throws IOException, EnsembleFailure {
+        if (running != null) {
+            running.awaitIdle();
+        }
+    }
+
+    /// Kills the running servers, if any, and removes their data.
+    public void discard() {
+        if (running != null) {
+            running.discard();
+        }
+        running = null;
+        spec = null;
+    }
+
+    /// The last lines of the servers' logs, for failure messages.
+    public String logs() {
+        return running == null ? "" : running.logs();
+    }
+
+    /// A unique number, for znode names.
+    int newNumber() {
+        return ++numbers;
+    }
+}

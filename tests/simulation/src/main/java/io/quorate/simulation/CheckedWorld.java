@@ -1,0 +1,259 @@
+package io.quorate.simulation;
+
+import io.quorate.model.ServerId;
+import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.ServerState;
+import io.quorate.protocol.snapshot.SnapshotEncoder;
+import io.quorate.replica.NewSessions;
+import io.quorate.replica.Status;
+import io.quorate.simulation.checker.FaultyPeersChecker;
+import io.quorate.simulation.checker.SessionEndCounter;
+import io.quorate.simulation.checker.StateChecker;
+import io.quorate.simulation.checker.ZabChecker;
+import io.quorate.simulation.client.ClientEnvironment;
+import io.quorate.simulation.client.Clients;
+import io.quorate.simulation.history.HistoryChecker;
+import io.quorate.simulation.history.Recorder;
+import io.quorate.simulation.reference.Reference;
+import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.world.CompositeListener;
+import io.quorate.simulation.world.EnsembleSettings;
+import io.quorate.simulation.world.FaultInjector;
+import io.quorate.simulation.world.Fingerprint;
+import io.quorate.simulation.world.Machine;
+import io.quorate.simulation.world.RandomStreams;
+import io.quorate.simulation.world.SimulationListener;
+import io.quorate.simulation.world.Trace;
+import io.quorate.simulation.world.World;
+import io.quorate.simulation.zookeeper.ModelFactory;
+import io.quorate.tree.Tree;
+import io.quorate.zab.quorum.EnsembleConfig;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/// A simulated world with all checkers attached. A checker throws at the first step that violates an invariant.
+public final class CheckedWorld {
+    private static final int TRACED_STEPS = 150;
+
+    /// The time allowed for recovery. A lost election notification is resent within a minute. After that,
+    /// establishing an epoch may take several attempts.
+    private static final long RECOVERY_TIMEOUT_MILLIS = 150_000;
+
+    private static final int RECOVERY_INIT_LIMITS = 10;
+
+    /// A lagging server needs one snapshot transfer, or two if the leader changes meanwhile. Data that was
+    /// already in flight takes as long again.
+    private static final int RECOVERY_TRANSFERS = 4;
+
+    /// The size of large znodes in runs with limited bandwidth.
+    private static final int LARGE_BYTES = 40_000;
+
+    private final EnsembleSettings setting;
+    private final Fingerprint fingerprint = new Fingerprint();
+    private final Trace trace;
+    private final CompositeListener listeners;
+    private final World world;
+    private final FaultInjector faults;
+    private final ZabChecker zabChecker;
+    private final HistoryChecker historyChecker;
+    private long transfersMillis;
+
+    public CheckedWorld(EnsembleSettings setting, RandomStreams randomStreams) {
+        this.setting = setting;
+        List<SimulationListener> all = new ArrayList<>();
+        listeners = new CompositeListener(all);
+        world = new World(setting, randomStreams, listeners, new ModelFactory());
+        faults = new FaultInjector(world);
+        trace = new Trace(world.scheduler()::nowNanos, TRACED_STEPS);
+        // The trace and the fingerprint come first, so that they record a step before a checker throws.
+        all.add(trace);
+        all.add(fingerprint);
+        zabChecker = new ZabChecker(world.config(), setting.tickMillis(), setting.syncLimitTicks(), world.counters());
+        all.add(setting.others().areFaulty() ? new FaultyPeersChecker(world.counters()) : zabChecker);
+        all.add(new SessionEndCounter(world.counters()));
+        Reference reference = reference(world.config(), setting);
+        if (reference.hasLocalSessions()) {
+            zabChecker.expectLocalSessions();
+        }
+        StateChecker states = new StateChecker(
+                reference,
+                randomStreams.stream("states"),
+                server -> world.machine(server.id()).reload(),
+                setting.tickMillis());
+        if (!setting.others().areFaulty()) {
+            all.add(states);
+        }
+        historyChecker = HistoryChecker.live(reference, setting.linearizableReads(), states::at);
+        zabChecker.onCompleted(reference::configured);
+        zabChecker.onCommit(txn -> {
+            states.commit(txn);
+            historyChecker.committed(txn.header(), txn.txn());
+        });
+    }
+
+    /// A standalone server has an empty `/zookeeper/config`.
+    private static Reference reference(EnsembleConfig config, EnsembleSettings setting) {
+        boolean local = setting.service().newSessions() != NewSessions.GLOBAL;
+        return setting.standalone()
+                ? new Reference()
+                : new Reference(
+                        config.text().getBytes(StandardCharsets.UTF_8),
+                        config.version(),
+                        local,
+                        setting.others().maxDepth());
+    }
+
+    public World world() {
+        return world;
+    }
+
+    public FaultInjector faults() {
+        return faults;
+    }
+
+    public ZabChecker zabChecker() {
+        return zabChecker;
+    }
+
+    /// The most recent events, for failure reports.
+    public Trace trace() {
+        return trace;
+    }
+
+    public Fingerprint fingerprint() {
+        return fingerprint;
+    }
+
+    /// How many replies to clients have been checked.
+    public long checkedReplies() {
+        return historyChecker.replies();
+    }
+
+    /// The environment for clients whose requests and replies are checked.
+    public ClientEnvironment environment() {
+        List<ServerId> servers = world.machines().stream().map(Machine::id).toList();
+        // With a faulty leader, replies to clients may be wrong, so they are not checked.
+        Recorder recorder = setting.others().areFaulty() ? _ -> {} : historyChecker;
+        return new ClientEnvironment(
+                world,
+                world.scheduler(),
+                servers,
+                setting.tickMillis(),
+                setting.extensions(),
+                recorder,
+                world.counters(),
+                setting.bytesPerSecond() == 0 ? 0 : LARGE_BYTES,
+                setting.others().isEmpty() ? 0 : setting.others().maxDepth());
+    }
+
+    /// Ends a run: stops all faults and waits until the ensemble has recovered by itself.
+    ///
+    /// @param clients send final requests after the recovery
+    /// @throws InvariantViolation if the ensemble does not recover, or a final check fails
+    public void endFaultsAndRecover(Clients clients) {
+        listeners.faultsEnded();
+        faults.endAllFaults();
+        clients.reconnectQuickly();
+        transfersMillis = transfersMillis();
+        recover(clients);
+        clients.syncAll();
+        recover(clients);
+        if (!setting.others().areFaulty()) {
+            historyChecker.ended();
+        }
+        listeners.ended(world.machines());
+    }
+
+    /// The time that the network needs to transfer a few snapshots.
+    private long transfersMillis() {
+        if (setting.bytesPerSecond() == 0) {
+            return 0;
+        }
+        long largest = world.machines().stream()
+                .filter(Machine::isUp)
+                .mapToLong(machine -> bytes(machine.tree()))
+                .max()
+                .orElse(0);
+        return RECOVERY_TRANSFERS * TimeUnit.SECONDS.toMillis(largest) / setting.bytesPerSecond();
+    }
+
+    private static long bytes(Tree tree) {
+        long bytes = 0;
+        for (Iterator<byte[]> chunks = SnapshotEncoder.forStream(tree); chunks.hasNext(); ) {
+            bytes += chunks.next().length;
+        }
+        return bytes;
+    }
+
+    private void recover(Clients clients) {
+        long timeoutMillis = RECOVERY_TIMEOUT_MILLIS
+                + transfersMillis
+                + (long) RECOVERY_INIT_LIMITS * setting.initLimitTicks() * setting.tickMillis();
+        long until = world.scheduler().nowNanos() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
+        while (!hasConverged() || !clients.areIdle()) {
+            if (world.scheduler().nowNanos() > until) {
+                throw new InvariantViolation(
+                        "I-LIVENESS",
+                        "%d ms after the last fault, the servers are not in sync or clients still wait: %s, %s",
+                        timeoutMillis,
+                        world.machines().stream().map(CheckedWorld::describe).toList(),
+                        clients);
+            }
+            world.runUntil(world.scheduler().nowNanos() + TimeUnit.MILLISECONDS.toNanos(setting.tickMillis()));
+            faults.replaceDisks();
+        }
+    }
+
+    /// Whether all members serve under one leader and have the same last zxid.
+    private boolean hasConverged() {
+        EnsembleConfig config = world.operatorView().newest();
+        Set<Zxid> lastZxids = new HashSet<>();
+        Set<ServerId> leaders = new HashSet<>();
+        int syncedLearners = 0;
+        for (Machine machine : world.machines()) {
+            if (machine.isUp()) {
+                syncedLearners += syncedLearners(machine.status().learners());
+            }
+            if (config.member(machine.id()) == null) {
+                continue;
+            }
+            if (!machine.isUp() || !machine.status().serving() || machine.isAtWrongAddress()) {
+                return false;
+            }
+            if (machine.configurations().isChanging()
+                    || machine.configurations().current().version() != config.version()) {
+                return false;
+            }
+            Status status = machine.status();
+            lastZxids.add(status.zxid());
+            if (status.state() != ServerState.OBSERVING || status.leader() != null) {
+                leaders.add(status.leader() == null ? machine.id() : status.leader());
+            }
+            if (status.state() == ServerState.LEADING && status.outstandingProposals() > 0) {
+                return false;
+            }
+        }
+        // Observers may be synced with a follower, even with a follower that is no longer a member.
+        return lastZxids.size() == 1
+                && leaders.size() == 1
+                && syncedLearners >= config.members().size() - 1;
+    }
+
+    private static int syncedLearners(Status.Learners learners) {
+        return learners.followers() + learners.nonVoting() + learners.observers();
+    }
+
+    private static String describe(Machine machine) {
+        if (!machine.isUp()) {
+            return machine.id() + " down"
+                    + (machine.refusal() == null ? "" : ": " + machine.refusal().getMessage());
+        }
+        Status status = machine.status();
+        return "%s %s %s at %s".formatted(machine.id(), status.state(), status.phase(), status.zxid());
+    }
+}

@@ -1,0 +1,230 @@
+package io.quorate.simulation.checker;
+
+import io.quorate.model.OpCode;
+import io.quorate.model.ServerId;
+import io.quorate.model.SessionId;
+import io.quorate.protocol.client.Request;
+import io.quorate.protocol.peer.PeerMessage;
+import io.quorate.protocol.peer.ServerState;
+import io.quorate.protocol.txn.LoggedTxn;
+import io.quorate.protocol.txn.Txn;
+import io.quorate.replica.Effect;
+import io.quorate.replica.Event;
+import io.quorate.replica.LinkId;
+import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.simulation.world.ServerView;
+import io.quorate.simulation.world.SimulationListener;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// I-SESSION-EXPIRY on the leader. Only an established leader expires sessions. It waits for the whole timeout
+/// on its own clock, counted from the session's last known activity or from the start of its leadership.
+///
+/// {@link TouchReportChecker} and {@link PingChecker} check that each activity reaches the leader in time.
+final class ExpiryChecker implements SimulationListener, ConnectionTracker.HandshakeListener {
+    /// How late a session may expire: the deadline is rounded up to a tick, and the clock is read only
+    /// periodically.
+    private static final int GRACE_TICKS = 3;
+
+    private final RoleTracker roles;
+    private final ConnectionTracker conversations;
+    private final long graceNanos;
+    // Hash order cannot affect a run: nothing depends on the order of these.
+    private final Map<ServerId, Long> clocks = new HashMap<>();
+    private final Map<ServerId, Set<LinkId>> learners = new HashMap<>();
+    private final Map<ServerId, Map<SessionId, Long>> deadlinesByLeader = new HashMap<>();
+
+    ExpiryChecker(RoleTracker roles, ConnectionTracker conversations, int tickMillis) {
+        this.roles = roles;
+        this.conversations = conversations;
+        this.graceNanos = TimeUnit.MILLISECONDS.toNanos((long) GRACE_TICKS * tickMillis);
+    }
+
+    @Override
+    public void stopped(ServerView server, String why, boolean powerLost) {
+        clocks.remove(server.id());
+        learners.remove(server.id());
+        deadlinesByLeader.remove(server.id());
+    }
+
+    @Override
+    public void stepped(ServerView server, Event event, List<Effect> effects) {
+        ServerId id = server.id();
+        if (event instanceof Event.Tick(long nowNanos, long _)) {
+            clocks.put(id, nowNanos);
+        }
+        if (roles.before(id).isLeading()) {
+            touch(server, event, effects);
+        } else if (roles.now(id).isLeading()) {
+            deadlinesByLeader.put(id, inherited(server));
+        }
+        links(id, event, effects);
+        for (Effect effect : effects) {
+            if (effect instanceof Effect.SessionExpired(SessionId session, int _)) {
+                checkExpiry(server, session);
+            } else if (effect instanceof Effect.Append(LoggedTxn txn)
+                    && roles.before(id).isLeading()) {
+                proposed(server, event, txn);
+            }
+        }
+        if (!roles.now(id).isLeading()) {
+            deadlinesByLeader.remove(id);
+        }
+    }
+
+    // ---- session activity
+
+    /// The earliest expiry time of each session that a new leader inherits.
+    private Map<SessionId, Long> inherited(ServerView server) {
+        Map<SessionId, Long> notBefore = new HashMap<>();
+        server.tree()
+                .sessions()
+                .forEach(session -> notBefore.put(session.getKey(), deadline(server.id(), session.getValue())));
+        return notBefore;
+    }
+
+    private long deadline(ServerId leader, int timeoutMillis) {
+        return clocks.getOrDefault(leader, 0L) + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
+    }
+
+    private void touch(ServerView server, Event event, List<Effect> effects) {
+        if (event instanceof Event.ClientRequest(var connection, int _, var _)) {
+            ConnectionTracker.Handshake on = conversations.on(server.id(), connection);
+            if (on != null && on.granted() != null) {
+                touch(server.id(), on.granted(), on.timeoutMillis());
+            }
+        } else if (event instanceof Event.FromLearner(LinkId link, PeerMessage.FromLearner message)
+                && learners.getOrDefault(server.id(), Set.of()).contains(link)) {
+            if (message instanceof PeerMessage.LearnerPing(var _, var touched)) {
+                touched.forEach((session, timeoutMillis) -> touch(server.id(), session, timeoutMillis));
+            } else if (message instanceof PeerMessage.Revalidate(SessionId session, int timeoutMillis)
+                    && effects.contains(new Effect.SendToPeer(link, new PeerMessage.Revalidated(session, true)))) {
+                checkAlive(server, session);
+                touch(server.id(), session, timeoutMillis);
+            }
+        }
+    }
+
+    @Override
+    public void granted(ServerView server, ConnectionTracker.Handshake conversation, SessionId session) {
+        // The timeout of a new session starts with its createSession txn.
+        if (!conversation.isNew() && roles.before(server.id()).isLeading()) {
+            checkAlive(server, session);
+            touch(server.id(), session, conversation.timeoutMillis());
+        }
+    }
+
+    private void checkAlive(ServerView leader, SessionId session) {
+        Map<SessionId, Long> deadlines = deadlinesByLeader.get(leader.id());
+        if (deadlines != null && !deadlines.containsKey(session)) {
+            throw new InvariantViolation(
+                    "I-SESSION-LIFE", "leader %s revalidates session %s, which is closed", leader.id(), session);
+        }
+    }
+
+    private void touch(ServerId leader, SessionId session, int timeoutMillis) {
+        Map<SessionId, Long> deadlines = deadlinesByLeader.get(leader);
+        if (deadlines != null) {
+            deadlines.computeIfPresent(session, (_, _) -> deadline(leader, timeoutMillis));
+        }
+    }
+
+    private void links(ServerId id, Event event, List<Effect> effects) {
+        Set<LinkId> links = learners.computeIfAbsent(id, _ -> new HashSet<>());
+        if (event instanceof Event.LearnerConnected(LinkId link)
+                && roles.before(id).state() == ServerState.LEADING) {
+            links.add(link);
+        } else if (event instanceof Event.LinkLost(LinkId link)) {
+            links.remove(link);
+        }
+        for (Effect effect : effects) {
+            if (effect instanceof Effect.CloseLink(LinkId link)) {
+                links.remove(link);
+            }
+        }
+    }
+
+    // ---- expiry
+
+    private void proposed(ServerView server, Event event, LoggedTxn txn) {
+        SessionId session = txn.header().session();
+        Map<SessionId, Long> deadlines = deadlinesByLeader.get(server.id());
+        if (deadlines == null) {
+            return;
+        }
+        if (txn.txn() instanceof Txn.CreateSession(int timeoutMillis)) {
+            deadlines.put(session, deadline(server.id(), timeoutMillis));
+        } else if (txn.txn() instanceof Txn.CloseSession) {
+            if (!isCloseRequest(event)) {
+                checkExpiry(server, session);
+            }
+            deadlines.remove(session);
+        }
+    }
+
+    /// Whether the event is a client's closeSession request, direct or forwarded.
+    static boolean isCloseRequest(Event event) {
+        Request request = null;
+        if (event instanceof Event.ClientRequest(var _, int _, Request own)) {
+            request = own;
+        } else if (event instanceof Event.FromLearner(var _, PeerMessage.Forward forward)) {
+            request = forward.request();
+        }
+        return request != null && request.op() == OpCode.CLOSE_SESSION;
+    }
+
+    private void checkExpiry(ServerView server, SessionId session) {
+        Map<SessionId, Long> deadlines = deadlinesByLeader.get(server.id());
+        if (deadlines == null || !roles.before(server.id()).isLeading()) {
+            throw new InvariantViolation(
+                    "I-SESSION-EXPIRY",
+                    "server %s expires session %s, but is not an established leader",
+                    server.id(),
+                    session);
+        }
+        Long notBefore = deadlines.get(session);
+        long now = clocks.getOrDefault(server.id(), 0L);
+        if (notBefore == null || now < notBefore) {
+            throw new InvariantViolation(
+                    "I-SESSION-EXPIRY",
+                    "leader %s expires session %s at %s ns of its clock; %s",
+                    server.id(),
+                    session,
+                    now,
+                    describe(notBefore));
+        }
+    }
+
+    private static String describe(@Nullable Long notBefore) {
+        return notBefore == null ? "the session is closed or unknown" : "it lives until " + notBefore + " ns";
+    }
+
+    @Override
+    public void ended(Iterable<? extends ServerView> servers) {
+        for (ServerView server : servers) {
+            Map<SessionId, Long> deadlines = deadlinesByLeader.get(server.id());
+            long now = clocks.getOrDefault(server.id(), 0L);
+            if (deadlines == null || !server.isUp()) {
+                continue;
+            }
+            // Iterate in session order, so that the message is deterministic.
+            server.tree().sessions().keys().forEach(session -> {
+                Long notBefore = deadlines.get(session);
+                if (notBefore != null && notBefore + graceNanos < now) {
+                    throw new InvariantViolation(
+                            "I-SESSION-EXPIRY",
+                            "session %s should have expired at %s ns on the clock of leader %s, but is alive at %s ns",
+                            session,
+                            notBefore,
+                            server.id(),
+                            now);
+                }
+            });
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package io.quorate.simulation.checker;
+
+import io.quorate.model.Zxid;
+import io.quorate.protocol.client.Request;
+import io.quorate.protocol.peer.PeerMessage;
+import io.quorate.protocol.txn.LoggedTxn;
+import io.quorate.protocol.txn.Txn;
+import io.quorate.replica.Effect;
+import io.quorate.replica.Event;
+import io.quorate.simulation.world.ServerView;
+import io.quorate.simulation.world.SimulationListener;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// Remembers the request behind each txn, from the leader's proposal until the commit.
+final class RequestTracker implements SimulationListener {
+    /// One operation, alone or in a multi. `request` is null if no client has requested it.
+    record Operation(@Nullable Request request, Txn txn) {}
+
+    private final TreeMap<Zxid, Request> byZxid = new TreeMap<>();
+
+    @Override
+    public void stepped(ServerView server, Event event, List<Effect> effects) {
+        if (event instanceof Event.ClientRequest(var _, int xid, Request request)) {
+            recordTxnOf(request, xid, effects);
+        } else if (event instanceof Event.FromLearner(var _, PeerMessage.Forward forward)) {
+            recordTxnOf(forward.request(), forward.cxid(), effects);
+        }
+    }
+
+    private void recordTxnOf(Request request, int cxid, List<Effect> effects) {
+        for (Effect effect : effects) {
+            if (effect instanceof Effect.Append(LoggedTxn txn) && txn.header().cxid() == cxid) {
+                byZxid.put(txn.zxid(), request);
+                return;
+            }
+        }
+    }
+
+    /// The operations of a txn. Call this once, when the txn is committed.
+    List<Operation> operations(LoggedTxn txn) {
+        Request request = byZxid.get(txn.zxid());
+        byZxid.headMap(txn.zxid(), true).clear();
+        if (!(txn.txn() instanceof Txn.Multi(List<Txn> members))) {
+            return List.of(new Operation(request, txn.txn()));
+        }
+        List<Request> asked = request instanceof Request.Multi multi ? multi.operations() : List.of();
+        List<Operation> operations = new ArrayList<>(members.size());
+        for (int i = 0; i < members.size(); i++) {
+            operations.add(new Operation(asked.size() == members.size() ? asked.get(i) : null, members.get(i)));
+        }
+        return operations;
+    }
+}

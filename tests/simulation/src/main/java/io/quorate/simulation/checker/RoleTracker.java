@@ -1,0 +1,73 @@
+package io.quorate.simulation.checker;
+
+import io.quorate.model.ServerId;
+import io.quorate.protocol.peer.ServerState;
+import io.quorate.replica.Effect;
+import io.quorate.replica.Event;
+import io.quorate.replica.Recovered;
+import io.quorate.replica.Status;
+import io.quorate.simulation.world.ServerView;
+import io.quorate.simulation.world.SimulationListener;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// Tracks each server's role before and after the current step. Reads a server's status only after a state
+/// change.
+final class RoleTracker implements SimulationListener {
+    private static final String BROADCAST = "broadcast";
+
+    /// @param leader null if there is no leader
+    record Role(
+            ServerState state,
+            boolean broadcasting,
+            @Nullable ServerId leader) {
+        static final Role NONE = new Role(ServerState.LOOKING, false, null);
+
+        boolean isLeading() {
+            return broadcasting && state == ServerState.LEADING;
+        }
+    }
+
+    // Never iterated, so hash order cannot affect a run.
+    private final Map<ServerId, Role> now = new HashMap<>();
+    private final Map<ServerId, Role> before = new HashMap<>();
+
+    @Override
+    public void started(ServerView server, Recovered recovered) {
+        now.put(server.id(), Role.NONE);
+        before.put(server.id(), Role.NONE);
+    }
+
+    @Override
+    public void stopped(ServerView server, String why, boolean powerLost) {
+        now.remove(server.id());
+        before.remove(server.id());
+    }
+
+    @Override
+    public void stepped(ServerView server, Event event, List<Effect> effects) {
+        before.put(server.id(), now(server.id()));
+        for (Effect effect : effects) {
+            if (effect instanceof Effect.StateChanged) {
+                Status status = server.status();
+                now.put(server.id(), new Role(status.state(), status.phase().equals(BROADCAST), status.leader()));
+                return;
+            }
+        }
+    }
+
+    Role now(ServerId server) {
+        return now.getOrDefault(server, Role.NONE);
+    }
+
+    Role before(ServerId server) {
+        return before.getOrDefault(server, Role.NONE);
+    }
+
+    /// Whether the server entered the broadcast phase in the current step.
+    boolean hasEnteredBroadcast(ServerId server) {
+        return now(server).broadcasting() && !before(server).broadcasting();
+    }
+}

@@ -1,0 +1,117 @@
+package io.quorate.simulation.checker;
+
+import io.quorate.model.SessionId;
+import io.quorate.model.Zxid;
+import io.quorate.protocol.txn.LoggedTxn;
+import io.quorate.replica.Effect;
+import io.quorate.replica.Event;
+import io.quorate.replica.Recovered;
+import io.quorate.simulation.reference.Reference;
+import io.quorate.simulation.reference.State;
+import io.quorate.simulation.world.ServerView;
+import io.quorate.simulation.world.SimulationListener;
+import java.util.List;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/// Checks the servers' state against the committed txns: trees, snapshots, recovery, sessions and their expiry,
+/// sequence numbers and versions.
+///
+/// The caller must pass each committed txn, in order, before any step in which a server applies it.
+public final class StateChecker implements SimulationListener {
+    private final RoleTracker roles = new RoleTracker();
+    private final RequestTracker requests = new RequestTracker();
+    private final VersionChecker versions = new VersionChecker();
+    private final SequenceNumberChecker sequences = new SequenceNumberChecker();
+    private final ReferenceStates states;
+    private final SessionChecker sessions;
+    private final RemovalChecker removals = new RemovalChecker();
+    private final ExpiryChecker expiry;
+    private final ReplayChecker replays;
+    private final List<SimulationListener> listeners;
+
+    /// @param reference this checker applies committed txns to it; others may read it
+    /// @param random a dedicated random stream
+    public StateChecker(Reference reference, RandomGenerator random, DiskReloader reload, int tickMillis) {
+        ConnectionTracker conversations = new ConnectionTracker(this::granted);
+        states = new ReferenceStates(reference);
+        sessions = new SessionChecker(states, roles, reference.hasLocalSessions());
+        expiry = new ExpiryChecker(roles, conversations, tickMillis);
+        replays = new ReplayChecker(states, roles, random);
+        TouchReportChecker reports = new TouchReportChecker(roles, conversations, sessions::isLocal);
+        PingChecker pings = new PingChecker(roles, tickMillis);
+        TreeChecker trees = new TreeChecker(states, roles);
+        SnapshotChecker snapshots = new SnapshotChecker(states, roles, trees, reload);
+        // The order matters: listeners before `conversations` see the connections as they were before the step.
+        listeners = List.of(
+                roles, states, requests, pings, reports, expiry, conversations, sessions, trees, snapshots, replays);
+    }
+
+    private void granted(ServerView server, ConnectionTracker.Handshake conversation, SessionId session) {
+        sessions.granted(server, conversation, session);
+        if (!sessions.isLocal(session)) {
+            expiry.granted(server, conversation, session);
+        }
+    }
+
+    /// Called for each committed txn, in order.
+    public void commit(LoggedTxn txn) {
+        State before = states.committedAt(states.last());
+        List<RequestTracker.Operation> operations = requests.operations(txn);
+        sessions.commit(txn, before);
+        removals.commit(txn, before);
+        versions.commit(txn, operations, before);
+        sequences.commit(txn, operations, before);
+        states.commit(txn);
+    }
+
+    /// The state after a proposed txn, committed or not; null if no such txn was proposed.
+    public @Nullable State at(Zxid zxid) {
+        return states.at(zxid);
+    }
+
+    /// How many sample snapshots have been loaded and replayed.
+    public long snapshotsReplayed() {
+        return replays.replayCount();
+    }
+
+    @Override
+    public void started(ServerView server, Recovered recovered) {
+        listeners.forEach(witness -> witness.started(server, recovered));
+    }
+
+    @Override
+    public void stopped(ServerView server, String why, boolean powerLost) {
+        listeners.forEach(witness -> witness.stopped(server, why, powerLost));
+    }
+
+    @Override
+    public void damaged(ServerView server, String what) {
+        listeners.forEach(witness -> witness.damaged(server, what));
+    }
+
+    @Override
+    public void stepped(ServerView server, Event event, List<Effect> effects) {
+        listeners.forEach(witness -> witness.stepped(server, event, effects));
+    }
+
+    @Override
+    public void stored(ServerView server, Event answer) {
+        listeners.forEach(witness -> witness.stored(server, answer));
+    }
+
+    @Override
+    public void filesChanged(ServerView server, Zxid newestSnapshot) {
+        listeners.forEach(witness -> witness.filesChanged(server, newestSnapshot));
+    }
+
+    @Override
+    public void faultsEnded() {
+        listeners.forEach(SimulationListener::faultsEnded);
+    }
+
+    @Override
+    public void ended(Iterable<? extends ServerView> servers) {
+        listeners.forEach(witness -> witness.ended(servers));
+    }
+}

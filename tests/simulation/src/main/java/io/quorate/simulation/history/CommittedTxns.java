@@ -1,0 +1,81 @@
+package io.quorate.simulation.history;
+
+import io.quorate.model.Zxid;
+import io.quorate.protocol.txn.Txn;
+import io.quorate.protocol.txn.TxnHeader;
+import io.quorate.simulation.reference.Change;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The txns that are known to be committed, in zxid order.
+final class CommittedTxns {
+    /// A txn and its changes that can trigger watches.
+    record Commit(TxnHeader header, Txn txn, List<Change> changes) {
+        Zxid zxid() {
+            return header.zxid();
+        }
+
+        /// Whether the txn succeeded. A multi fails if any of its operations fails.
+        boolean succeeded() {
+            return switch (txn) {
+                case Txn.Failed _ -> false;
+                case Txn.Multi(List<Txn> members) -> members.stream().noneMatch(Txn.Failed.class::isInstance);
+                case Txn.Create _,
+                        Txn.Delete _,
+                        Txn.SetData _,
+                        Txn.SetAcl _,
+                        Txn.Check _,
+                        Txn.CreateSession _,
+                        Txn.CloseSession _ -> true;
+            };
+        }
+    }
+
+    private final List<Commit> commits = new ArrayList<>();
+    private Zxid last = Zxid.ZERO;
+
+    void add(Commit commit) {
+        if (!commit.zxid().isAfter(last)) {
+            throw new IllegalArgumentException(commit.zxid() + " was added after " + last);
+        }
+        commits.add(commit);
+        last = commit.zxid();
+    }
+
+    Zxid last() {
+        return last;
+    }
+
+    /// Whether a txn with this zxid is committed.
+    boolean contains(Zxid zxid) {
+        int count = countUpTo(zxid);
+        return count > 0 && commits.get(count - 1).zxid().equals(zxid);
+    }
+
+    int size() {
+        return commits.size();
+    }
+
+    Commit get(int index) {
+        return commits.get(index);
+    }
+
+    /// The number of txns up to and including `zxid`.
+    int countUpTo(Zxid zxid) {
+        // Fast path: most queries are about the latest state.
+        if (last.isAtMost(zxid)) {
+            return commits.size();
+        }
+        int from = 0;
+        int to = commits.size();
+        while (from < to) {
+            int middle = (from + to) >>> 1;
+            if (commits.get(middle).zxid().isAtMost(zxid)) {
+                from = middle + 1;
+            } else {
+                to = middle;
+            }
+        }
+        return from;
+    }
+}

@@ -1,0 +1,157 @@
+package io.quorate.simulation.history;
+
+import io.quorate.model.Acl;
+import io.quorate.model.ErrorCode;
+import io.quorate.model.Identity;
+import io.quorate.model.OpCode;
+import io.quorate.model.Zxid;
+import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.ServerMessage.Notification;
+import io.quorate.protocol.client.ServerMessage.Reply;
+import io.quorate.simulation.reference.Requester;
+import io.quorate.simulation.report.InvariantViolation;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Checks the replies and watch events of one connection against the committed txns, in the order of their
+/// arrival. Each reply carries a zxid, so the checker can track the connection's watches and identities as the
+/// server had them.
+final class ReplyChecker {
+    private final ConnectionHistory connectionHistory;
+    private final ExpectedResults expectedResults;
+    private final WatchChecker watchChecker;
+    private final WatchRequests watchRequests;
+    private final List<Notification> catchUps = new ArrayList<>();
+
+    /// The identities that are authenticated now.
+    private List<Identity> identities = List.of();
+
+    /// The identities at the last message with a zxid. A later watch event may have been filtered before a
+    /// newer authentication.
+    private List<Identity> confirmedIdentities = List.of();
+
+    ReplyChecker(ConnectionHistory connectionHistory, CommittedTxns commits, ExpectedResults expectedResults) {
+        this.connectionHistory = connectionHistory;
+        this.expectedResults = expectedResults;
+        watchChecker = new WatchChecker(connectionHistory, commits);
+        watchRequests = new WatchRequests(watchChecker, expectedResults);
+    }
+
+    void check(ConnectionHistory.Received received) {
+        switch (received) {
+            case ConnectionHistory.Received.Authenticated(Identity identity) ->
+                identities = Identities.plus(identities, identity);
+            case ConnectionHistory.Received.Event(Notification notification) -> {
+                if (notification.zxid().equals(Zxid.UNKNOWN)) {
+                    catchUps.add(notification);
+                } else {
+                    watchChecker.onEvent(notification, this::mayRead, this::couldReadBefore);
+                    confirmedIdentities = identities;
+                }
+            }
+            case ConnectionHistory.Received.Answer(Operation operation, Reply reply) -> {
+                watchChecker.advance(reply.zxid());
+                watchChecker.checkAllReceived(this::couldReadBefore, reply);
+                confirmedIdentities = identities;
+                checkCatchUpEvents(operation, reply);
+                checkSessionAlive(operation, reply);
+                checkReply(operation, reply);
+            }
+        }
+    }
+
+    private boolean mayRead(List<Acl> acl) {
+        return Identities.mayRead(acl, identities);
+    }
+
+    private boolean couldReadBefore(List<Acl> acl) {
+        return Identities.mayRead(acl, confirmedIdentities);
+    }
+
+    /// Events for changes missed while disconnected arrive right before the reply to setWatches.
+    private void checkCatchUpEvents(Operation operation, Reply reply) {
+        List<List<Notification>> expected =
+                operation.request() instanceof Request.SetWatches setWatches && reply.error() == ErrorCode.OK
+                        ? watchRequests.catchUps(setWatches, reply.zxid(), this::mayRead)
+                        : List.of(List.of());
+        if (!expected.contains(catchUps)) {
+            throw new InvariantViolation(
+                    "I-WATCH",
+                    "%s was answered at %s after the events %s, expected one of %s",
+                    operation,
+                    reply.zxid(),
+                    catchUps,
+                    expected);
+        }
+        catchUps.clear();
+    }
+
+    private void checkSessionAlive(Operation operation, Reply reply) {
+        Zxid closedBy = connectionHistory.session().closedBy();
+        boolean itself =
+                operation.request().op() == OpCode.CLOSE_SESSION && reply.zxid().equals(closedBy);
+        if (closedBy.isAtMost(reply.zxid()) && !itself) {
+            throw new InvariantViolation(
+                    "I-SESSION-LIFE",
+                    "%s was answered at %s, but the session was closed by %s",
+                    operation,
+                    reply.zxid(),
+                    closedBy);
+        }
+    }
+
+    private void checkReply(Operation operation, Reply reply) {
+        if (operation.isWrite()) {
+            checkWrite(operation, reply);
+        } else {
+            String problem = watchRequests.handles(operation.request())
+                    ? watchRequests.problemWith(operation.request(), reply)
+                    : problemWithRead(operation.request(), reply);
+            if (problem != null) {
+                throw new InvariantViolation("I-READ-VALID", "%s received %s: %s", operation, reply, problem);
+            }
+            watchRequests.updateWatches(operation.request(), reply);
+        }
+    }
+
+    private void checkWrite(Operation operation, Reply reply) {
+        CommittedTxns.Commit commit = operation.commit();
+        if (commit == null && isEndOfLocalSession(operation, reply)) {
+            return;
+        }
+        if (commit == null) {
+            throw new InvariantViolation("I-ACKED", "%s received %s, but no such txn is committed", operation, reply);
+        }
+        if (!commit.zxid().equals(reply.zxid())) {
+            throw new InvariantViolation(
+                    "I-ACKED", "%s received %s, but its txn is %s", operation, reply, commit.zxid());
+        }
+        String problem = expectedResults.problemWithReply(operation.request(), reply.error(), reply.body(), commit);
+        if (problem != null) {
+            throw new InvariantViolation(
+                    "I-WRITES-LIN", "%s became %s and received %s: %s", operation, commit, reply, problem);
+        }
+    }
+
+    /// Closing a local session creates no txn.
+    private boolean isEndOfLocalSession(Operation operation, Reply reply) {
+        return operation.request().op() == OpCode.CLOSE_SESSION
+                && reply.error() == ErrorCode.OK
+                && connectionHistory.session().createdBy().isAfter(reply.zxid());
+    }
+
+    private @Nullable String problemWithRead(Request request, Reply reply) {
+        if (request instanceof Request.Malformed) {
+            return reply.error() == ErrorCode.MARSHALLING_ERROR
+                    ? null
+                    : "a malformed request must fail with MARSHALLING_ERROR";
+        }
+        if (request.op() == OpCode.PING || request.op() == OpCode.SYNC) {
+            return reply.error() == ErrorCode.OK ? null : "this request cannot fail";
+        }
+        ExpectedResults.CallerRequest asking =
+                new ExpectedResults.CallerRequest(request, new Requester(connectionHistory.sessionId(), identities));
+        return expectedResults.problemWithRead(asking, reply.error(), reply.body(), reply.zxid());
+    }
+}

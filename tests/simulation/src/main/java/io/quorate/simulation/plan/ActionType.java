@@ -1,0 +1,89 @@
+package io.quorate.simulation.plan;
+
+import java.util.Arrays;
+import java.util.stream.Collectors;
+
+/// The types of action in a plan. All arguments are numbers: server ids, client numbers, or milliseconds.
+/// Server 0 means the current leader, except for `start` and `repair-disk`, where it means all servers.
+public enum ActionType {
+    START("start", "server"),
+    KILL("kill", "server"),
+    POWER("power", "server"),
+    /// A power failure during the n-th disk operation. For a stopped server, counted from its next start.
+    POWER_INSIDE("power-inside", "server operation"),
+    /// Like `power-inside`, but only the process is killed.
+    KILL_INSIDE("kill-inside", "server operation"),
+    /// `point` is the number of a {@link io.quorate.simulation.world.CrashPoint}. `moment` is 0 for right
+    /// before it and 1 for right after it. 2 or more is a power failure during a later disk operation, where 2
+    /// is the first.
+    CRASH_AT("crash-at", "server point moment"),
+    /// Isolates the server from the others when it reaches the crash point.
+    CUT_OFF_AT("cut-off-at", "server point"),
+    POWER_ALL("power-all", ""),
+    FREEZE("freeze", "server millis"),
+    CLOCK_JUMP("clock-jump", "server millis"),
+    CLOCK_DRIFT("clock-drift", "server ppm"),
+    CUT("cut", "from to"),
+    PARTITION("partition", "server..."),
+    SLOW_LINK("slow-link", "from to times"),
+    BREAK("break", "server server who-notices"),
+    HEAL("heal", ""),
+    CUT_CLIENT("cut-client", "client server"),
+    BREAK_CLIENTS("break-clients", "server"),
+    SLOW_DISK("slow-disk", "server times"),
+    FAIL_DISK("fail-disk", "server operation"),
+    FILL_DISK("fill-disk", "server bytes"),
+    REPAIR_DISK("repair-disk", "server"),
+    FLIP("flip", "server"),
+    WIPE("wipe", "server"),
+    /// Applies only if the server has refused to start from its disk.
+    REPLACE_DISK("replace-disk", "server"),
+    /// Installs and starts a server on a spare machine.
+    INSTALL("install", "server"),
+    ADD_OBSERVER("add-observer", "server"),
+    ADD_VOTER("add-voter", "server"),
+    REMOVE("remove", "server"),
+    /// Gives the server a new address.
+    MOVE("move", "server"),
+    /// Gives these servers new ports, in one reconfiguration.
+    PORTS("ports", "server..."),
+    /// Replaces the member list. Add 100 to the id of an observer. `groups` is the number of voting groups, or
+    /// 0 for a simple majority.
+    MEMBERS("members", "groups server..."),
+    PURGE("purge", "server snapshots"),
+    OPERATE("operate", "client choice"),
+    /// The client sends a sync and a read.
+    SYNC("sync", "client");
+
+    private final String keyword;
+    private final String arguments;
+
+    ActionType(String keyword, String arguments) {
+        this.keyword = keyword;
+        this.arguments = arguments;
+    }
+
+    /// The keyword in the text form of a plan.
+    public String keyword() {
+        return keyword;
+    }
+
+    /// Whether the action accepts this number of arguments.
+    boolean takes(int count) {
+        int named = arguments.isEmpty() ? 0 : arguments.split(" ").length;
+        return arguments.endsWith("...") ? count >= named : count == named;
+    }
+
+    String usage() {
+        return (keyword + " " + arguments).strip();
+    }
+
+    /// @throws IllegalArgumentException if the keyword is unknown
+    static ActionType of(String keyword) {
+        return Arrays.stream(values())
+                .filter(actionType -> actionType.keyword.equals(keyword))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("'" + keyword + "' is not an action, expected one of "
+                        + Arrays.stream(values()).map(ActionType::keyword).collect(Collectors.joining(", "))));
+    }
+}

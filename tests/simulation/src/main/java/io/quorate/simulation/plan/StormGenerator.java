@@ -1,0 +1,243 @@
+package io.quorate.simulation.plan;
+
+import io.quorate.replica.EpochLimits;
+import io.quorate.replica.NewSessions;
+import io.quorate.replica.ServiceSettings;
+import io.quorate.simulation.world.EnsembleSettings;
+import io.quorate.simulation.world.Membership;
+import io.quorate.simulation.world.RandomStreams;
+import io.quorate.simulation.world.ZooKeeperBug;
+import io.quorate.simulation.world.ZooKeeperPeers;
+import io.quorate.storage.directory.StorageSettings;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+
+/// Generates a random plan from a seed. Each storm uses only a few kinds of fault, but often, because many
+/// kinds together would mask each other's effects.
+public final class StormGenerator {
+    /// Adds a fault and its repair to a plan.
+    private interface Fault {
+        void addTo(PlanBuilder builder, long atMillis);
+    }
+
+    private static final List<Fault> FAULTS = List.of(
+            MachineFaults::kill,
+            MachineFaults::kill,
+            MachineFaults::power,
+            MachineFaults::powerInside,
+            MachineFaults::powerInsideStart,
+            MachineFaults::killInside,
+            MachineFaults::crashAt,
+            MachineFaults::crashAt,
+            FaultSequences::crashLoop,
+            FaultSequences::laggingServer,
+            FaultSequences::unnoticedIsolation,
+            FaultSequences::uncommittedTxns,
+            FaultSequences::epochsAcceptedAlone,
+            MachineFaults::powerAll,
+            MachineFaults::freeze,
+            MachineFaults::clocks,
+            NetworkFaults::cut,
+            NetworkFaults::partition,
+            FaultSequences::isolateOneByOne,
+            FaultSequences::deposeLeader,
+            FaultSequences::deposeLeader,
+            NetworkFaults::slowLink,
+            NetworkFaults::breakLinks,
+            NetworkFaults::breakLinks,
+            NetworkFaults::clients,
+            DiskFaults::slowDisk,
+            DiskFaults::failDisk,
+            DiskFaults::fillDisk,
+            DiskFaults::flip,
+            DiskFaults::wipe,
+            FaultSequences::rollingRestart,
+            DiskFaults::purge);
+
+    private static final List<Fault> CHANGES = List.of(
+            MembershipChanges::join,
+            MembershipChanges::join,
+            MembershipChanges::leave,
+            MembershipChanges::changeRole,
+            MembershipChanges::move,
+            MembershipChanges::replace,
+            MembershipChanges::crashDuringChange,
+            MembershipChanges::crashDuringChange,
+            MembershipChanges::uncommittedChange,
+            MembershipChanges::missedChange,
+            MembershipChanges::powerFailureDuringChange,
+            MembershipChanges::changeOfSingleVoter,
+            MembershipChanges::burst,
+            MembershipChanges::partitionObservers);
+
+    /// The typical size of the state when clients write large znodes.
+    private static final long LARGE_STATE_BYTES = 160_000;
+
+    /// The minimum bandwidth, so that small messages still arrive in time.
+    private static final long MIN_BYTES_PER_SECOND = 8_000;
+
+    private StormGenerator() {}
+
+    public static Plan of(long seed, int servers, StormOptions options) {
+        if (options.zookeepers() == 0) {
+            RandomGenerator random = new RandomStreams(seed).stream("membership");
+            return of(seed, membership(random, servers, options.operators()), servers, options);
+        }
+        Plan plan = of(seed, Membership.FIXED, servers, options);
+        RandomGenerator random = new RandomStreams(seed).stream("others");
+        long mask = 0;
+        while (Long.bitCount(mask) < Math.min(options.zookeepers(), servers - 1)) {
+            mask |= 1L << random.nextInt(servers);
+        }
+        EnsembleSettings mixed = plan.setting()
+                .with(new ZooKeeperPeers(
+                        mask,
+                        options.faulty() ? bugs(random) : Set.of(),
+                        ZooKeeperPeers.MIN_DEPTH_LIMIT + random.nextInt(3)))
+                .forMixedEnsemble();
+        return new Plan(seed, mixed, plan.clients(), plan.calmAtMillis(), plan.actions());
+    }
+
+    /// One or two bugs; more would mask each other.
+    private static Set<ZooKeeperBug> bugs(RandomGenerator random) {
+        ZooKeeperBug[] all = ZooKeeperBug.values();
+        Set<ZooKeeperBug> some = EnumSet.of(all[random.nextInt(all.length)]);
+        some.add(all[random.nextInt(all.length)]);
+        return some;
+    }
+
+    public static Plan of(long seed, int servers) {
+        return of(seed, servers, StormOptions.DEFAULT);
+    }
+
+    private static Plan of(long seed, Membership membership, int servers, StormOptions options) {
+        RandomStreams randomStreams = new RandomStreams(seed);
+        RandomGenerator random = randomStreams.stream("plan for " + servers);
+        boolean extensions = randomStreams.stream("extensions").nextInt(3) == 0;
+        int snapSizeBytes = pick(randomStreams.stream("snapshots"), 0, 0, 0, 2000, 20_000);
+        EnsembleSettings setting = setting(random, servers, service(randomStreams, servers), extensions)
+                .with(snapSizeBytes, epoch(randomStreams.stream("epochs")))
+                .with(membership);
+        if (options.narrow()) {
+            setting = withLowBandwidth(setting, randomStreams.stream("ways"));
+        }
+        PlanBuilder builder = new PlanBuilder(random, setting);
+        addActions(builder, options);
+        return new Plan(seed, builder.setting(), builder.clients(), builder.millis(), builder.actions());
+    }
+
+    /// Chooses the bandwidth so that a snapshot takes between half of `initLimit` and ten times `initLimit`.
+    private static EnsembleSettings withLowBandwidth(EnsembleSettings setting, RandomGenerator random) {
+        int initLimitTicks = pick(random, 2, 3, 5, 10);
+        long initLimitMillis = (long) initLimitTicks * setting.tickMillis();
+        long quarters = pick(random, 2, 6, 12, 24, 40);
+        long bytesPerSecond = Math.max(MIN_BYTES_PER_SECOND, 4_000 * LARGE_STATE_BYTES / (quarters * initLimitMillis));
+        return setting.with(bytesPerSecond, initLimitTicks, pick(random, 2, 3, 5));
+    }
+
+    private static ServiceSettings service(RandomStreams randomStreams, int servers) {
+        boolean linearizableReads = randomStreams.stream("reads").nextInt(4) == 0;
+        int watchHistoryBytes = pick(randomStreams.stream("watches"), 300, 5000, 1 << 20);
+        boolean readOnlyMode = randomStreams.stream("read-only").nextInt(3) == 0;
+        // Local sessions make no sense with a single server.
+        NewSessions newSessions = servers == 1 ? NewSessions.GLOBAL : newSessions(randomStreams);
+        return new ServiceSettings(true, linearizableReads, watchHistoryBytes, newSessions, readOnlyMode);
+    }
+
+    /// A quarter of the storms have reconfigurations. Some of the others have observers or weighted groups.
+    private static Membership membership(RandomGenerator random, int servers, boolean operators) {
+        boolean reconfigurable = random.nextInt(4) == 0 || operators;
+        boolean grouped = random.nextInt(4) == 0;
+        if (!reconfigurable && (servers == 1 || random.nextInt(8) > 0)) {
+            return Membership.FIXED;
+        }
+        int observers = pick(random, 0, 1, 2);
+        int spares = reconfigurable ? pick(random, 0, 1, 2) : 0;
+        int groups = grouped ? 1 + random.nextInt(3) : 0;
+        return new Membership(reconfigurable, observers, spares, random.nextBoolean(), groups);
+    }
+
+    private static EpochLimits epoch(RandomGenerator random) {
+        int handOver = pick(random, 0, 0, 0, 20, 200);
+        return handOver == 0 ? EpochLimits.DEFAULT : new EpochLimits(handOver, handOver + random.nextInt(50));
+    }
+
+    private static NewSessions newSessions(RandomStreams randomStreams) {
+        return switch (randomStreams.stream("sessions").nextInt(4)) {
+            case 0 -> NewSessions.LOCAL;
+            case 1 -> NewSessions.UPGRADABLE;
+            default -> NewSessions.GLOBAL;
+        };
+    }
+
+    private static EnsembleSettings setting(
+            RandomGenerator random, int servers, ServiceSettings service, boolean extensions) {
+        int recentTxns = pick(random, 2, 5, 30, 100, 500);
+        StorageSettings storage = new StorageSettings(
+                pick(random, 0, 512, 4096, 65536),
+                pick(random, 0, 0, 0, 3000, 20_000),
+                true,
+                recentTxns,
+                1 << 20,
+                true,
+                true,
+                false);
+        int latencyMicros = pick(random, 50, 300, 300, 2000, 30_000);
+        int flushMicros = pick(random, 100, 2000, 2000, 10_000, 100_000);
+        // With a slow network or disk, use long ticks so that a session does not expire before its first reply.
+        boolean quick = latencyMicros + flushMicros < 10_000;
+        return new EnsembleSettings(
+                servers,
+                quick ? pick(random, 200, 1000, 2000) : 2000,
+                pick(random, 5, 10, 10),
+                pick(random, 2, 5, 5),
+                pick(random, 10, 40, 150, 1000, 100_000),
+                0,
+                EpochLimits.DEFAULT,
+                recentTxns,
+                latencyMicros,
+                flushMicros,
+                service,
+                extensions,
+                storage,
+                ZooKeeperPeers.NONE);
+    }
+
+    private static int pick(RandomGenerator random, int... values) {
+        return values[random.nextInt(values.length)];
+    }
+
+    private static void addActions(PlanBuilder builder, StormOptions options) {
+        RandomGenerator random = builder.random();
+        for (int server = 1; server <= builder.setting().machines(); server++) {
+            builder.add(random.nextInt(4) == 0 ? builder.millis(20) : random.nextInt(2000), ActionType.START, server);
+        }
+        if (builder.setting().membership().reconfigurable()) {
+            for (int i = random.nextInt(20) + (options.operators() ? 1 : 0); i > 0; i--) {
+                CHANGES.get(random.nextInt(CHANGES.size())).addTo(builder, random.nextLong(builder.millis()));
+            }
+        }
+        List<Fault> chosen = FAULTS.stream().filter(_ -> random.nextInt(3) == 0).toList();
+        int faultCount = chosen.isEmpty() ? 0 : 3 + random.nextInt(40);
+        for (int i = 0; i < faultCount; i++) {
+            chosen.get(random.nextInt(chosen.size())).addTo(builder, random.nextLong(builder.millis()));
+        }
+        operations(builder, options.busy());
+    }
+
+    /// Schedules client operations at random times, some of them in bursts.
+    private static void operations(PlanBuilder builder, int busy) {
+        RandomGenerator random = builder.random();
+        int count = busy * (50 + random.nextInt(800));
+        for (int i = 0; i < count; i++) {
+            long at = random.nextLong(builder.millis());
+            int burst = random.nextInt(20) == 0 ? 1 + random.nextInt(15) : 1;
+            int client = builder.anyClient();
+            for (int j = 0; j < burst; j++) {
+                builder.add(at + random.nextInt(10), ActionType.OPERATE, client, random.nextLong());
+            }
+        }
+    }
+}

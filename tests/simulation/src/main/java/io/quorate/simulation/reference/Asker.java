@@ -1,8 +1,0 @@
-package io.quorate.simulation.reference;
-
-import io.quorate.model.Identity;
-import io.quorate.model.SessionId;
-import java.util.List;
-
-/// The session of a request, and the connection's identities when the server read the request.
-public record Asker(SessionId session, List<Identity> identities) {}

@@ -1,0 +1,129 @@
+package io.quorate.simulation.reference;
+
+import io.quorate.model.ErrorCode;
+import io.quorate.model.EventType;
+import io.quorate.model.OpCode;
+import io.quorate.protocol.client.Request;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Computes how requests change the watches of a connection.
+public final class WatchRegistration {
+    private static final int PERSISTENT = 0;
+
+    private WatchRegistration() {}
+
+    /// The watches that a request sets, given its result. For setWatches, see {@link #catchUp}. As in
+    /// ZooKeeper, a multiRead sets no watches.
+    public static List<Watch> setBy(Request request, ErrorCode error) {
+        return switch (request) {
+            case Request.Watchable(OpCode op, String path, boolean watch)
+            when watch && path != null && (error == ErrorCode.OK || watchesMissingZnode(op, error)) ->
+                List.of(new Watch(kindOf(op), path));
+            case Request.FilteredList list
+            when list.watch() && list.path() != null && error == ErrorCode.OK ->
+                List.of(new Watch(WatchKind.CHILD, list.path()));
+            case Request.WatchSelection(OpCode op, String path, int mode)
+            when op == OpCode.ADD_WATCH && error == ErrorCode.OK ->
+                List.of(new Watch(
+                        mode == PERSISTENT ? WatchKind.PERSISTENT : WatchKind.PERSISTENT_RECURSIVE,
+                        path == null ? "" : path));
+            default -> List.of();
+        };
+    }
+
+    private static boolean watchesMissingZnode(OpCode op, ErrorCode error) {
+        return op == OpCode.EXISTS && error == ErrorCode.NO_NODE;
+    }
+
+    private static WatchKind kindOf(OpCode op) {
+        return switch (op) {
+            case EXISTS -> WatchKind.EXIST;
+            case GET_DATA -> WatchKind.DATA;
+            default -> WatchKind.CHILD;
+        };
+    }
+
+    /// Whether a watch matches the watcher type of checkWatches or removeWatches: 1 children, 2 data, 3 any, 4
+    /// persistent, 5 persistent recursive.
+    public static boolean selects(int selector, WatchKind kind) {
+        return switch (selector) {
+            case 1 -> kind == WatchKind.CHILD;
+            case 2 -> kind == WatchKind.DATA || kind == WatchKind.EXIST;
+            case 3 -> true;
+            case 4 -> kind == WatchKind.PERSISTENT;
+            case 5 -> kind == WatchKind.PERSISTENT_RECURSIVE;
+            default -> false;
+        };
+    }
+
+    /// The result of setWatches: the events that one-shot watches have missed, in order and without a zxid, and
+    /// the watches that remain.
+    public static WatchMatches catchUp(Request.SetWatches request, State state) {
+        List<WatchEvent> events = new ArrayList<>();
+        List<Watch> left = new ArrayList<>();
+        long seen = request.relativeZxid();
+        for (String path : request.data()) {
+            ZnodeVersion entry = state.findVisible(path);
+            if (entry == null) {
+                events.add(new WatchEvent(EventType.DELETED, path, List.of()));
+            } else if (entry.stat().mzxid() > seen) {
+                events.add(new WatchEvent(EventType.DATA_CHANGED, path, entry.acl()));
+            } else {
+                left.add(new Watch(WatchKind.DATA, path));
+            }
+        }
+        for (String path : request.exist()) {
+            ZnodeVersion entry = state.findVisible(path);
+            if (entry == null) {
+                left.add(new Watch(WatchKind.EXIST, path));
+            } else {
+                events.add(new WatchEvent(EventType.CREATED, path, entry.acl()));
+            }
+        }
+        for (String path : request.child()) {
+            ZnodeVersion entry = state.findVisible(path);
+            if (entry == null) {
+                events.add(new WatchEvent(EventType.DELETED, path, List.of()));
+            } else if (entry.stat().pzxid() > seen) {
+                events.add(new WatchEvent(EventType.CHILDREN_CHANGED, path, entry.acl()));
+            } else {
+                left.add(new Watch(WatchKind.CHILD, path));
+            }
+        }
+        request.persistent().forEach(path -> left.add(new Watch(WatchKind.PERSISTENT, path)));
+        request.persistentRecursive().forEach(path -> left.add(new Watch(WatchKind.PERSISTENT_RECURSIVE, path)));
+        return new WatchMatches(events, left);
+    }
+
+    /// The events for restored persistent watches if the server's history is too short. They are derived from
+    /// the watched znodes' stats, and have no zxid.
+    public static List<WatchEvent> eventsFromStats(Request.SetWatches request, State state) {
+        List<WatchEvent> events = new ArrayList<>();
+        for (String path : request.persistent()) {
+            ZnodeVersion entry = state.findVisible(path);
+            addEventFromStat(path, entry, request.relativeZxid(), events);
+            if (entry != null
+                    && entry.stat().pzxid() > request.relativeZxid()
+                    && entry.stat().pzxid() != entry.stat().czxid()) {
+                events.add(new WatchEvent(EventType.CHILDREN_CHANGED, path, entry.acl()));
+            }
+        }
+        for (String path : request.persistentRecursive()) {
+            addEventFromStat(path, state.findVisible(path), request.relativeZxid(), events);
+        }
+        return events;
+    }
+
+    private static void addEventFromStat(
+            String path, @Nullable ZnodeVersion entry, long seen, List<WatchEvent> events) {
+        if (entry == null) {
+            events.add(new WatchEvent(EventType.DELETED, path, List.of()));
+        } else if (entry.stat().czxid() > seen) {
+            events.add(new WatchEvent(EventType.CREATED, path, entry.acl()));
+        } else if (entry.stat().mzxid() > seen) {
+            events.add(new WatchEvent(EventType.DATA_CHANGED, path, entry.acl()));
+        }
+    }
+}

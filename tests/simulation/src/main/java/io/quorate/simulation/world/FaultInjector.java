@@ -1,0 +1,293 @@
+package io.quorate.simulation.world;
+
+import io.quorate.model.ServerId;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/// Injects faults into a world. Ignores a fault that does not apply, such as killing a server that is down.
+public final class FaultInjector {
+    private final World world;
+    private final CrashInterceptor crashes;
+
+    /// Installs itself as the world's interceptor.
+    public FaultInjector(World world) {
+        this.world = world;
+        crashes = new CrashInterceptor(world);
+        world.setInterceptor(crashes);
+    }
+
+    /// @param server 0 for the leader, or for the first server if there is no leader
+    private Machine machine(int server) {
+        return server == 0 ? world.leader() : world.machine(new ServerId(server));
+    }
+
+    // ---- processes and machines
+
+    /// @param server 0 for all servers
+    public void start(int server) {
+        if (server == 0) {
+            startAll();
+        } else {
+            machine(server).start();
+        }
+    }
+
+    public void startAll() {
+        world.machines().forEach(Machine::start);
+    }
+
+    public void kill(int server) {
+        if (machine(server).isUp()) {
+            world.count("fault: kill");
+            machine(server).kill("killed");
+        }
+    }
+
+    public void powerOff(int server) {
+        world.count("fault: power");
+        machine(server).powerOff("the power failed");
+    }
+
+    /// Cuts the power during the n-th disk operation from now. If the server is down, counts from its next
+    /// start.
+    public void powerOffInOperation(int server, int operation) {
+        world.count("fault: power inside a disk operation");
+        machine(server).powerOffInOperation(operation);
+    }
+
+    /// Kills the process during the n-th disk operation from now. If the server is down, counts from its next
+    /// start.
+    public void killInOperation(int server, int operation) {
+        world.count("fault: kill inside a disk operation");
+        machine(server).killInOperation(operation);
+    }
+
+    /// Crashes the server when it next reaches `point`.
+    ///
+    /// @param moment 0: right before; 1: right after; higher: a power failure during disk operation number
+    ///     `moment` - 1 after the point
+    public void crashAt(int server, CrashPoint point, int moment) {
+        crashes.arm(machine(server).id(), point, moment);
+    }
+
+    /// Isolates the server from the others when it next reaches `point`.
+    public void cutOffAt(int server, CrashPoint point) {
+        crashes.arm(machine(server).id(), point, CrashInterceptor.CUT_OFF);
+    }
+
+    public void powerOffAll() {
+        world.count("fault: power of all machines");
+        world.machines().forEach(machine -> machine.powerOff("the power failed everywhere"));
+    }
+
+    /// Pauses the process, as a long garbage collection or a suspended virtual machine does.
+    public void freeze(int server, long millis) {
+        ServerProcess process = machine(server).process();
+        if (process != null) {
+            world.count("fault: freeze");
+            process.freeze(TimeUnit.MILLISECONDS.toNanos(millis));
+        }
+    }
+
+    // ---- clocks
+
+    public void jumpClock(int server, long millis) {
+        world.count("fault: clock jumps");
+        machine(server).clock().jump(millis);
+    }
+
+    public void driftClock(int server, long ppm) {
+        world.count("fault: clock drifts");
+        machine(server).clock().drift(ppm);
+    }
+
+    // ---- the network between servers
+
+    /// Blocks traffic from one server to another. The opposite direction is not affected.
+    public void cut(int from, int to) {
+        world.count("fault: one-way partition");
+        world.path(machine(from), machine(to)).cut();
+    }
+
+    /// Blocks traffic between the given servers and all others.
+    public void partition(List<Integer> servers) {
+        world.count("fault: partition");
+        List<Machine> side = servers.stream().map(this::machine).toList();
+        for (Machine one : world.machines()) {
+            for (Machine other : world.machines()) {
+                if (side.contains(one) != side.contains(other)) {
+                    world.path(one, other).cut();
+                }
+            }
+        }
+    }
+
+    /// Ends all partitions and slowdowns of the network.
+    public void heal() {
+        world.count("heal");
+        world.paths().forEach(NetworkPath::heal);
+    }
+
+    public void slowDown(int from, int to, int times) {
+        world.count("fault: slow link");
+        world.path(machine(from), machine(to)).slowDown(times);
+    }
+
+    /// Breaks the next two snapshot transfers halfway. A fault at a random time would rarely hit a transfer.
+    public void breakNextSnapshots() {
+        world.links().breakSnapshots(2);
+    }
+
+    /// Breaks the connections between two servers and drops the messages in flight.
+    ///
+    /// @param noticedBy 0 if both servers notice; otherwise the only server that notices, while the other sees
+    ///     silence
+    public void breakLinks(int one, int other, int noticedBy) {
+        ServerProcess process = machine(one).process();
+        if (process == null || machine(one) == machine(other)) {
+            return;
+        }
+        world.count(noticedBy == 0 ? "fault: link broken" : "fault: link half open");
+        world.elections().breakConnections(machine(one), machine(other));
+        for (LinkEnd end : process.connections().links()) {
+            LinkEnd far = end.far();
+            if (far.owner().machine() == machine(other)) {
+                end.breakOff();
+                far.breakOff();
+                if (noticedBy != other) {
+                    end.lost();
+                }
+                if (noticedBy != one) {
+                    far.lost();
+                }
+            }
+        }
+    }
+
+    // ---- the network to clients
+
+    public void cutClient(int client, int server) {
+        world.count("fault: client cut off");
+        world.path("c" + client, "s" + server).cut();
+        world.path("s" + server, "c" + client).cut();
+    }
+
+    public void breakClients(int server) {
+        ServerProcess process = machine(server).process();
+        if (process != null) {
+            world.count("fault: client connections broken");
+            process.connections().clients().forEach(ClientConnection::breakAndNotify);
+        }
+    }
+
+    // ---- disks
+
+    public void slowDisk(int server, int times) {
+        world.count("fault: slow disk");
+        machine(server).slowDisk(times);
+    }
+
+    /// Fails all disk operations from the n-th on, until {@link #repairDisk}.
+    public void failDisk(int server, int operation) {
+        world.count("fault: disk error");
+        machine(server).failDisk(operation, Machine.NEVER);
+    }
+
+    /// Limits the free disk space, until {@link #repairDisk}.
+    public void fillDisk(int server, long bytesLeft) {
+        world.count("fault: disk full");
+        machine(server).failDisk(Machine.NEVER, bytesLeft);
+    }
+
+    /// @param server 0 for all servers
+    public void repairDisk(int server) {
+        if (server == 0) {
+            world.machines().forEach(Machine::repairDisk);
+        } else {
+            machine(server).repairDisk();
+        }
+    }
+
+    /// Flips a bit on disk. Applies only if the server is down and all other disks are intact.
+    public void flipBit(int server) {
+        if (machine(server).isDown() && othersAreIntact(server)) {
+            machine(server).flipBit();
+        }
+    }
+
+    /// Replaces the disk with an empty one. Applies only if the server is down and all other disks are intact.
+    public void wipe(int server) {
+        if (machine(server).isDown() && othersAreIntact(server)) {
+            machine(server).wipe();
+        }
+    }
+
+    /// Replaces the disk if the server has refused to start from it.
+    public void replaceDisk(int server) {
+        if (machine(server).refusal() != null) {
+            wipe(server);
+        }
+    }
+
+    /// Durability is guaranteed only while the servers with intact disks form a quorum.
+    private boolean othersAreIntact(int server) {
+        List<ServerId> others = world.machines().stream()
+                .map(Machine::id)
+                .filter(id -> id.value() != server)
+                .toList();
+        return world.machines().stream().allMatch(machine -> machine.id().value() == server || machine.hasHistory())
+                && world.operatorView().newest().isQuorum(others)
+                && world.machines().stream().allMatch(machine -> machine.isQuorumInFiles(others));
+    }
+
+    // ---- operators
+
+    /// Installs and starts a server on a spare machine.
+    public void install(int server) {
+        world.count("operator: server set up");
+        machine(server).install();
+        machine(server).start();
+    }
+
+    public void purge(int server, int retainedSnapshots) {
+        ServerProcess process = machine(server).process();
+        if (process != null) {
+            process.purge(retainedSnapshots);
+        }
+    }
+
+    /// Ends all network, disk and clock faults, resumes paused servers and starts stopped ones.
+    public void endAllFaults() {
+        heal();
+        crashes.disarm();
+        world.links().breakSnapshots(0);
+        world.machines().forEach(Machine::endAllFaults);
+        replaceDisks();
+    }
+
+    /// Starts all stopped servers. A server whose disk is unusable gets an empty one.
+    public void replaceDisks() {
+        installMembers();
+        for (Machine machine : world.machines()) {
+            if (machine.isAtWrongAddress()) {
+                world.count("operator: restart at a new address");
+                machine.killForNewAddress();
+            }
+            replaceDisk((int) machine.id().value());
+            machine.start();
+        }
+    }
+
+    /// Installs a server on every machine that a configuration lists.
+    private void installMembers() {
+        for (Machine named : world.machines()) {
+            boolean wanted = world.operatorView().newest().member(named.id()) != null
+                    || world.machines().stream()
+                            .anyMatch(machine ->
+                                    machine.isUp() && machine.configurations().member(named.id()) != null);
+            if (wanted) {
+                named.install();
+            }
+        }
+    }
+}

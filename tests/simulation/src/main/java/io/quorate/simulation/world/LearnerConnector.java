@@ -1,0 +1,120 @@
+package io.quorate.simulation.world;
+
+import io.quorate.model.Invariant;
+import io.quorate.model.ServerId;
+import io.quorate.replica.Effect;
+import io.quorate.replica.Event;
+import io.quorate.replica.LinkId;
+import io.quorate.zab.quorum.Member;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/// Connects learners to their leader. A learner retries until its timeout, because the leader may finish its
+/// election later than the learner.
+final class LearnerConnector {
+    private static final long RETRY_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private record Attempt(ServerProcess learner, LinkId link) {}
+
+    /// @param observes whether the learner connects to the observer master port of a follower
+    private record Request(LinkId link, ServerId to, boolean observes, long untilNanos) {}
+
+    private final World world;
+
+    /// Connection attempts that were cancelled. Never iterated, so hash order cannot affect a run.
+    private final Set<Attempt> cancelled = new HashSet<>();
+
+    private int snapshotsToBreak;
+
+    LearnerConnector(World world) {
+        this.world = world;
+    }
+
+    void breakSnapshots(int count) {
+        snapshotsToBreak = count;
+    }
+
+    /// Whether to break the snapshot transfer that starts now.
+    boolean breaksSnapshot() {
+        if (snapshotsToBreak == 0) {
+            return false;
+        }
+        snapshotsToBreak--;
+        world.count("fault: snapshot transfer broken");
+        return true;
+    }
+
+    void startConnecting(ServerProcess learner, Effect.ConnectToLeader startConnecting) {
+        begin(
+                learner,
+                new Request(
+                        startConnecting.link(),
+                        startConnecting.leader(),
+                        false,
+                        untilNanos(startConnecting.timeoutMillis())));
+    }
+
+    void startConnecting(ServerProcess learner, Effect.ConnectToObserverMaster startConnecting) {
+        begin(
+                learner,
+                new Request(
+                        startConnecting.link(),
+                        startConnecting.master(),
+                        true,
+                        untilNanos(startConnecting.timeoutMillis())));
+    }
+
+    private long untilNanos(long timeoutMillis) {
+        return world.scheduler().nowNanos() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
+    }
+
+    private void begin(ServerProcess learner, Request request) {
+        Member leader = Invariant.requireNonNull(
+                learner.configurations().member(request.to()),
+                "cannot connect to server %s: its address is unknown",
+                request.to());
+        attempt(learner, request, leader);
+    }
+
+    void cancel(ServerProcess learner, LinkId link) {
+        cancelled.add(new Attempt(learner, link));
+    }
+
+    private void attempt(ServerProcess learner, Request request, Member member) {
+        Machine leader = world.machine(request.to());
+        NetworkPath path = world.path(learner.machine(), leader);
+        world.scheduler().after(2 * path.delayNanos(0), () -> {
+            ServerProcess process = leader.process();
+            if (learner.isStopped() || cancelled.remove(new Attempt(learner, request.link()))) {
+                return;
+            }
+            boolean reachable =
+                    !path.isCut() && !world.path(leader, learner.machine()).isCut();
+            if (reachable
+                    && process != null
+                    && process.listensAt(member)
+                    && process.connections().accepts(request.observes())) {
+                connect(learner, request.link(), process);
+            } else if (world.scheduler().nowNanos() < request.untilNanos()) {
+                world.scheduler().after(RETRY_INTERVAL_NANOS, () -> attempt(learner, request, member));
+            } else {
+                learner.post(new Event.LinkLost(request.link()));
+            }
+        });
+    }
+
+    private void connect(ServerProcess learner, LinkId link, ServerProcess leader) {
+        LinkEnd near = new LinkEnd(learner, link, true, channel(learner, leader));
+        LinkEnd far = new LinkEnd(leader, leader.connections().nextAccepted(), false, channel(leader, learner));
+        LinkEnd.connect(near, far);
+        learner.connections().add(near);
+        leader.connections().add(far);
+        leader.post(new Event.LearnerConnected(far.id()));
+        learner.post(new Event.LeaderConnected(link));
+    }
+
+    private Channel channel(ServerProcess from, ServerProcess to) {
+        return new Channel(world.scheduler(), world.path(from.machine(), to.machine()));
+    }
+}

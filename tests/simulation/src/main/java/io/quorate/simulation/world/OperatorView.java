@@ -1,0 +1,96 @@
+package io.quorate.simulation.world;
+
+import io.quorate.model.ServerId;
+import io.quorate.zab.quorum.ConfigLines;
+import io.quorate.zab.quorum.EnsembleConfig;
+import io.quorate.zab.quorum.MalformedConfigException;
+import io.quorate.zab.quorum.Member;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// The operator's view of the ensemble: the newest configuration that any server has reported, and the intended
+/// address of each server.
+public final class OperatorView {
+    private final World world;
+    private final IdentityHashMap<EnsembleConfig, EnsembleConfig> parsed = new IdentityHashMap<>();
+    private final Map<ServerId, Integer> moves = new HashMap<>();
+    private final Map<ServerId, Integer> portChanges = new HashMap<>();
+    private EnsembleConfig newest;
+
+    OperatorView(World world) {
+        this.world = world;
+        newest = world.config();
+    }
+
+    /// The newest configuration that has been active on any server.
+    public EnsembleConfig newest() {
+        for (Machine machine : world.machines()) {
+            if (machine.isUp()) {
+                observe(parsed.computeIfAbsent(machine.status().config(), config -> parse(config.text())));
+            }
+        }
+        return newest;
+    }
+
+    /// Whether every member has a history. A reconfiguration while a member is still catching up could create a
+    /// quorum without the history.
+    public boolean allMembersHaveHistory() {
+        EnsembleConfig members = newest();
+        return world.machines().stream()
+                .allMatch(machine -> machine.hasHistory() || members.member(machine.id()) == null);
+    }
+
+    /// Records a configuration that is active on some server.
+    void observe(EnsembleConfig config) {
+        if (config.version() > newest.version()) {
+            newest = config;
+        }
+    }
+
+    private static EnsembleConfig parse(String text) {
+        try {
+            return ConfigLines.parse(text);
+        } catch (MalformedConfigException e) {
+            throw new IllegalStateException("a server reports a malformed configuration: " + text, e);
+        }
+    }
+
+    /// The entry of a server for a reconfiguration request.
+    public Member member(ServerId server, Member.Role role) {
+        return Membership.member(
+                server.value(), role, moves.getOrDefault(server, 0), portChanges.getOrDefault(server, 0));
+    }
+
+    /// Assigns the server a new address.
+    public void move(ServerId server) {
+        moves.merge(server, 1, Integer::sum);
+    }
+
+    /// Assigns the server new ports.
+    public void changePorts(ServerId server) {
+        portChanges.merge(server, 1, Integer::sum);
+    }
+
+    /// The configuration file for a server that has none: the current members and the server itself. The
+    /// server's vote does not count until a reconfiguration adds it.
+    EnsembleConfig initialConfigFor(ServerId server) {
+        EnsembleConfig known = newest();
+        Member own = known.member(server);
+        if (own != null || known.groups() != null) {
+            return withObserver(known, server, own).withVersion(0);
+        }
+        SortedMap<ServerId, Member> members = new TreeMap<>(known.members());
+        members.put(server, member(server, Member.Role.PARTICIPANT));
+        return new EnsembleConfig(members, 0);
+    }
+
+    private EnsembleConfig withObserver(EnsembleConfig known, ServerId server, @Nullable Member own) {
+        SortedMap<ServerId, Member> members = new TreeMap<>(known.members());
+        members.put(server, own == null ? member(server, Member.Role.OBSERVER) : own);
+        return new EnsembleConfig(members, known.groups(), 0);
+    }
+}

@@ -1,0 +1,276 @@
+package io.quorate.simulation.checker;
+
+import static io.quorate.simulation.checker.ScriptedEnsemble.LEADER;
+import static io.quorate.simulation.checker.ScriptedEnsemble.ONE;
+import static io.quorate.simulation.checker.ScriptedEnsemble.TWO;
+import static io.quorate.simulation.checker.ScriptedEnsemble.UP;
+import static io.quorate.simulation.checker.ScriptedEnsemble.assertViolates;
+import static io.quorate.simulation.checker.ScriptedEnsemble.down;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.model.ServerId;
+import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.ElectionNotification;
+import io.quorate.protocol.peer.PeerMessage;
+import io.quorate.protocol.peer.ServerState;
+import io.quorate.protocol.peer.Vote;
+import io.quorate.protocol.txn.LoggedTxn;
+import io.quorate.replica.Effect;
+import io.quorate.replica.Event;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+
+class EpochsTest {
+    private static Effect vote(ServerId of, Zxid zxid, long epoch) {
+        return new Effect.SendNotification(
+                TWO, new ElectionNotification(ServerState.LOOKING, new Vote(of, zxid, 1, epoch), 2, ""));
+    }
+
+    @Test
+    void oneEpochAfterTheOtherIsInOrder() {
+        ScriptedEnsemble ensemble = ScriptedEnsemble.serving();
+        ensemble.write(1, 1);
+        ensemble.write(1, 2);
+        ensemble.startElection();
+        ensemble.serve(2);
+        ensemble.write(2, 1);
+        assertThat(ensemble.checker.epochCount()).isEqualTo(2);
+        assertThat(ensemble.checker.committedCount()).isEqualTo(3);
+        assertThat(ensemble.checker.lastCommitted()).isEqualTo(Zxid.of(2, 1));
+    }
+
+    @Test
+    void aSecondLeaderOfAnEpochIsFoundWhenItClaimsIt() {
+        ScriptedEnsemble ensemble = new ScriptedEnsemble();
+        ensemble.connect(TWO);
+        ensemble.acceptEpoch(LEADER, 1);
+        ensemble.acceptEpoch(TWO, 1);
+        ensemble.save(LEADER, 1, 1);
+        ensemble.emit(ONE, new Effect.StateChanged(ServerState.LEADING, "leading - discovery"));
+        ensemble.save(ONE, 1, 0);
+        assertViolates("I-ONE-LEADER", () -> ensemble.save(ONE, 1, 1));
+    }
+
+    @Test
+    void aSecondLeaderOfAnEpochIsFoundWhenItIsEstablished() {
+        ScriptedEnsemble ensemble = ScriptedEnsemble.serving();
+        assertViolates("I-ONE-LEADER", () -> ensemble.establish(ONE));
+    }
+
+    @Test
+    void epochsOnDiskDoNotGoBack() {
+        ScriptedEnsemble ensemble = ScriptedEnsemble.serving();
+        assertViolates("I-EPOCH-PROMISE", () -> ensemble.save(ONE, 0, 0));
+    }
+
+    @Test
+    void theCurrentEpochIsAPromisedOne() {
+        ScriptedEnsemble ensemble = ScriptedEnsemble.serving();
+        assertViolates("I-EPOCH-PROMISE", () -> ensemble.save(ONE, 1, 2));
+    }
+
+    @Test
+    void acceptedEpochIsDurableBeforeAckEpoch() {
+        ScriptedEnsemble ensemble = new ScriptedEnsemble();
+        ensemble.connect(ONE);
+        ensemble.acceptEpoch(LEADER, 1);
+        ensemble.sendToFollower(ONE, new PeerMessage.LeaderInfo(1, 0x10000));
+        assertViolates(
+                "I-EPOCH-PROMISE",
+                () -> ensemble.sendToLeader(ONE, new PeerMessage.AckEpoch(Zxid.ZERO, OptionalLong.of(0))));
+    }
+
+    @Test
+    void aLeaderPromisesItsOwnEpochFirst() {
+        ScriptedEnsemble ensemble = new ScriptedEnsemble();
+        ensemble.connect(ONE);
+        assertViolates("I-EPOCH-PROMISE", () -> ensemble.sendToFollower(ONE, new PeerMessage.LeaderInfo(1, 0x10000)));
+    }
+
+    @Test
+    void aVoteNamesTheEpochOnDisk() {
+        ScriptedEnsemble ensemble = ScriptedEnsemble.serving();
+        ensemble.startElection();
+        ensemble.emit(ONE, vote(ONE, Zxid.ZERO, 1));
+        assertViolates("I-EPOCH-PROMISE", () -> ensemble.emit(ONE, vote(ONE, Zxid.ZERO, 2)));
+    }
+
+    @Test
+    void aVoteNamesTheEndOfTheHistoryOnDisk() {
+        ScriptedEnsemble ensemble = ScriptedEnsemble.serving();
+        LoggedTxn txn = ensemble.propose(1, 1);
+        ensemble.receiveProposal(ONE, txn);
+        ensemble.startElection();
+        assertViolates("I-NO-APPLY-AHEAD", () -> ensemble.emit(ONE, vote(ONE, txn.zxid(), 1)));
+    }
+
+    @Test
+    void anEpochIsAcceptedOnce() {
+        ScriptedEnsemble ensemble = new ScriptedEnsemble();
+        ensemble.connect(ONE);
+        ensemble.acceptEpoch(LEADER, 1);
+        ensemble.acceptEpoch(ONE, 1);
+        assertViolates(
+                "I-EPOCH-FENCE",
+                () -> ensemble.emit(
+                        ONE, new Effect.SendToPeer(UP, new PeerMessage.AckEpoch(Zxid.ZERO, OptionalLong.of(0)))));
+    }
+
+    @Test
+    void proposalsOfAnOlderEpochAreNotAcknowledged() {
+        ScriptedEnsemble ensemble = ScriptedEnsemble.serving();
+        LoggedTxn txn = ensemble.propose(1, 1);
+        ensemble.receiveProposal(ONE, txn);
+        ensemble.flush(ONE, txn);
+        ensemble.flush(LEADER, txn);
+        ensemble.receiveProposal(TWO, txn);
+        ensemble.flush(TWO, txn);
+        ensemble.startElection();
+        for (ServerId server : new ServerId[] {ONE, TWO, LEADER}) {
+            ensemble.apply(server, txn);
+        }
+        ensemble.connect(ONE);
+        ensemble.acceptEpoch(LEADER, 2);
+        ensemble.acceptEpoch(ONE, 2);
+        assertViolates(
+                "I-EPOCH-FENCE", () -> ensemble.emit(ONE, new Effect.SendToPeer(UP, new PeerMessage.Ack(txn.zxid()))));
+    }
+
+    @Test
+    void aLeaderMayNotHavePromisedALaterEpoch() {
+        ScriptedEnsemble ensemble = new ScriptedEnsemble();
+        ensemble.connect(ONE);
+        ensemble.acceptEpoch(LEADER, 1);
+        ensemble.acceptEpoch(ONE, 1);
+        ensemble.save(LEADER, 1, 1);
+        ensemble.save(LEADER, 2, 1);
+        assertViolates("I-EPOCH-FENCE", () -> ensemble.establish(LEADER));
+    }
+
+    private static ScriptedEnsemble withAStragglerInEpochTwo() {
+        ScriptedEnsemble ensemble = ScriptedEnsemble.serving();
+        ensemble.writeWithoutOne(1, 1);
+        ensemble.startElection();
+        ensemble.connect(ONE);
+        ensemble.acceptEpoch(LEADER, 2);
+        ensemble.acceptEpoch(ONE, 2);
+        ensemble.save(LEADER, 2, 2);
+        ensemble.emit(LEADER, new Effect.StateChanged(ServerState.LEADING, "leading - synchronization"));
+        ensemble.sendDiffAndNewLeader(ONE, 2);
+        return ensemble;
+    }
+
+    @Test
+    void aFollowerAcknowledgesTheLeadersHistoryOnlyIfItHasIt() {
+        ScriptedEnsemble ensemble = withAStragglerInEpochTwo();
+        assertViolates(
+                "I-INITIAL-HISTORY",
+                () -> ensemble.emit(ONE, new Effect.SendToPeer(UP, new PeerMessage.Ack(Zxid.startOf(2)))));
+    }
+
+    @Test
+    void aFollowerEntersAnEpochOnlyWithItsHistory() {
+        ScriptedEnsemble ensemble = withAStragglerInEpochTwo();
+        assertViolates("I-EPOCH-HISTORY", () -> ensemble.save(ONE, 2, 2));
+    }
+
+    @Test
+    void aFollowerAcknowledgesTheLeadersHistoryOnlyOnceItsEpochIsOnDisk() {
+        ScriptedEnsemble ensemble = new ScriptedEnsemble();
+        ensemble.connect(ONE);
+        ensemble.acceptEpoch(LEADER, 1);
+        ensemble.acceptEpoch(ONE, 1);
+        ensemble.save(LEADER, 1, 1);
+        ensemble.emit(LEADER, new Effect.StateChanged(ServerState.LEADING, "leading - synchronization"));
+        ensemble.sendDiffAndNewLeader(ONE, 1);
+        assertViolates(
+                "I-INITIAL-HISTORY",
+                () -> ensemble.emit(ONE, new Effect.SendToPeer(UP, new PeerMessage.Ack(Zxid.startOf(1)))));
+    }
+
+    @Test
+    void aLeaderThatLacksWhatClientsHaveSeenIsFound() {
+        ScriptedEnsemble ensemble = ScriptedEnsemble.serving();
+        LoggedTxn txn = ensemble.writeWithoutOne(1, 1);
+        ensemble.emit(LEADER, Replies.ok(txn.zxid()));
+        lead(ensemble, ONE);
+        assertViolates("I-PRIMARY-INTEGRITY", () -> ensemble.establish(ONE));
+    }
+
+    @Test
+    void aLeaderThatLacksWhatIsCommittedIsFound() {
+        ScriptedEnsemble ensemble = ScriptedEnsemble.serving();
+        ensemble.writeWithoutOne(1, 1);
+        lead(ensemble, ONE);
+        assertViolates("I-DURABLE", () -> ensemble.establish(ONE));
+    }
+
+    /// A quorum's ACKs may reach a leader after that quorum has moved on to another leader.
+    @Test
+    void aLeaderMayBeEstablishedAfterTheNext() {
+        ScriptedEnsemble ensemble = ScriptedEnsemble.serving();
+        ensemble.write(1, 1);
+        lead(ensemble, ONE);
+        nextEpochWithout(ensemble, ONE);
+        ensemble.establish(ONE);
+        assertThat(ensemble.checker.epochCount()).isEqualTo(3);
+        assertThat(ensemble.checker.lastCommitted()).isEqualTo(Zxid.of(3, 1));
+    }
+
+    @Test
+    void aLeaderThatIsEstablishedAfterTheNextLacksNothingOfEarlierEpochs() {
+        ScriptedEnsemble ensemble = ScriptedEnsemble.serving();
+        ensemble.writeWithoutOne(1, 1);
+        lead(ensemble, ONE);
+        nextEpochWithout(ensemble, ONE);
+        assertViolates("I-DURABLE", () -> ensemble.establish(ONE));
+    }
+
+    /// The other two servers establish epoch 3 and commit a txn.
+    private static void nextEpochWithout(ScriptedEnsemble ensemble, ServerId server) {
+        assertThat(server).isEqualTo(ONE);
+        ensemble.connect(TWO);
+        ensemble.save(LEADER, 3, 1);
+        ensemble.sendToFollower(TWO, new PeerMessage.LeaderInfo(3, ScriptedEnsemble.PROTOCOL));
+        ensemble.save(TWO, 3, 1);
+        ensemble.sendToLeader(TWO, new PeerMessage.AckEpoch(ensemble.tree(TWO).zxid(), OptionalLong.of(1)));
+        ensemble.save(LEADER, 3, 3);
+        ensemble.emit(LEADER, new Effect.StateChanged(ServerState.LEADING, "leading - synchronization"));
+        ensemble.sendDiffAndNewLeader(TWO, 3);
+        ensemble.adopt(TWO, 3);
+        ensemble.establish(LEADER);
+        ensemble.activate(TWO, 3);
+        LoggedTxn txn = ensemble.txn(3, 1, "/later");
+        ensemble.emit(LEADER, new Effect.Append(txn), new Effect.SendToPeer(down(TWO), new PeerMessage.Proposal(txn)));
+        ensemble.flush(LEADER, txn);
+        ensemble.logAndAck(TWO, txn);
+        ensemble.apply(LEADER, txn);
+        ensemble.emit(LEADER, new Effect.SendToPeer(down(TWO), new PeerMessage.Commit(txn.zxid())));
+    }
+
+    private static void lead(ScriptedEnsemble ensemble, ServerId server) {
+        ensemble.startElection();
+        ensemble.emit(server, new Effect.StateChanged(ServerState.LEADING, "leading - discovery"));
+        ensemble.save(server, 2, 1);
+        ensemble.save(server, 2, 2);
+    }
+
+    @Test
+    void onlyAnEstablishedLeaderProposes() {
+        ScriptedEnsemble ensemble = ScriptedEnsemble.serving();
+        ensemble.startElection();
+        ensemble.emit(LEADER, new Effect.StateChanged(ServerState.LEADING, "leading - discovery"));
+        assertViolates(
+                "I-MSG",
+                () -> ensemble.emit(
+                        ONE, new Effect.SendToPeer(down(TWO), new PeerMessage.Proposal(ensemble.txn(1, 1, "/a")))));
+        assertViolates("I-INTEGRITY", () -> ensemble.emit(LEADER, new Effect.Append(ensemble.txn(1, 1, "/a"))));
+        assertViolates("I-INTEGRITY", () -> ensemble.emit(ONE, new Effect.Append(ensemble.txn(1, 1, "/a"))));
+    }
+
+    @Test
+    void anUnrequestedStorageResultIsFound() {
+        ScriptedEnsemble ensemble = ScriptedEnsemble.serving();
+        assertViolates("I-DURABLE", () -> ensemble.checker.stored(ONE, new Event.EpochsSaved(1, 1)));
+    }
+}

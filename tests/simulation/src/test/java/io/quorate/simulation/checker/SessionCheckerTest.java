@@ -1,0 +1,157 @@
+package io.quorate.simulation.checker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.model.ErrorCode;
+import io.quorate.model.OpCode;
+import io.quorate.model.SessionId;
+import io.quorate.protocol.client.ConnectResponse;
+import io.quorate.protocol.client.ServerMessage;
+import io.quorate.protocol.txn.LoggedTxn;
+import io.quorate.protocol.txn.Txn;
+import io.quorate.replica.ConnectionId;
+import io.quorate.replica.Effect;
+import io.quorate.replica.Event;
+import io.quorate.replica.Recovered;
+import io.quorate.simulation.reference.Reference;
+import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.tree.Tree;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Test;
+
+/// Commits txns that a correct leader would never propose.
+class SessionCheckerTest {
+    private final Txns txns = new Txns();
+    private final StateChecker checker =
+            new StateChecker(new Reference(), new SplittableRandom(1), DiskReloader.NEVER, CheckedServer.TICK_MILLIS);
+
+    private void commit(Txn txn) {
+        checker.commit(txns.next(txn));
+    }
+
+    static void assertViolates(String invariant, ThrowingCallable what) {
+        assertThatThrownBy(what)
+                .isInstanceOfSatisfying(
+                        InvariantViolation.class,
+                        violation -> assertThat(violation.invariant())
+                                .as(violation.getMessage())
+                                .isEqualTo(invariant));
+    }
+
+    @Test
+    void aSessionBeginsOnlyOnce() {
+        commit(Txns.begin());
+        assertViolates("I-SESSION-ID", () -> commit(Txns.begin()));
+    }
+
+    @Test
+    void anIdIsNotGivenAgainAfterItsSessionIsOver() {
+        commit(Txns.begin());
+        commit(Txns.end());
+        assertViolates("I-SESSION-ID", () -> commit(Txns.begin()));
+    }
+
+    @Test
+    void reservedIdsAreNotUsed() {
+        assertViolates("I-SESSION-ID", () -> checker.commit(txns.next(SessionId.NONE, Txns.begin())));
+        assertViolates("I-SESSION-ID", () -> checker.commit(txns.next(new SessionId(Long.MIN_VALUE), Txns.begin())));
+    }
+
+    @Test
+    void twoProposalsOfOneIdAreSeenBeforeEitherIsCommitted() {
+        CheckedServer server = CheckedServer.alone();
+        LoggedTxn first = txns.next(Txns.begin());
+        LoggedTxn second = txns.next(Txns.begin());
+        Event any = new Event.ClientDisconnected(new ConnectionId(1));
+        server.checker.stepped(server, any, List.of(new Effect.Append(first)));
+        assertViolates("I-SESSION-ID", () -> server.checker.stepped(server, any, List.of(new Effect.Append(second))));
+    }
+
+    @Test
+    void nothingIsDoneByASessionThatNoTxnHasBegun() {
+        assertViolates("I-SESSION-LIFE", () -> commit(Txns.create("/a", 1)));
+    }
+
+    @Test
+    void nothingIsDoneByASessionThatIsOver() {
+        commit(Txns.begin());
+        commit(Txns.end());
+        assertViolates("I-SESSION-LIFE", () -> commit(Txns.create("/a", 1)));
+    }
+
+    @Test
+    void aSessionEndsOnlyOnce() {
+        commit(Txns.begin());
+        commit(Txns.end());
+        assertViolates("I-SESSION-LIFE", () -> commit(Txns.end()));
+    }
+
+    @Test
+    void anEphemeralNeedsALiveSession() {
+        commit(Txns.begin());
+        commit(Txns.end());
+        assertViolates("I-EPHEMERAL", () -> commit(Txns.ephemeral("/e", 1)));
+    }
+
+    @Test
+    void aLocalSessionIsUpgradedBeforeItsEphemeralCreate() {
+        commit(new Txn.Failed(ErrorCode.EPHEMERAL_ON_LOCAL_SESSION));
+        assertViolates("I-LOCAL", () -> commit(Txns.begin()));
+    }
+
+    @Test
+    void closeSessionDeletesOnlyItsOwnEphemerals() {
+        commit(Txns.begin());
+        commit(Txns.create("/a", 1));
+        assertViolates("I-EPHEMERAL", () -> commit(Txns.end("/a")));
+    }
+
+    @Test
+    void ephemeralsHaveNoChildren() {
+        commit(Txns.begin());
+        commit(Txns.ephemeral("/e", 1));
+        assertViolates("I-EPHEMERAL-EXCLUSIVE", () -> commit(Txns.create("/e/a", 1)));
+    }
+
+    @Test
+    void aServerThatHasAppliedTheEndHasNothingOfTheSession() {
+        LoggedTxn begin = txns.next(Txns.begin());
+        LoggedTxn ephemeral = txns.next(Txns.ephemeral("/e", 1));
+        Tree before = txns.tree();
+        LoggedTxn end = txns.next(Txns.end("/e"));
+        Tree wrong = before.apply(end.header(), new Txn.Delete(OpCode.DELETE, "/none"))
+                .tree();
+        CheckedServer server = new CheckedServer(3, new Recovered(before, List.of(), 1, 1, true), 100);
+        List.of(begin, ephemeral).forEach(server.checker::commit);
+        server.start(new Recovered(before, List.of(), 1, 1, true));
+        server.checker.commit(end);
+        server.showTree(wrong);
+        assertViolates("I-EPHEMERAL", () -> server.pass(10));
+    }
+
+    @Test
+    void noNewClientIsGivenTheIdOfAnother() {
+        CheckedServer server = CheckedServer.alone();
+        server.connect(1);
+        SessionId first = server.tree().sessions().keyList().getFirst();
+        server.shownEffects = effects -> effects.stream()
+                .map(effect -> effect instanceof Effect.SendToClient(ConnectionId to, ServerMessage.Handshake _)
+                        ? new Effect.SendToClient(
+                                to,
+                                new ServerMessage.Handshake(new ConnectResponse(
+                                        CheckedServer.TIMEOUT_MILLIS, first, first.password(), true, false)))
+                        : effect)
+                .toList();
+        assertViolates("I-SESSION-ID", () -> server.connect(2));
+    }
+
+    @Test
+    void aSessionIsGrantedOnlyAfterItsCommit() {
+        CheckedServer server = CheckedServer.alone();
+        server.reportsCommits = false;
+        assertViolates("I-SESSION-LIFE", () -> server.connect(1));
+    }
+}

@@ -1,0 +1,494 @@
+package io.quorate.simulation.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.model.ServerId;
+import io.quorate.protocol.peer.PeerMessage;
+import io.quorate.protocol.peer.ServerState;
+import io.quorate.protocol.txn.LoggedTxn;
+import io.quorate.replica.EpochLimits;
+import io.quorate.replica.Event;
+import io.quorate.replica.Recovered;
+import io.quorate.replica.Status;
+import io.quorate.simulation.CheckedWorld;
+import io.quorate.simulation.client.ClientEnvironment;
+import io.quorate.simulation.client.Clients;
+import io.quorate.simulation.world.CompositeListener;
+import io.quorate.simulation.world.EnsembleSettings;
+import io.quorate.simulation.world.FaultInjector;
+import io.quorate.simulation.world.ForeignServer;
+import io.quorate.simulation.world.Interceptor;
+import io.quorate.simulation.world.Machine;
+import io.quorate.simulation.world.RandomStreams;
+import io.quorate.simulation.world.SimulationListener;
+import io.quorate.simulation.world.Trace;
+import io.quorate.simulation.world.World;
+import io.quorate.simulation.world.ZooKeeperBug;
+import io.quorate.simulation.world.ZooKeeperPeers;
+import io.quorate.simulation.zookeeper.ModelFactory;
+import io.quorate.storage.memory.DiskOperation;
+import io.quorate.storage.memory.FaultyDisk;
+import io.quorate.tree.Tree;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// A simulated ensemble with checkers, for scripted scenarios. Servers are identified by their ids. All waits
+/// use virtual time, and fail after a timeout.
+final class Scenario {
+    private static final long TIMEOUT_SECONDS = 300;
+    private static final int SESSION_TIMEOUT_MILLIS = 20_000;
+
+    /// A disk operation number that is never reached.
+    private static final int NEVER = Integer.MAX_VALUE;
+
+    private static final int TRACED_STEPS = 150;
+
+    private final @Nullable CheckedWorld checked;
+    private final World world;
+    private final FaultInjector faults;
+    private final Trace trace;
+    private final ClientEnvironment environment;
+    private final Rules rules = new Rules();
+    private final List<ScriptedClient> clients = new ArrayList<>();
+
+    private Scenario(EnsembleSettings setting, long seed) {
+        checked = new CheckedWorld(setting, new RandomStreams(seed));
+        world = checked.world();
+        faults = checked.faults();
+        trace = checked.trace();
+        environment = checked.environment();
+        world.setInterceptor(rules);
+    }
+
+    /// Without checkers.
+    private Scenario(EnsembleSettings setting) {
+        checked = null;
+        List<SimulationListener> all = new ArrayList<>();
+        world = new World(setting, new RandomStreams(1), new CompositeListener(all), new ModelFactory());
+        faults = new FaultInjector(world);
+        trace = new Trace(world.scheduler()::nowNanos, TRACED_STEPS);
+        all.add(trace);
+        List<ServerId> servers = world.machines().stream().map(Machine::id).toList();
+        environment = new ClientEnvironment(
+                world,
+                world.scheduler(),
+                servers,
+                setting.tickMillis(),
+                setting.extensions(),
+                entry -> {},
+                world.counters());
+        world.setInterceptor(rules);
+    }
+
+    /// An ensemble without checkers, for servers that start with existing data or receive illegal messages.
+    static Scenario unchecked(int servers) {
+        return new Scenario(ScenarioSettings.of(servers, 1000, 500));
+    }
+
+    /// A mixed ensemble whose ZooKeeper models have the given bugs.
+    ///
+    /// @param others a bit mask of the models; bit 0 is server 1
+    static Scenario mixed(int servers, long others, ZooKeeperBug... bugs) {
+        EnsembleSettings setting = ScenarioSettings.of(servers, 1000, 500)
+                .with(new ZooKeeperPeers(others, Set.of(bugs), ZooKeeperPeers.MIN_DEPTH_LIMIT));
+        return new Scenario(setting.forMixedEnsemble(), 1);
+    }
+
+    /// A reconfigurable mixed ensemble without checkers. Only the models check their own limits.
+    ///
+    /// @param spares the number of spare machines; their ids follow those of the servers
+    static Scenario reconfigurableMixed(int servers, int spares, long others) {
+        return new Scenario(ScenarioSettings.reconfigurable(servers, spares)
+                .with(new ZooKeeperPeers(others, Set.of(), ZooKeeperPeers.MIN_DEPTH_LIMIT)));
+    }
+
+    /// An ensemble with a low limit on the txns per epoch.
+    static Scenario of(int servers, EpochLimits epoch) {
+        return new Scenario(ScenarioSettings.of(servers, 1000, 500).with(0, epoch), 1);
+    }
+
+    /// All servers are stopped at first.
+    static Scenario of(int servers) {
+        return of(servers, 1);
+    }
+
+    static Scenario of(int servers, long seed) {
+        return of(servers, 1000, 500, seed);
+    }
+
+    /// Every read is confirmed by a quorum.
+    static Scenario linearizable(int servers) {
+        return new Scenario(ScenarioSettings.linearizable(servers), 1);
+    }
+
+    /// An ensemble with read-only mode enabled.
+    static Scenario withReadOnlyMode(int servers) {
+        return new Scenario(ScenarioSettings.withReadOnlyMode(servers), 1);
+    }
+
+    /// A reconfigurable ensemble.
+    ///
+    /// @param spares the number of spare machines; their ids follow those of the servers
+    static Scenario reconfigurable(int servers, int spares) {
+        return new Scenario(ScenarioSettings.reconfigurable(servers, spares), 1);
+    }
+
+    static Scenario reconfigurableWithObserverMasters(int voters, int observers) {
+        return new Scenario(ScenarioSettings.reconfigurableWithObserverMasters(voters, observers), 1);
+    }
+
+    /// An ensemble with limited bandwidth between its servers.
+    static Scenario lowBandwidth(int servers, long bytesPerSecond) {
+        return new Scenario(ScenarioSettings.lowBandwidth(servers, bytesPerSecond), 1);
+    }
+
+    static Scenario reconfigurableWithSmallCache(int servers) {
+        return new Scenario(ScenarioSettings.reconfigurableWithSmallCache(servers), 1);
+    }
+
+    static Scenario reconfigurableWithLocalSessions(int servers) {
+        return new Scenario(ScenarioSettings.reconfigurableWithLocalSessions(servers), 1);
+    }
+
+    /// Servers take a snapshot every `snapCount` txns, and cache at most `recentTxns` txns after a restart.
+    static Scenario of(int servers, int snapCount, int recentTxns) {
+        return of(servers, snapCount, recentTxns, 1);
+    }
+
+    static Scenario of(int servers, int snapCount, int recentTxns, long seed) {
+        return new Scenario(ScenarioSettings.of(servers, snapCount, recentTxns), seed);
+    }
+
+    World world() {
+        return world;
+    }
+
+    FaultInjector faults() {
+        return faults;
+    }
+
+    ClientEnvironment environment() {
+        return environment;
+    }
+
+    // ---- time
+
+    /// Runs the simulation until the condition holds.
+    void until(String what, BooleanSupplier condition) {
+        long end = world().scheduler().nowNanos() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
+        runWithTrace(() -> {
+            while (!condition.getAsBoolean()) {
+                if (world().scheduler().nowNanos() > end) {
+                    throw new AssertionError("timed out waiting until " + what);
+                }
+                world().step();
+            }
+        });
+    }
+
+    void pass(long seconds) {
+        passMillis(TimeUnit.SECONDS.toMillis(seconds));
+    }
+
+    void passMillis(long millis) {
+        runWithTrace(() -> world().runUntil(world().scheduler().nowNanos() + TimeUnit.MILLISECONDS.toNanos(millis)));
+    }
+
+    private void runWithTrace(Runnable what) {
+        try {
+            what.run();
+        } catch (RuntimeException | Error failure) {
+            failure.addSuppressed(new Throwable("last events:\n" + trace));
+            throw failure;
+        }
+    }
+
+    // ---- servers
+
+    /// Starts servers, and waits until they serve.
+    Scenario start(int... servers) {
+        launch(servers);
+        awaitServing(servers);
+        return this;
+    }
+
+    /// Starts servers without waiting.
+    void launch(int... servers) {
+        Arrays.stream(servers).forEach(faults::start);
+    }
+
+    Scenario startAll() {
+        return start(allServers());
+    }
+
+    int[] allServers() {
+        return world().machines().stream()
+                .mapToInt(machine -> (int) machine.id().value())
+                .toArray();
+    }
+
+    /// Cuts the power of these servers.
+    void crash(int... servers) {
+        Arrays.stream(servers).forEach(faults::powerOff);
+    }
+
+    void crashAll() {
+        faults.powerOffAll();
+    }
+
+    /// Starts servers on spare machines, and waits until they follow as non-voters.
+    void install(int... servers) {
+        Arrays.stream(servers).forEach(faults::install);
+        awaitServing(servers);
+    }
+
+    /// The ids of the members of the newest configuration.
+    int[] members() {
+        return world.operatorView().newest().members().keySet().stream()
+                .mapToInt(member -> (int) member.value())
+                .toArray();
+    }
+
+    boolean isUp(int server) {
+        return machine(server).isUp();
+    }
+
+    void awaitDown(int server) {
+        until("server " + server + " is down", () -> machine(server).isDown());
+    }
+
+    boolean isServing(int server) {
+        return isUp(server) && status(server).serving();
+    }
+
+    void awaitServing(int... servers) {
+        until(
+                "servers " + Arrays.toString(servers) + " serve",
+                () -> Arrays.stream(servers).allMatch(this::isServing));
+    }
+
+    boolean isLeading(int server) {
+        return isServing(server) && status(server).state() == ServerState.LEADING;
+    }
+
+    /// Waits for one of these servers to lead.
+    int awaitLeader(int... among) {
+        until(
+                "one of " + Arrays.toString(among) + " leads",
+                () -> Arrays.stream(among).anyMatch(this::isLeading));
+        return Arrays.stream(among).filter(this::isLeading).findFirst().orElseThrow();
+    }
+
+    int leader() {
+        return awaitLeader(allServers());
+    }
+
+    /// All servers except the leader.
+    int[] followers() {
+        return others(leader());
+    }
+
+    /// All servers except the given ones.
+    int[] others(int... but) {
+        return Arrays.stream(allServers())
+                .filter(server -> Arrays.stream(but).noneMatch(one -> one == server))
+                .toArray();
+    }
+
+    /// Partitions these servers from the others.
+    void isolate(Integer... servers) {
+        faults.partition(List.of(servers));
+    }
+
+    void heal() {
+        faults.heal();
+    }
+
+    /// Fails all disk operations of one kind, until the disk is repaired.
+    void failDisk(int server, DiskOperation kind) {
+        faults.failDisk(server, NEVER);
+        machine(server).disk().failFromOperation(1, EnumSet.of(kind));
+    }
+
+    /// Waits until a server is in the LOOKING state.
+    void awaitLooking(int server) {
+        until(
+                "server " + server + " looks for a leader",
+                () -> isUp(server) && status(server).state() == ServerState.LOOKING);
+    }
+
+    Machine machine(int server) {
+        return world().machine(new ServerId(server));
+    }
+
+    Status status(int server) {
+        return machine(server).status();
+    }
+
+    Tree tree(int server) {
+        return machine(server).tree();
+    }
+
+    /// The state that a restart of the server would recover.
+    Recovered disk(int server) {
+        return machine(server).reload();
+    }
+
+    boolean diskHas(int server, String path) {
+        return disk(server).tree().find(path) != null;
+    }
+
+    /// The mode of the last synchronization that a leader began with this server: `diff`, `trunc` or `snap`.
+    String syncModeOf(int server) {
+        return rules.syncModeOf(new ServerId(server));
+    }
+
+    /// Writes the same initial state to all disks. Call this before any server starts.
+    void beginWith(Tree past, LoggedTxn... log) {
+        for (int server : allServers()) {
+            beginWith(server, past, log);
+        }
+    }
+
+    /// Writes an initial state to one server's disk.
+    void beginWith(int server, Tree past, LoggedTxn... log) {
+        ForeignServer foreign = machine(server).foreign();
+        if (foreign != null) {
+            foreign.setInitialState(past);
+            return;
+        }
+        FaultyDisk disk = machine(server).disk();
+        disk.wipe();
+        new DiskCopy(disk, world.setting().storage()).fill(past, log);
+    }
+
+    // ---- rules for specific effects and events
+
+    /// From now on, drops the matching effects and events of a server.
+    void drop(int server, Predicate<Object> moment) {
+        rules.add(server, moment, Interceptor.Decision.DROP);
+    }
+
+    /// Kills the server right before the first matching effect or event.
+    void killBefore(int server, Predicate<Object> moment) {
+        rules.addOnce(server, moment, Interceptor.Decision.KILL_BEFORE);
+    }
+
+    void killAfter(int server, Predicate<Object> moment) {
+        rules.addOnce(server, moment, Interceptor.Decision.KILL_AFTER);
+    }
+
+    /// Tests every effect and event of a server against `moment`, and applies `verdict` to those that match.
+    void rule(int server, Predicate<Object> moment, Interceptor.Decision verdict) {
+        rules.add(server, moment, verdict);
+    }
+
+    /// Removes all rules.
+    void clearRules() {
+        rules.clear();
+    }
+
+    // ---- clients
+
+    /// A client with a new session on a server.
+    ScriptedClient client(int server) {
+        return client(server, SESSION_TIMEOUT_MILLIS);
+    }
+
+    ScriptedClient client(int server, int timeoutMillis) {
+        ScriptedClient client = new ScriptedClient(this, clients.size() + 1, timeoutMillis);
+        clients.add(client);
+        return client.connectTo(server);
+    }
+
+    /// A client that allows read-only mode, with a new session on a server.
+    ScriptedClient readOnlyClient(int server) {
+        ScriptedClient readOnlyClient =
+                new ScriptedClient(this, clients.size() + 1, SESSION_TIMEOUT_MILLIS).allowReadOnly();
+        clients.add(readOnlyClient);
+        return readOnlyClient.connectTo(server);
+    }
+
+    // ---- common setups
+
+    /// The leader logs a create from `client` without sending the proposal, and is killed.
+    void logsAloneAndCrashes(int leader, ScriptedClient client, String path) {
+        drop(leader, Match.sends(PeerMessage.Proposal.class));
+        killBefore(leader, Match.handles(Event.LogFlushed.class));
+        client.createAsync(path);
+        awaitDown(leader);
+        clearRules();
+        assertThat(diskHas(leader, path)).as("the orphan is on disk").isTrue();
+    }
+
+    /// Stops a server, creates `/missed1` to `/missed9`, and restarts the others, which clears their cached
+    /// txns.
+    ///
+    /// @return the leader of the others
+    int fallBehind(int server) {
+        crash(server);
+        ScriptedClient client = client(awaitLeader(others(server)));
+        for (int i = 1; i <= 9; i++) {
+            client.create("/missed" + i);
+        }
+        crash(others(server));
+        start(others(server));
+        return awaitLeader(others(server));
+    }
+
+    // ---- final checks
+
+    /// Ends all faults, and asserts that all members converge to the same state in memory and on disk.
+    void assertConverges() {
+        clearRules();
+        if (checked == null) {
+            faults.endAllFaults();
+            until(
+                    "all servers hold the same",
+                    () -> Arrays.stream(allServers())
+                            .allMatch(server ->
+                                    isServing(server) && tree(server).zxid().equals(tree(1).zxid())));
+        } else {
+            runWithTrace(() -> checked.endFaultsAndRecover(new Clients(0, environment, world.randomStreams())));
+        }
+        Tree first = tree(members()[0]);
+        boolean onlyOurs = world.setting().others().areFaulty();
+        for (int server : members()) {
+            if (onlyOurs && machine(server).isForeign()) {
+                continue;
+            }
+            assertThat(tree(server).zxid()).isEqualTo(first.zxid());
+            assertThat(tree(server).digest()).isEqualTo(first.digest());
+            assertThat(disk(server).tree().zxid()).isEqualTo(first.zxid());
+        }
+    }
+
+    /// Asserts that every member has these znodes.
+    void assertAllHave(String... paths) {
+        for (int server : members()) {
+            if (machine(server).isForeign() && world.setting().others().areFaulty()) {
+                continue;
+            }
+            for (String path : paths) {
+                assertThat(tree(server).find(path))
+                        .as("%s on server %d", path, server)
+                        .isNotNull();
+            }
+        }
+    }
+
+    void assertNoneHas(String path) {
+        for (int server : members()) {
+            assertThat(tree(server).find(path))
+                    .as("%s on server %d", path, server)
+                    .isNull();
+        }
+    }
+}

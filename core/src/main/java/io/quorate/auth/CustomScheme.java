@@ -1,6 +1,7 @@
 package io.quorate.auth;
 
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 
 /// Wraps a custom scheme so that its bugs cannot crash the server. An exception or a null result counts as a
 /// rejection.
@@ -34,13 +35,9 @@ public final class CustomScheme implements Scheme {
         return new Authentication.Refused("The authentication scheme \"" + name + "\" failed: " + reason + ".");
     }
 
-    private interface Check {
-        boolean test();
-    }
-
-    private static boolean falseOnFailure(Check check) {
+    private static boolean falseOnFailure(BooleanSupplier check) {
         try {
-            return check.test();
+            return check.getAsBoolean();
         } catch (RuntimeException | LinkageError e) {
             // If the scheme fails, deny access.
             return false;

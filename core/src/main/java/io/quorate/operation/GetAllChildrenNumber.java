@@ -42,9 +42,8 @@ final class GetAllChildrenNumber {
         while (!pending.isEmpty()) {
             Znode znode = pending.pop();
             count += znode.childCount();
-            for (String name : znode.childNames()) {
-                Znode child = znode.child(name);
-                if (child != null && child.childCount() > 0) {
+            for (Znode child : znode.childZnodes()) {
+                if (child.childCount() > 0) {
                     pending.push(child);
                 }
             }

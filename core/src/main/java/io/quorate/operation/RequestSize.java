@@ -56,15 +56,15 @@ public final class RequestSize {
                 };
     }
 
-    private static long upperBound(@Nullable String text) {
+    static long upperBound(@Nullable String text) {
         return text == null ? 0 : (long) text.length() * MAX_BYTES_PER_CHAR;
     }
 
-    private static long upperBound(byte @Nullable [] data) {
+    static long upperBound(byte @Nullable [] data) {
         return data == null ? 0 : data.length;
     }
 
-    private static long upperBound(@Nullable List<@Nullable Acl> acl) {
+    static long upperBound(@Nullable List<? extends @Nullable Acl> acl) {
         long bytes = 0;
         if (acl != null) {
             for (Acl entry : acl) {

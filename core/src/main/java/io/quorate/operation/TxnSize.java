@@ -1,14 +1,11 @@
 package io.quorate.operation;
 
-import io.quorate.model.Acl;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnCodec;
 import io.quorate.protocol.txn.TxnDigest;
 import io.quorate.protocol.txn.TxnHeader;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /// Computes the size of a txn in the log and in proposals. An oversized txn must never be proposed: it stops
 /// any server that cannot read it, and the whole ensemble once a quorum has logged it.
@@ -46,11 +43,15 @@ final class TxnSize {
         return MEMBER_BYTES
                 + switch (txn) {
                     case Txn.Create create ->
-                        upperBound(create.path()) + upperBound(create.data()) + upperBound(create.acl());
-                    case Txn.Delete delete -> upperBound(delete.path());
-                    case Txn.SetData setData -> upperBound(setData.path()) + upperBound(setData.data());
-                    case Txn.SetAcl setAcl -> upperBound(setAcl.path()) + upperBound(setAcl.acl());
-                    case Txn.Check check -> upperBound(check.path());
+                        RequestSize.upperBound(create.path())
+                                + RequestSize.upperBound(create.data())
+                                + RequestSize.upperBound(create.acl());
+                    case Txn.Delete delete -> RequestSize.upperBound(delete.path());
+                    case Txn.SetData setData ->
+                        RequestSize.upperBound(setData.path()) + RequestSize.upperBound(setData.data());
+                    case Txn.SetAcl setAcl ->
+                        RequestSize.upperBound(setAcl.path()) + RequestSize.upperBound(setAcl.acl());
+                    case Txn.Check check -> RequestSize.upperBound(check.path());
                     case Txn.Multi multi ->
                         multi.txns().stream().mapToLong(TxnSize::upperBound).sum();
                     // Its size was already limited when it was prepared.
@@ -58,23 +59,5 @@ final class TxnSize {
                     case Txn.CreateSession ignored -> 0;
                     case Txn.Failed ignored -> 0;
                 };
-    }
-
-    private static long upperBound(String text) {
-        return (long) text.length() * MAX_BYTES_PER_CHAR;
-    }
-
-    private static long upperBound(byte @Nullable [] data) {
-        return data == null ? 0 : data.length;
-    }
-
-    private static long upperBound(List<Acl> acl) {
-        long bytes = 0;
-        for (Acl entry : acl) {
-            bytes += MEMBER_BYTES
-                    + upperBound(entry.identity().scheme())
-                    + upperBound(entry.identity().id());
-        }
-        return bytes;
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.tree;
 
+import io.quorate.model.ZnodePath;
 import org.jspecify.annotations.Nullable;
 
 /// The path of a non-root znode and the path of its parent. The root's path is empty.
@@ -14,11 +15,6 @@ record ChildPath(String full, String parent) {
     }
 
     ZnodeName name() {
-        return ZnodeName.of(nameIn(full));
-    }
-
-    /// Returns the part after the last slash; empty for the root.
-    static String nameIn(String path) {
-        return path.substring(path.lastIndexOf('/') + 1);
+        return ZnodeName.of(ZnodePath.name(full));
     }
 }

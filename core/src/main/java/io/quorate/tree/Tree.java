@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 public final class Tree implements SnapshotSource {
     private static final String CONFIG = "/zookeeper/config";
 
+    /// The size of a znode in a snapshot, without its path and data.
+    private static final long SNAPSHOT_BYTES_PER_ZNODE = 76;
+
     private final Zxid zxid;
     private final Znode root;
     private final OrderedMap<SessionId, Integer> sessions;
@@ -292,6 +295,11 @@ public final class Tree implements SnapshotSource {
     /// The total length of all paths, in characters, and of all data, in bytes.
     public long approximateDataSize() {
         return dataSize;
+    }
+
+    /// The estimated size of an uncompressed snapshot.
+    public long approximateSnapshotBytes() {
+        return dataSize + SNAPSHOT_BYTES_PER_ZNODE * znodeCount();
     }
 
     @Override

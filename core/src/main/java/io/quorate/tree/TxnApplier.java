@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Applies one txn to a tree.
@@ -144,17 +145,13 @@ final class TxnApplier {
         return stat == null ? TxnResult.failed(setAcl.type(), ErrorCode.NO_NODE) : TxnResult.ok(setAcl.type(), stat);
     }
 
-    private interface ContentUpdate {
-        ZnodeContent of(Znode znode);
-    }
-
     /// Updates the znode at `path` and returns its new stat, or null if it does not exist.
-    private @Nullable Stat update(String path, ContentUpdate contentUpdate) {
+    private @Nullable Stat update(String path, Function<Znode, ZnodeContent> contentUpdate) {
         ZnodeTrail trail = edit.trailTo(path);
         if (trail == null) {
             return null;
         }
-        return edit.replace(trail, path, contentUpdate.of(trail.last())).stat();
+        return edit.replace(trail, path, contentUpdate.apply(trail.last())).stat();
     }
 
     private TxnResult multi(Txn.Multi multi) {

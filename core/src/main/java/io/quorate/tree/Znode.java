@@ -4,6 +4,7 @@ import io.quorate.model.Acl;
 import io.quorate.model.SessionId;
 import io.quorate.model.Stat;
 import io.quorate.model.StoredStat;
+import io.quorate.model.ZnodePath;
 import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.snapshot.EncodedZnode;
 import java.util.Iterator;
@@ -103,7 +104,7 @@ public final class Znode {
 
     /// Creates a childless znode whose owner type is known.
     static Znode at(String path, ZnodeContent content, OwnerType ownerType) {
-        return new Znode(Children.EMPTY, ZnodeName.of(ChildPath.nameIn(path)), ownerType, content, path);
+        return new Znode(Children.EMPTY, ZnodeName.of(ZnodePath.name(path)), ownerType, content, path);
     }
 
     /// Returns a copy of this znode, which is at `path`, with different data, ACL or stat.

@@ -2,10 +2,16 @@ package io.quorate.admin;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
 
-/// Formats numbers as ZooKeeper does.
+/// Formats numbers and times as ZooKeeper does.
 public final class Numbers {
     private static final int DECIMALS = 4;
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("EEE MMM dd HH:mm:ss zzz yyyy", Locale.US);
 
     private Numbers() {}
 
@@ -18,6 +24,11 @@ public final class Numbers {
         return BigDecimal.valueOf(value)
                 .setScale(DECIMALS, RoundingMode.HALF_UP)
                 .doubleValue();
+    }
+
+    /// Formats Unix time in the local time zone: `Sun Nov 22 15:42:55 UTC 2026`.
+    public static String time(long millis) {
+        return TIME.format(Instant.ofEpochMilli(millis).atZone(ZoneId.systemDefault()));
     }
 
     public static String hex(long value) {

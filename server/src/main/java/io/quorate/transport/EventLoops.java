@@ -16,10 +16,27 @@ public final class EventLoops {
                 threads, new DefaultThreadFactory(name, true), Sockets.ioHandlerFactory());
     }
 
+    /// Runs `work` on `loop`.
+    ///
+    /// @return false if the loop has shut down; `work` is then dropped, and the loop's connections are closed
+    public static boolean execute(EventLoop loop, Runnable work) {
+        try {
+            loop.execute(work);
+            return true;
+        } catch (RejectedExecutionException ignored) {
+            return false;
+        }
+    }
+
     /// Runs `work` on `loop` after its next poll of the sockets. Does nothing if the loop has shut down.
     public static void executeNextIteration(EventLoop loop, Runnable work) {
+        schedule(loop, 0, work);
+    }
+
+    /// Runs `work` on `loop` after a delay. Does nothing if the loop has shut down.
+    static void schedule(EventLoop loop, long nanos, Runnable work) {
         try {
-            var unused = loop.schedule(work, 0, TimeUnit.NANOSECONDS);
+            var unused = loop.schedule(work, nanos, TimeUnit.NANOSECONDS);
         } catch (RejectedExecutionException ignored) {
             // The loop has shut down, and its connections are closed.
         }

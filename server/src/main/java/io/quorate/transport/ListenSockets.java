@@ -44,9 +44,16 @@ public final class ListenSockets {
                 .schedule(() -> listener.config().setAutoRead(true), ACCEPT_PAUSE_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /// Resolves the address, binds, and waits for the result.
-    public static ChannelFuture bind(ServerBootstrap listener, InetSocketAddress address) {
-        return listener.bind(resolved(address)).awaitUninterruptibly();
+    /// Resolves the address, binds, and returns the listening channel.
+    ///
+    /// @param purpose what the port is for, in the error message
+    /// @throws PortUnavailableException if the port cannot be bound
+    public static Channel bind(ServerBootstrap listener, InetSocketAddress address, String purpose) {
+        ChannelFuture bound = listener.bind(resolved(address)).awaitUninterruptibly();
+        if (!bound.isSuccess()) {
+            throw new PortUnavailableException(bindFailureMessage(purpose, address, bound.cause()), bound.cause());
+        }
+        return bound.channel();
     }
 
     static InetSocketAddress resolved(InetSocketAddress address) {

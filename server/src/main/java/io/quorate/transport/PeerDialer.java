@@ -11,7 +11,6 @@ import io.netty.util.concurrent.Future;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -85,17 +84,19 @@ public final class PeerDialer {
 
     /// Stops connecting without calling the {@link Callback}. Must run on the event loop.
     public void cancel() {
-        finish(null);
+        done = true;
+        if (timeout != null) {
+            timeout.cancel(false);
+        }
+        for (Channel channel : List.copyOf(inFlight)) {
+            var unused = channel.close();
+        }
     }
 
     private void resolve(InetSocketAddress address, int attempt) {
         Thread.ofVirtual().name("resolve " + address.getHostString()).start(() -> {
             InetSocketAddress resolved = new InetSocketAddress(address.getHostString(), address.getPort());
-            try {
-                loop.execute(() -> connect(address, resolved, attempt));
-            } catch (RejectedExecutionException ignored) {
-                // The port has been closed.
-            }
+            EventLoops.execute(loop, () -> connect(address, resolved, attempt));
         });
     }
 
@@ -137,7 +138,7 @@ public final class PeerDialer {
         }
     }
 
-    /// @param end succeeded if the connection is ready for use
+    /// @param result successful if the connection is ready for use
     private void attemptFinished(Future<?> result, Channel channel, InetSocketAddress address, int attempt) {
         inFlight.remove(channel);
         if (!result.isSuccess()) {
@@ -146,7 +147,8 @@ public final class PeerDialer {
         } else if (done) {
             var unused = channel.close();
         } else {
-            finish(channel);
+            // This attempt has won, so the others stop.
+            cancel();
             callback.connected(channel);
         }
     }
@@ -174,18 +176,6 @@ public final class PeerDialer {
         if (!done) {
             cancel();
             callback.failed(reason);
-        }
-    }
-
-    private void finish(@Nullable Channel winner) {
-        done = true;
-        if (timeout != null) {
-            timeout.cancel(false);
-        }
-        for (Channel channel : List.copyOf(inFlight)) {
-            if (!channel.equals(winner)) {
-                var unused = channel.close();
-            }
         }
     }
 

@@ -6,8 +6,4 @@ import io.quorate.transport.tls.Encryption;
 /// The TLS and SASL settings for connections between the servers of an ensemble.
 public record PeerSecurity(Encryption encryption, PeerAuthentication sasl) {
     public static final PeerSecurity NONE = new PeerSecurity(Encryption.NONE, PeerAuthentication.NONE);
-
-    public static PeerSecurity of(Encryption encryption) {
-        return new PeerSecurity(encryption, PeerAuthentication.NONE);
-    }
 }

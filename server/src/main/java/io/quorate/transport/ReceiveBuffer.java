@@ -1,6 +1,7 @@
 package io.quorate.transport;
 
 import io.netty.buffer.ByteBuf;
+import io.quorate.protocol.JuteReader;
 import java.util.Arrays;
 
 /// A peer's received bytes that have not been decoded yet, in one array. The decoder rejects oversized
@@ -39,11 +40,7 @@ public final class ReceiveBuffer {
     }
 
     public int intAt(int from) {
-        int at = start + from;
-        return (bytes[at] & 0xff) << 24
-                | (bytes[at + 1] & 0xff) << 16
-                | (bytes[at + 2] & 0xff) << 8
-                | (bytes[at + 3] & 0xff);
+        return JuteReader.intAt(bytes, start + from);
     }
 
     /// Consumes the first `count` bytes.

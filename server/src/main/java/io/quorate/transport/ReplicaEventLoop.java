@@ -1,8 +1,6 @@
 package io.quorate.transport;
 
 import io.netty.channel.EventLoop;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 
 /// The event loop that the replica runs on. Each iteration first polls the sockets and then runs the queued
 /// tasks. Tasks that are submitted after shutdown are dropped.
@@ -15,11 +13,7 @@ public final class ReplicaEventLoop {
 
     /// Runs `work` in the current iteration, or wakes the loop for it. Thread-safe.
     public void execute(Runnable work) {
-        try {
-            loop.execute(work);
-        } catch (RejectedExecutionException ignored) {
-            // The loop has shut down.
-        }
+        EventLoops.execute(loop, work);
     }
 
     /// Runs `work` after the next poll of the sockets.
@@ -29,10 +23,6 @@ public final class ReplicaEventLoop {
 
     /// Runs `work` after a delay.
     public void schedule(long nanos, Runnable work) {
-        try {
-            var unused = loop.schedule(work, nanos, TimeUnit.NANOSECONDS);
-        } catch (RejectedExecutionException ignored) {
-            // The loop has shut down.
-        }
+        EventLoops.schedule(loop, nanos, work);
     }
 }

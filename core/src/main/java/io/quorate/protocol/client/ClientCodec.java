@@ -126,12 +126,6 @@ public final class ClientCodec {
         return RequestCodec.readBody(op, in);
     }
 
-    /// The inverse of {@link #readRequestBody}. {@link Request.Malformed} and {@link Request.Unknown} are
-    /// written as an empty body, which the receiving server also rejects.
-    public static void writeRequestBody(Request request, JuteWriter out) {
-        RequestCodec.writeBody(request, out);
-    }
-
     public static void writeRequest(int xid, Request request, JuteWriter out) {
         out.writeInt(xid);
         out.writeInt(

@@ -4,9 +4,9 @@ import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.TxnDigest;
 
-/// Receives the content of a snapshot in stream order.
+/// Receives the content of a snapshot in stream order. By default, sessions and the digest are ignored.
 public interface SnapshotSink {
-    void session(SessionId session, int timeoutMillis);
+    default void session(SessionId session, int timeoutMillis) {}
 
     /// Parents come before children; the root first, with an empty path.
     ///
@@ -19,5 +19,5 @@ public interface SnapshotSink {
     }
 
     /// The digest of the tree after the txn `zxid`, if the snapshot carries one.
-    void digest(Zxid zxid, TxnDigest digest);
+    default void digest(Zxid zxid, TxnDigest digest) {}
 }

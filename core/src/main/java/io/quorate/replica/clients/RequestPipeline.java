@@ -13,6 +13,7 @@ import io.quorate.operation.OperationResult;
 import io.quorate.operation.Operations;
 import io.quorate.operation.ReadContext;
 import io.quorate.operation.ReadSettings;
+import io.quorate.protocol.client.ClientCodec;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
 import io.quorate.protocol.client.ServerMessage;
@@ -47,7 +48,6 @@ import org.jspecify.annotations.Nullable;
 /// The requests of a session are answered in order. A read waits only for earlier writes of its own session. A
 /// write is sent to the leader immediately and is answered when its txn has been applied on this server.
 public final class RequestPipeline {
-    private static final int PING_XID = -2;
     private static final Request IMPLICIT_SYNC = new Request.PathOnly(OpCode.SYNC, "/");
 
     private final Settings settings;
@@ -320,7 +320,7 @@ public final class RequestPipeline {
                     "xid %d of session %s".formatted(xid, client.session()));
         } else if (request.op() == OpCode.PING) {
             // The reply always has the ping xid, regardless of the request's xid.
-            send(client, new ServerMessage.Reply(PING_XID, zxid(), ErrorCode.OK, new Response.Empty()));
+            send(client, new ServerMessage.Reply(ClientCodec.PING_XID, zxid(), ErrorCode.OK, new Response.Empty()));
         } else if (client.isClosing() && request.op() == OpCode.CLOSE_SESSION) {
             localSessions.remove(client.session());
             send(client, new ServerMessage.Reply(xid, zxid(), ErrorCode.OK, new Response.Empty()));

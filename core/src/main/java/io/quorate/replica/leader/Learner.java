@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// The state that a leader or observer master keeps for one connected learner.
 public final class Learner {
     /// The version of the quorum protocol since ZooKeeper 3.4.
-    public static final int PROTOCOL_VERSION = 0x10000;
+    public static final int PROTOCOL_VERSION = PeerCodec.PROTOCOL_VERSION;
 
     /// `quorate backup` connects as an observer with at least this id, far above the ids of members.
     public static final long FIRST_BACKUP_ID = 1_000_000;

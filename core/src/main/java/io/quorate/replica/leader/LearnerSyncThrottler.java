@@ -14,9 +14,6 @@ final class LearnerSyncThrottler {
     /// ZooKeeper's default limit. Its learners buffer a DIFF in memory, so they are never sent more than this.
     private static final double ZOOKEEPER_LOG_FACTOR = 0.33;
 
-    /// The size of a znode in a snapshot, without its path and data.
-    private static final int ZNODE_BYTES = 76;
-
     private static final int MAX_REMEMBERED_BACKUPS = 16;
 
     private final SyncLimits limits;
@@ -62,7 +59,7 @@ final class LearnerSyncThrottler {
         }
         double factor =
                 learner.runsZooKeeper() ? Math.min(limits.logFactor(), ZOOKEEPER_LOG_FACTOR) : limits.logFactor();
-        return (long) (factor * (tree.approximateDataSize() + (double) tree.znodeCount() * ZNODE_BYTES));
+        return (long) (factor * tree.approximateSnapshotBytes());
     }
 
     /// Records that the log files cannot supply the txns after `zxid`, and therefore not those after an older zxid.

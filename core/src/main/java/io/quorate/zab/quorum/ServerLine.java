@@ -1,5 +1,6 @@
 package io.quorate.zab.quorum;
 
+import io.quorate.model.HostPort;
 import io.quorate.model.ServerId;
 import java.util.ArrayList;
 import java.util.List;
@@ -109,13 +110,9 @@ public final class ServerLine {
         List<String> parts = split(text);
         return switch (parts.size()) {
             case 1 -> "0.0.0.0:" + clientPort(parts.getFirst());
-            case 2 -> bracketed(parts.get(0)) + ":" + clientPort(parts.get(1));
+            case 2 -> new HostPort(parts.get(0), clientPort(parts.get(1))).toString();
             default -> throw badForm();
         };
-    }
-
-    private static String bracketed(String host) {
-        return host.indexOf(':') < 0 ? host : "[" + host + "]";
     }
 
     /// Port 0 selects any free port, as in `clientPort`.

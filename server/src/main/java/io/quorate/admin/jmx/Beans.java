@@ -1,5 +1,6 @@
 package io.quorate.admin.jmx;
 
+import io.quorate.admin.Numbers;
 import io.quorate.admin.ServerStats;
 import io.quorate.metrics.Metric;
 import io.quorate.protocol.peer.ServerState;
@@ -199,7 +200,7 @@ public final class Beans implements AutoCloseable {
     }
 
     private String zxid() {
-        return "0x" + Long.toHexString(stats.status().zxid().value());
+        return stats.status().zxid().toString();
     }
 
     private Supplier<Object> counter(String name) {
@@ -207,7 +208,7 @@ public final class Beans implements AutoCloseable {
     }
 
     private String startTime() {
-        return ConnectionBeans.time(System.currentTimeMillis() - stats.uptimeMillis());
+        return Numbers.time(System.currentTimeMillis() - stats.uptimeMillis());
     }
 
     @Override

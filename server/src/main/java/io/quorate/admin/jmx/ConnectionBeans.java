@@ -6,11 +6,7 @@ import io.quorate.admin.ServerStats;
 import io.quorate.admin.words.ConnectionLine;
 import io.quorate.model.SessionId;
 import java.net.Inet6Address;
-import java.time.Instant;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -20,9 +16,6 @@ import javax.management.ObjectName;
 /// values of the last refresh. With more than {@link #MAX_BEANS} clients, none are registered.
 final class ConnectionBeans {
     static final int MAX_BEANS = 1000;
-
-    private static final DateTimeFormatter TIME =
-            DateTimeFormatter.ofPattern("EEE MMM dd HH:mm:ss zzz yyyy", Locale.US);
 
     private final ServerStats stats;
 
@@ -70,7 +63,7 @@ final class ConnectionBeans {
                                 + first.remote().getPort())
                 .attribute("SessionId", String.class, () -> first.session().toString())
                 .attribute("SessionTimeout", int.class, first::timeoutMillis)
-                .attribute("StartedTime", String.class, () -> time(first.establishedMillis()))
+                .attribute("StartedTime", String.class, () -> Numbers.time(first.establishedMillis()))
                 .attribute(
                         "EphemeralNodes",
                         String[].class,
@@ -98,10 +91,6 @@ final class ConnectionBeans {
 
     private static String lastResponseTime(Connections.Row row) {
         long agoMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime()) - row.lastResponseMillis();
-        return time(System.currentTimeMillis() - agoMillis);
-    }
-
-    static String time(long millis) {
-        return TIME.format(Instant.ofEpochMilli(millis).atZone(ZoneId.systemDefault()));
+        return Numbers.time(System.currentTimeMillis() - agoMillis);
     }
 }

@@ -2,10 +2,9 @@ package io.quorate.admin.words;
 
 import io.quorate.admin.Connections;
 import io.quorate.admin.Numbers;
+import io.quorate.model.HostPort;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
-import java.net.Inet6Address;
-import java.net.InetAddress;
 import org.jspecify.annotations.Nullable;
 
 /// Formats a connection for `stat` (brief) and `cons` (full).
@@ -18,10 +17,9 @@ public final class ConnectionLine {
     }
 
     public static String address(Connections.Row row) {
-        InetAddress address = row.remote().getAddress();
-        String host = address.getHostAddress();
-        return "/" + (address instanceof Inet6Address ? "[" + host + "]" : host) + ":"
-                + row.remote().getPort();
+        return "/"
+                + new HostPort(
+                        row.remote().getAddress().getHostAddress(), row.remote().getPort());
     }
 
     static String full(Connections.Row row) {

@@ -10,7 +10,7 @@ import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.SessionsAndWatches;
 import io.quorate.replica.Status;
-import java.util.List;
+import java.util.Collection;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -96,11 +96,13 @@ public final class FourLetterAnswers {
             }
             case "telnet close" -> "";
             case "srvr" -> version() + server(connections);
-            case "stat" -> version() + clients(connections) + server(connections);
+            case "stat" ->
+                version() + "Clients:\n" + lines(connections.rows(), ConnectionLine::brief) + "\n"
+                        + server(connections);
             case "mntr" -> monitor(connections);
             case "conf" -> configuration();
-            case "envi" -> "Environment:\n" + lines(Environment.lines(stats.version()));
-            case "cons" -> full(connections);
+            case "envi" -> "Environment:\n" + lines(Environment.lines(stats.version()), Function.identity());
+            case "cons" -> lines(connections.rows(), ConnectionLine::full) + "\n";
             case "wchs" -> watches();
             case "hash" -> digests(status);
             case "hotp" -> HotPathList.text(stats);
@@ -153,21 +155,10 @@ public final class FourLetterAnswers {
         return text.toString();
     }
 
-    private static String clients(Connections connections) {
-        StringBuilder text = new StringBuilder("Clients:\n");
-        connections.rows().forEach(row -> text.append(ConnectionLine.brief(row)).append('\n'));
-        return text.append('\n').toString();
-    }
-
     private String monitor(Connections connections) {
-        StringBuilder text = new StringBuilder();
-        Monitor.lines(stats, connections)
-                .forEach((name, value) -> text.append("zk_")
-                        .append(name)
-                        .append('\t')
-                        .append(value)
-                        .append('\n'));
-        return text.toString();
+        return lines(
+                Monitor.lines(stats, connections).entrySet(),
+                metric -> "zk_" + metric.getKey() + "\t" + metric.getValue());
     }
 
     private String watches() {
@@ -177,19 +168,10 @@ public final class FourLetterAnswers {
     }
 
     private static String digests(Status status) {
-        StringBuilder text = new StringBuilder();
-        status.digests()
-                .forEach(past -> text.append(Long.toHexString(past.zxid().value()))
-                        .append(": ")
-                        .append(past.digest().treeDigest())
-                        .append('\n'));
-        return text.toString();
-    }
-
-    private static String full(Connections connections) {
-        StringBuilder text = new StringBuilder();
-        connections.rows().forEach(row -> text.append(ConnectionLine.full(row)).append('\n'));
-        return text.append('\n').toString();
+        return lines(
+                status.digests(),
+                past -> Long.toHexString(past.zxid().value()) + ": "
+                        + past.digest().treeDigest());
     }
 
     private String configuration() {
@@ -225,9 +207,10 @@ public final class FourLetterAnswers {
         text.append(name).append('=').append(value).append('\n');
     }
 
-    private static String lines(List<String> lines) {
+    /// One line per item, each with a newline.
+    private static <T> String lines(Collection<T> items, Function<T, String> format) {
         StringBuilder text = new StringBuilder();
-        lines.forEach(line -> text.append(line).append('\n'));
+        items.forEach(item -> text.append(format.apply(item)).append('\n'));
         return text.toString();
     }
 }

@@ -1,23 +1,17 @@
 package io.quorate.admin.words;
 
 import io.quorate.admin.Connections;
+import io.quorate.admin.Numbers;
 import io.quorate.model.SessionId;
 import io.quorate.replica.SessionsAndWatches;
-import java.time.Instant;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /// The output of `dump`: the expiry times of sessions and connections, and the ephemeral znodes of each session.
 final class SessionDump {
-    /// Such as `Sun Nov 22 15:42:55 UTC 2026`.
-    private static final DateTimeFormatter INSTANT =
-            DateTimeFormatter.ofPattern("EEE MMM dd HH:mm:ss zzz yyyy", Locale.US);
 
     private final StringBuilder text = new StringBuilder();
 
@@ -73,8 +67,7 @@ final class SessionDump {
         int all = expiries.values().stream().mapToInt(List::size).sum();
         line(title + " Sets (" + expiries.size() + ")/(" + all + "):");
         expiries.forEach((millis, entries) -> {
-            line(entries.size() + " expire at "
-                    + INSTANT.format(Instant.ofEpochMilli(millis).atZone(ZoneId.systemDefault())) + ":");
+            line(entries.size() + " expire at " + Numbers.time(millis) + ":");
             entries.forEach(entry -> line("\t" + entry));
         });
     }

@@ -1,6 +1,7 @@
 package io.quorate.runtime.clients;
 
 import io.quorate.admin.words.FourLetterAnswers;
+import io.quorate.model.HostPort;
 import io.quorate.runtime.backpressure.ResponseMemoryLimit;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.configuration.TlsKeys;
@@ -17,7 +18,6 @@ import io.quorate.transport.clients.ConnectionThrottle;
 import io.quorate.transport.clients.FourLetterWords;
 import io.quorate.transport.clients.ListeningPort;
 import io.quorate.transport.clients.TransportSettings;
-import io.quorate.transport.clients.UnreadOutput;
 import io.quorate.transport.clients.statistics.ConnectionTable;
 import io.quorate.transport.tls.Encryption;
 import io.quorate.zab.quorum.Member;
@@ -68,8 +68,8 @@ public final class ClientPorts {
         Encryption plain = tls != null && tls.unified() ? secure.orPlain(false) : Encryption.NONE;
         ClientListener clients = new ClientListener(loops, transportSettings(config), plain, inbox, answers);
         shutdown.add(clients::close);
-        if (config.membership().service().reads().room() instanceof ResponseMemoryLimit unread) {
-            unread.setUnreadBytes(UnreadOutput.of(clients));
+        if (config.membership().service().reads().room() instanceof ResponseMemoryLimit limit) {
+            limit.setUnreadBytes(clients::unreadOutputBytes);
         }
         int port = listen(config.clients().host(), config.clients().port(), clients.defaultPort());
         int securePort = NONE;
@@ -127,11 +127,7 @@ public final class ClientPorts {
 
     /// Formats the address as in a `server.N` line.
     private static String address(@Nullable String host, int port) {
-        if (port < 0) {
-            return "";
-        }
-        String shown = host == null ? "0.0.0.0" : host.indexOf(':') < 0 ? host : "[" + host + "]";
-        return shown + ":" + port;
+        return port < 0 ? "" : new HostPort(host == null ? "0.0.0.0" : host, port).toString();
     }
 
     /// @param port {@link #NONE} to open no port
@@ -153,18 +149,20 @@ public final class ClientPorts {
         ServerConfig.Clients clients = config.clients();
         ServerConfig.Throttling throttling = clients.throttling();
         TransportSettings defaults = TransportSettings.defaults();
-        return defaults.with(new TransportSettings.Connections(
-                        clients.maxPerAddress(), clients.maxConnections(), clients.handshakeTimeoutMillis()))
-                .with(new TransportSettings.Requests(
+        return new TransportSettings(
+                new TransportSettings.Connections(
+                        clients.maxPerAddress(), clients.maxConnections(), clients.handshakeTimeoutMillis()),
+                new TransportSettings.Requests(
                         clients.maxFrameBytes(),
                         defaults.requests().outstandingPerConnection(),
                         outstandingLimit(config),
                         throttling.maxRequests(),
                         throttling.maxWaitMillis(),
-                        new TransportSettings.Large(throttling.largeRequestBytes(), throttling.largeRequestsBytes())))
-                .with(connectionThrottle(throttling.connectionTokens()))
-                .withBacklog(clients.backlog())
-                .withSlowMillis(clients.slowRequestMillis());
+                        new TransportSettings.Large(throttling.largeRequestBytes(), throttling.largeRequestsBytes())),
+                defaults.memory(),
+                connectionThrottle(throttling.connectionTokens()),
+                clients.backlog(),
+                clients.slowRequestMillis());
     }
 
     private static ConnectionThrottle.Settings connectionThrottle(ServerConfig.ConnectionTokens tokens) {

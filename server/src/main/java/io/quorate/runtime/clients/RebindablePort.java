@@ -1,5 +1,6 @@
 package io.quorate.runtime.clients;
 
+import io.quorate.model.HostPort;
 import io.quorate.transport.PortUnavailableException;
 import io.quorate.transport.clients.ListeningPort;
 import java.net.InetAddress;
@@ -100,9 +101,9 @@ final class RebindablePort {
     }
 
     private static InetSocketAddress parseAddress(String target) {
-        int colon = target.lastIndexOf(':');
-        String host = target.substring(0, colon).replace("[", "").replace("]", "");
-        int port = Integer.parseInt(target.substring(colon + 1));
-        return host.equals("0.0.0.0") ? new InetSocketAddress(port) : InetSocketAddress.createUnresolved(host, port);
+        HostPort address = HostPort.parse(target);
+        return address.host().equals("0.0.0.0")
+                ? new InetSocketAddress(address.port())
+                : InetSocketAddress.createUnresolved(address.host(), address.port());
     }
 }

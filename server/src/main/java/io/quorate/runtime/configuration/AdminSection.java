@@ -21,7 +21,6 @@ final class AdminSection {
 
     private static final int DEFAULT_PORT = 8080;
     private static final int DEFAULT_METRICS_PORT = 7000;
-    private static final int MAX_PORT = 65_535;
 
     private final ConfigValues values;
 
@@ -137,7 +136,7 @@ final class AdminSection {
     private int port(String key, int defaults) throws InvalidConfigException {
         String expected = "a port from 1 to 65535, or 0 for any free port";
         int port = values.propertyNumber(key, defaults, 0, expected);
-        if (port > MAX_PORT && enabled()) {
+        if (port > ConfigValues.MAX_PORT && enabled()) {
             throw InvalidConfigException.badValue(key, String.valueOf(port), expected);
         }
         return port;

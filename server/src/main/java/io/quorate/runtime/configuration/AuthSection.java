@@ -180,12 +180,6 @@ final class AuthSection {
     }
 
     private Set<String> commaSeparated(String key) {
-        Set<String> words = new LinkedHashSet<>();
-        for (String word : values.property(key, "").split(",", -1)) {
-            if (!word.isBlank()) {
-                words.add(word.trim());
-            }
-        }
-        return words;
+        return new LinkedHashSet<>(ConfigValues.commaSeparated(values.property(key, "")));
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.runtime.configuration;
 
+import io.quorate.model.HostPort;
 import io.quorate.zab.quorum.Member;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -22,18 +23,19 @@ record ClientAddress(@Nullable String host, int port) {
         if (own == null || line == null) {
             return of(host, port);
         }
-        String lineHost = hostOf(line);
-        int linePort = portOf(line);
-        if (port != null && host != null && (port != linePort || !isSameAddress(stripBrackets(host), lineHost))) {
+        HostPort address = HostPort.parse(line);
+        if (port != null
+                && host != null
+                && (port != address.port() || !isSameAddress(HostPort.stripBrackets(host), address.host()))) {
             throw new InvalidConfigException("Client address in the line of server." + own.server() + " is " + line
                     + ", but clientPortAddress and clientPort are " + host + ":" + port
                     + ": expected the same, or no clientPortAddress");
         }
-        if (port != null && port != linePort) {
+        if (port != null && port != address.port()) {
             values.warn("clientPort=" + port + " has no effect: the line of server." + own.server() + " has port "
-                    + linePort + ".");
+                    + address.port() + ".");
         }
-        return new ClientAddress(lineHost.equals(WILDCARD_ADDRESS) ? null : lineHost, linePort);
+        return new ClientAddress(address.host().equals(WILDCARD_ADDRESS) ? null : address.host(), address.port());
     }
 
     /// Reads the address for TLS clients. As in ZooKeeper, two different ports are an error here.
@@ -46,15 +48,17 @@ record ClientAddress(@Nullable String host, int port) {
         if (own == null || line == null) {
             return of(host, port);
         }
-        String lineHost = hostOf(line);
-        if (port != null && (port != portOf(line) || (host != null && !isSameAddress(stripBrackets(host), lineHost)))) {
+        HostPort address = HostPort.parse(line);
+        if (port != null
+                && (port != address.port()
+                        || (host != null && !isSameAddress(HostPort.stripBrackets(host), address.host())))) {
             throw new InvalidConfigException(
                     "The line of server." + own.server() + " has the TLS client address " + line
                             + ", but its zoo.cfg has secureClientPort=" + port
                             + (host == null ? "" : " and secureClientPortAddress=" + host)
                             + ": expected the same, or none of these keys");
         }
-        return new ClientAddress(lineHost.equals(WILDCARD_ADDRESS) ? null : lineHost, portOf(line));
+        return new ClientAddress(address.host().equals(WILDCARD_ADDRESS) ? null : address.host(), address.port());
     }
 
     private static @Nullable String host(ConfigValues values, String key, @Nullable Integer port)
@@ -67,15 +71,7 @@ record ClientAddress(@Nullable String host, int port) {
     }
 
     private static ClientAddress of(@Nullable String host, @Nullable Integer port) {
-        return new ClientAddress(host == null ? null : stripBrackets(host), port == null ? -1 : port);
-    }
-
-    private static String hostOf(String line) {
-        return stripBrackets(line.substring(0, line.lastIndexOf(':')));
-    }
-
-    private static int portOf(String line) {
-        return Integer.parseInt(line.substring(line.lastIndexOf(':') + 1));
+        return new ClientAddress(host == null ? null : HostPort.stripBrackets(host), port == null ? -1 : port);
     }
 
     /// As in ZooKeeper, resolved addresses are compared, and the wildcard address matches every address.
@@ -86,9 +82,5 @@ record ClientAddress(@Nullable String host, int port) {
         } catch (UnknownHostException e) {
             return host.equalsIgnoreCase(lineHost);
         }
-    }
-
-    private static String stripBrackets(String host) {
-        return host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host;
     }
 }

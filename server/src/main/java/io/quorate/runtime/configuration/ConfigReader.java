@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 /// Builds a {@link ServerConfig} from the server's arguments: the path of a zoo.cfg, or `<port> <dataDir>
 /// [tickTime] [maxClientCnxns]` for a standalone server.
 public final class ConfigReader {
-    private static final int MAX_PORT = 65_535;
     private static final int MIN_TIMEOUT_TICKS = 2;
     private static final int MAX_TIMEOUT_TICKS = 20;
     private static final int STANDALONE_INIT_LIMIT = 10;
@@ -28,8 +27,6 @@ public final class ConfigReader {
 
     /// A frame or log record must fit into a byte array, together with its headers and trailers.
     private static final int MAX_FRAME_BYTES = 1 << 30;
-
-    private static final String MILLIS = "milliseconds, a whole number";
 
     private final SortedMap<String, String> entries;
     private final Properties system;
@@ -162,7 +159,7 @@ public final class ConfigReader {
     }
 
     private Timing timing(boolean ensemble) throws InvalidConfigException {
-        String expectedTick = MILLIS + ", such as 2000";
+        String expectedTick = ConfigValues.MILLIS + ", such as 2000";
         int tick = values.number("tickTime", 3000, 0, expectedTick);
         if (tick == 0) {
             throw new InvalidConfigException("tickTime is not set");
@@ -170,8 +167,10 @@ public final class ConfigReader {
         if (tick > Integer.MAX_VALUE / MAX_TIMEOUT_TICKS) {
             throw InvalidConfigException.badValue("tickTime", String.valueOf(tick), expectedTick);
         }
-        int min = values.number("minSessionTimeout", -1, Integer.MIN_VALUE, MILLIS + ", or -1 for two ticks");
-        int max = values.number("maxSessionTimeout", -1, Integer.MIN_VALUE, MILLIS + ", or -1 for twenty ticks");
+        int min = values.number(
+                "minSessionTimeout", -1, Integer.MIN_VALUE, ConfigValues.MILLIS + ", or -1 for two ticks");
+        int max = values.number(
+                "maxSessionTimeout", -1, Integer.MIN_VALUE, ConfigValues.MILLIS + ", or -1 for twenty ticks");
         // A client interprets a timeout of 0 as an expired session.
         min = min == -1 ? tick * MIN_TIMEOUT_TICKS : Math.max(1, min);
         max = max == -1 ? tick * MAX_TIMEOUT_TICKS : max;
@@ -220,7 +219,7 @@ public final class ConfigReader {
                 maxFrameBytes(),
                 values.propertyAtLeast(
                         1, "globalOutstandingLimit", TransportSettings.DEFAULT_OUTSTANDING, "a number of requests"),
-                values.propertyNumber("nio.sessionlessCnxnTimeout", 10_000, 1, MILLIS),
+                values.propertyNumber("nio.sessionlessCnxnTimeout", 10_000, 1, ConfigValues.MILLIS),
                 values.propertyAtLeast(0, "slowRequestMillis", 1000, "milliseconds, or 0 to log none"),
                 ThrottlingSection.read(values, service));
     }
@@ -232,7 +231,7 @@ public final class ConfigReader {
         }
         String expected = "a port from 1 to 65535, or 0 for any free port";
         int port = values.number(key, 0, 0, expected);
-        if (port > MAX_PORT) {
+        if (port > ConfigValues.MAX_PORT) {
             throw InvalidConfigException.badValue(key, text, expected);
         }
         return port;

@@ -1,5 +1,6 @@
 package io.quorate.runtime.configuration;
 
+import io.quorate.zab.quorum.ConfigLines;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -104,7 +105,7 @@ public record ConfigReload(
     }
 
     private static boolean isMembershipChange(String key, @Nullable String value) {
-        return KnownKeys.isMembership(key)
+        return ConfigLines.isMembership(key)
                 || key.equals("dynamicConfigFile")
                 || (value == null && REMOVED_BY_RECONFIG.contains(key));
     }

@@ -45,13 +45,6 @@ public record ConfigText(
         }
     }
 
-    /// Returns the entries plus, without the prefix `zookeeper.`, the prefixed keys that take effect.
-    public SortedMap<String, String> effectiveEntries() {
-        SortedMap<String, String> all = new TreeMap<>(entries);
-        all.putAll(PrefixedKeys.effectiveEntries(entries, new Properties()));
-        return all;
-    }
-
     /// Decodes a part of a file with {@link TextDecoder}.
     ///
     /// @param bytes the raw bytes, one per character

@@ -2,6 +2,7 @@ package io.quorate.runtime.configuration;
 
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,12 +12,18 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.DoublePredicate;
 import org.jspecify.annotations.Nullable;
 
 /// Typed access to configuration values. A setting comes only from the file. A property comes from the file or,
 /// failing that, from a system property, which usually has the prefix `zookeeper.`. In the file, only
 /// {@link PrefixedKeys some keys} take effect with that prefix.
 final class ConfigValues {
+    static final int MAX_PORT = 65_535;
+
+    /// The expected value of a duration, for error messages.
+    static final String MILLIS = "milliseconds, a whole number";
+
     private static final int HEXADECIMAL = 16;
 
     private final Map<String, String> file;
@@ -129,16 +136,9 @@ final class ConfigValues {
                         KnownKeys.withoutPrefix(name), system.getProperty(name).trim());
             }
         }
-        file.forEach((key, value) -> {
-            if (key.startsWith(prefix)) {
-                found.put(key, value);
-            }
-        });
-        prefixed.forEach((key, value) -> {
-            if (key.startsWith(prefix)) {
-                found.put(key, value);
-            }
-        });
+        found.putAll(file);
+        found.putAll(prefixed);
+        found.keySet().removeIf(key -> !key.startsWith(prefix));
         return found;
     }
 
@@ -158,21 +158,30 @@ final class ConfigValues {
         return Math.clamp(number, 0, Integer.MAX_VALUE);
     }
 
-    double propertyFactor(String key, double defaultValue) {
+    /// Like {@link #propertyNumber}, for a decimal number.
+    double propertyDouble(String key, double defaultValue, DoublePredicate isValid, String expected) {
         String value = property(key);
         if (value == null) {
             return defaultValue;
         }
         try {
-            double factor = Double.parseDouble(value);
-            if (Double.isFinite(factor)) {
-                return factor;
+            double number = Double.parseDouble(value);
+            if (isValid.test(number)) {
+                return number;
             }
         } catch (NumberFormatException e) {
             // Reported below.
         }
-        warn(invalidValue(key, value, "a number, or -1 for never") + ". Using " + defaultValue + ".");
+        warn(invalidValue(key, value, expected) + ". Using " + defaultValue + ".");
         return defaultValue;
+    }
+
+    /// Splits a value at commas, trims the parts, and drops the empty ones.
+    static List<String> commaSeparated(String value) {
+        return Arrays.stream(value.split(",", -1))
+                .filter(part -> !part.isBlank())
+                .map(String::trim)
+                .toList();
     }
 
     long propertyLong(String key, long defaultValue, long atLeast, String expected) {

@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 final class EnsembleSection {
     private static final int CONNECT_TIMEOUT_MILLIS = 5000;
     private static final int BIND_TRIES = 3;
-    private static final int MAX_PORT = 65_535;
 
     /// ZooKeeper puts the id into the top byte of session ids.
     private static final long MAX_SAFE_ID = 255;
@@ -168,7 +167,7 @@ final class EnsembleSection {
     private int observerMasterPort() throws InvalidConfigException {
         String expected = "a port, or 0 if only the leader serves observers";
         int port = Math.max(0, values.number("observerMasterPort", 0, Integer.MIN_VALUE, expected));
-        if (port > MAX_PORT) {
+        if (port > ConfigValues.MAX_PORT) {
             throw InvalidConfigException.badValue("observerMasterPort", String.valueOf(port), expected);
         }
         return port;

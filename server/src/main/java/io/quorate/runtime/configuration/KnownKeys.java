@@ -154,7 +154,7 @@ final class KnownKeys {
 
     /// Whether ZooKeeper reads the key only from the file.
     static boolean isSetting(String key) {
-        return FILE_ONLY.contains(key) || isMembership(key);
+        return FILE_ONLY.contains(key) || ConfigLines.isMembership(key);
     }
 
     /// Whether comments and quotes are stripped from the key's value. With them, ZooKeeper would fail to start
@@ -177,16 +177,11 @@ final class KnownKeys {
         return IMPLEMENTED.contains(key)
                 || WITHOUT_EFFECT.contains(key)
                 || IMPLEMENTED_PREFIXES.stream().anyMatch(key::startsWith)
-                || isMembership(key);
+                || ConfigLines.isMembership(key);
     }
 
     static boolean isWithoutEffect(String key) {
         return WITHOUT_EFFECT.contains(key);
-    }
-
-    /// `server.N`, `group.N`, `weight.N`.
-    static boolean isMembership(String key) {
-        return ConfigLines.isMembership(key);
     }
 
     /// Returns the known key that is most similar to an unknown one, or null if none is close.

@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Reads the keys of optional monitoring: JVM pauses, path statistics and traces.
 final class MonitoringSection {
-    private static final String MILLIS = "milliseconds, a whole number";
 
     private final ConfigValues values;
 
@@ -60,9 +59,9 @@ final class MonitoringSection {
 
     private @Nullable Pauses pauses() throws InvalidConfigException {
         Pauses pauses = new Pauses(
-                values.propertyNumber("jvm.pause.sleep.time.ms", 500, 1, MILLIS),
-                values.propertyNonNegative("jvm.pause.info-threshold.ms", 1000, MILLIS),
-                values.propertyNonNegative("jvm.pause.warn-threshold.ms", 10_000, MILLIS));
+                values.propertyNumber("jvm.pause.sleep.time.ms", 500, 1, ConfigValues.MILLIS),
+                values.propertyNonNegative("jvm.pause.info-threshold.ms", 1000, ConfigValues.MILLIS),
+                values.propertyNonNegative("jvm.pause.warn-threshold.ms", 10_000, ConfigValues.MILLIS));
         return values.propertyFlag("jvm.pause.monitor", false) ? pauses : null;
     }
 }

@@ -53,6 +53,7 @@ final class PeerSection {
                 values.propertyNumber("leader.maxConcurrentSnapSyncs", defaults.snapshots(), 1, learners),
                 values.propertyNumber("leader.maxConcurrentDiffSyncs", defaults.differences(), 1, learners),
                 defaults.recentBytes(),
-                values.propertyFactor("snapshotSizeFactor", defaults.logFactor()));
+                values.propertyDouble(
+                        "snapshotSizeFactor", defaults.logFactor(), Double::isFinite, "a number, or -1 for never"));
     }
 }

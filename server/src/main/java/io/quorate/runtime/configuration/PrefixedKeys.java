@@ -1,7 +1,6 @@
 package io.quorate.runtime.configuration;
 
 import io.quorate.runtime.configuration.ServerConfig.SnapshotCommands;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -105,7 +104,7 @@ final class PrefixedKeys {
             // `hardened` requires the strongest schemes. `ip` and `digest` are weaker: any client can satisfy them.
             case SCHEMES ->
                 Boolean.parseBoolean(unprefixed(HARDENED))
-                        ? commaSeparated(value).stream().noneMatch(Set.of("ip", "digest")::contains)
+                        ? ConfigValues.commaSeparated(value).stream().noneMatch(Set.of("ip", "digest")::contains)
                         : isOn(ENFORCED) || isOn(HARDENED);
             case "sasl.serverconfig" -> requires("sasl");
             case "metricsProvider.httpHost" -> !WILDCARD.matcher(value).matches();
@@ -126,7 +125,7 @@ final class PrefixedKeys {
             // Without a trust store, all CAs of the JVM are trusted. The JVM rejects weak cipher suites.
             case "trustStore.location", "ciphersuites" -> true;
             case "server.trustStore.location" -> unprefixed(side + "trustStore.location") == null;
-            case "protocol", "enabledProtocols" -> SAFE_PROTOCOLS.containsAll(commaSeparated(value));
+            case "protocol", "enabledProtocols" -> SAFE_PROTOCOLS.containsAll(ConfigValues.commaSeparated(value));
             // A client key store without a TLS port would allow a reconfiguration to open one.
             case "keyStore.location" ->
                 !side.equals("ssl.") || file.containsKey("secureClientPort") || isOn("client.portUnification");
@@ -155,7 +154,7 @@ final class PrefixedKeys {
 
     private List<String> schemes() {
         String value = value(SCHEMES);
-        return value == null ? List.of() : commaSeparated(value);
+        return value == null ? List.of() : ConfigValues.commaSeparated(value);
     }
 
     private boolean isOn(String key) {
@@ -178,13 +177,6 @@ final class PrefixedKeys {
             value = system.getProperty(KnownKeys.PREFIX + key, "").trim();
         }
         return value.isEmpty() ? null : value;
-    }
-
-    private static List<String> commaSeparated(String value) {
-        return Arrays.stream(value.split(",", -1))
-                .map(String::trim)
-                .filter(word -> !word.isEmpty())
-                .toList();
     }
 
     /// 0 if it is not a number.

@@ -7,9 +7,7 @@ import io.quorate.runtime.configuration.ServerConfig.Throttling;
 
 /// Reads the keys that throttle requests and connections, and warns about those that have no effect here.
 final class ThrottlingSection {
-    private static final String MILLIS = "milliseconds, a whole number";
     private static final String TOKENS = "a number of tokens";
-    private static final String PROBABILITY = "a number from 0 to 1";
     private static final int DEFAULT_LARGE_REQUESTS_BYTES = 100 << 20;
 
     private final ConfigValues values;
@@ -26,7 +24,7 @@ final class ThrottlingSection {
         return new Throttling(
                 values.propertyAtLeast(
                         0, "request_throttle_max_requests", 0, "a number of requests, or 0 for no limit"),
-                values.propertyAtLeast(0, "throttled_op_wait_time", 0, MILLIS + ", or 0 for no limit"),
+                values.propertyAtLeast(0, "throttled_op_wait_time", 0, ConfigValues.MILLIS + ", or 0 for no limit"),
                 largest > 0 ? largest : -1,
                 values.propertyNumber("largeRequestMaxBytes", DEFAULT_LARGE_REQUESTS_BYTES, 1, "a number of bytes"),
                 section.tokens(service.newSessions() != NewSessions.GLOBAL));
@@ -44,9 +42,10 @@ final class ThrottlingSection {
         int fill = values.propertyNumber("connection_throttle_fill_count", 1, 1, TOKENS);
         return new ConnectionTokens(
                 weighted ? saturatedProduct(size, globalWeight) : size,
-                values.propertyNumber("connection_throttle_fill_time", 1, 1, MILLIS),
+                values.propertyNumber("connection_throttle_fill_time", 1, 1, ConfigValues.MILLIS),
                 weighted ? saturatedProduct(fill, globalWeight) : fill,
-                values.propertyAtLeast(-1, "connection_throttle_freeze_time", -1, MILLIS + ", or -1 for never"),
+                values.propertyAtLeast(
+                        -1, "connection_throttle_freeze_time", -1, ConfigValues.MILLIS + ", or -1 for never"),
                 probability("connection_throttle_drop_increase", 0.02),
                 probability("connection_throttle_drop_decrease", 0.002),
                 probability("connection_throttle_decrease_ratio", 0),
@@ -59,20 +58,7 @@ final class ThrottlingSection {
     }
 
     private double probability(String key, double defaultValue) {
-        String text = values.property(key);
-        if (text == null) {
-            return defaultValue;
-        }
-        try {
-            double value = Double.parseDouble(text);
-            if (value >= 0 && value <= 1) {
-                return value;
-            }
-        } catch (NumberFormatException e) {
-            // Reported below.
-        }
-        values.warn(ConfigValues.invalidValue(key, text, PROBABILITY) + ". Using " + defaultValue + ".");
-        return defaultValue;
+        return values.propertyDouble(key, defaultValue, value -> value >= 0 && value <= 1, "a number from 0 to 1");
     }
 
     private void warnAboutIgnored() {

@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -144,10 +143,7 @@ final class TlsSection {
     }
 
     private List<String> list(String key) {
-        return Arrays.stream(values.property(prefix + key, "").split(","))
-                .map(String::trim)
-                .filter(word -> !word.isEmpty())
-                .toList();
+        return ConfigValues.commaSeparated(values.property(prefix + key, ""));
     }
 
     private List<String> protocols() throws InvalidConfigException {

@@ -51,12 +51,6 @@ public final class Whitelist {
     }
 
     private static Set<String> split(String value) {
-        Set<String> words = new LinkedHashSet<>();
-        for (String word : value.split(",", -1)) {
-            if (!word.isBlank()) {
-                words.add(word.trim());
-            }
-        }
-        return words;
+        return new LinkedHashSet<>(ConfigValues.commaSeparated(value));
     }
 }

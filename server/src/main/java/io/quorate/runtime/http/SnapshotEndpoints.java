@@ -34,9 +34,6 @@ public final class SnapshotEndpoints {
     static final Map<String, String> NAMES =
             Map.of(SNAPSHOT, SNAPSHOT, "snap", SNAPSHOT, RESTORE, RESTORE, "rest", RESTORE);
 
-    /// The size of a znode in a snapshot, without its path and data.
-    private static final long ZNODE_BYTES = 76;
-
     /// Disk space to leave free for the log, which keeps growing.
     private static final long RESERVE_BYTES = 64L << 20;
 
@@ -86,7 +83,7 @@ public final class SnapshotEndpoints {
 
     /// Rejects a snapshot that would fill the disk, because a full disk stops the server.
     private void checkFreeSpace(Tree tree) throws CommandRejectedException {
-        long needed = tree.approximateDataSize() + ZNODE_BYTES * tree.znodeCount();
+        long needed = tree.approximateSnapshotBytes();
         long free = config.directories().snapshots().toFile().getUsableSpace();
         if (free < needed + RESERVE_BYTES) {
             throw new CommandRejectedException(

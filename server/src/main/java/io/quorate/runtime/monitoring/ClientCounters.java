@@ -21,10 +21,10 @@ public final class ClientCounters {
         ConnectionTable.Limits limits = table.limits();
         total(counters, "connection_request_count", limits.handshakes());
         total(counters, "connection_revalidate_count", limits.resumptions());
-        put(counters, "non_mtls_local_conn_count", limits.localHandshakes());
-        put(counters, "non_mtls_remote_conn_count", limits.remoteHandshakes());
+        counters.put("non_mtls_local_conn_count", limits.localHandshakes());
+        counters.put("non_mtls_remote_conn_count", limits.remoteHandshakes());
         total(counters, "unsuccessful_handshake", closed(table, CloseReason.BAD_TLS));
-        put(counters, "auth_failed_count", closed(table, CloseReason.AUTH_FAILED));
+        counters.put("auth_failed_count", closed(table, CloseReason.AUTH_FAILED));
         total(
                 counters,
                 "connection_rejected",
@@ -38,7 +38,7 @@ public final class ClientCounters {
         total(counters, "large_requests_rejected", closed(table, CloseReason.TOO_LARGE_REQUESTS));
         total(counters, "request_throttle_wait_count", limits.waits());
         total(counters, "throttled_ops", limits.refusedRequests());
-        put(counters, "waiting_output_bytes", limits.waitingOutputBytes());
+        counters.put("waiting_output_bytes", limits.waitingOutputBytes());
         long all = 0;
         for (CloseReason reason : CloseReason.values()) {
             all += closed(table, reason);
@@ -58,9 +58,5 @@ public final class ClientCounters {
 
     private static void total(Map<String, Object> counters, String name, long value) {
         counters.put(name, new Total(value));
-    }
-
-    private static void put(Map<String, Object> counters, String name, long value) {
-        counters.put(name, value);
     }
 }

@@ -8,6 +8,7 @@ import io.quorate.admin.ServerStats;
 import io.quorate.metrics.LearnerTimes;
 import io.quorate.metrics.Measurements;
 import io.quorate.metrics.MergedPathStats;
+import io.quorate.model.HostPort;
 import io.quorate.model.SessionId;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Event;
@@ -157,10 +158,9 @@ public final class LiveServerStats implements ServerStats {
 
     /// Returns the address for clients on this machine: the plain port or, if there is none, the TLS port.
     public String clientAddress() {
-        String host = clientHost();
         int port = hasPlainPort() ? clientPort : secureClientPort;
         // Without any port, the address only labels the connections that `connect` opens.
-        return (host.contains(":") ? "[" + host + "]" : host) + ":" + (port < 0 ? DEFAULT_CLIENT_PORT : port);
+        return new HostPort(clientHost(), port < 0 ? DEFAULT_CLIENT_PORT : port).toString();
     }
 
     private String clientHost() {

@@ -1,6 +1,7 @@
 package io.quorate.runtime.peers;
 
 import io.quorate.admin.RecentEvents;
+import io.quorate.model.HostPort;
 import io.quorate.model.Invariant;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.ElectionNotification;
@@ -263,11 +264,8 @@ public final class Peers {
 
     /// The election addresses that this server sends when it connects to a peer.
     private List<String> advertised() {
-        return own.stream().map(Peers::electionAddress).toList();
-    }
-
-    private static String electionAddress(PeerAddress address) {
-        String host = address.host();
-        return (host.indexOf(':') < 0 ? host : "[" + host + "]") + ":" + address.electionPort();
+        return own.stream()
+                .map(address -> new HostPort(address.host(), address.electionPort()).toString())
+                .toList();
     }
 }

@@ -7,14 +7,7 @@ import io.quorate.model.Zxid;
 public final class MissingZxidException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    private final long zxid;
-
     MissingZxidException(Zxid zxid, String reason) {
         super("cannot truncate the log to " + zxid + ": " + reason);
-        this.zxid = zxid.value();
-    }
-
-    public Zxid zxid() {
-        return new Zxid(zxid);
     }
 }

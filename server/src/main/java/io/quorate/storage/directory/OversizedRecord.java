@@ -1,11 +1,9 @@
 package io.quorate.storage.directory;
 
-import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.snapshot.SnapshotSink;
 import io.quorate.protocol.snapshot.ZnodeImage;
-import io.quorate.protocol.txn.TxnDigest;
 import io.quorate.storage.Disk;
 import io.quorate.storage.log.LogFile;
 import io.quorate.storage.log.LogReader;
@@ -104,15 +102,9 @@ public record OversizedRecord(Path file, long bytes, int limitBytes) {
         private long bytes;
 
         @Override
-        public void session(SessionId session, int timeoutMillis) {}
-
-        @Override
         public void znode(ZnodeImage znode) {
             byte[] data = znode.data();
             bytes = Math.max(bytes, data == null ? 0 : data.length);
         }
-
-        @Override
-        public void digest(Zxid zxid, TxnDigest digest) {}
     }
 }

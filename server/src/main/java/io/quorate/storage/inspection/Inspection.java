@@ -1,6 +1,5 @@
 package io.quorate.storage.inspection;
 
-import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.snapshot.SnapshotSink;
@@ -207,9 +206,6 @@ public final class Inspection {
         Zxid highestZxid() {
             return highestZxid;
         }
-
-        @Override
-        public void session(SessionId session, int timeoutMillis) {}
 
         @Override
         public void znode(ZnodeImage znode) {}

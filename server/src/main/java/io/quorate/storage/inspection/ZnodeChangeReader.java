@@ -1,13 +1,10 @@
 package io.quorate.storage.inspection;
 
 import io.quorate.model.Acl;
-import io.quorate.model.SessionId;
-import io.quorate.model.Zxid;
 import io.quorate.protocol.snapshot.SnapshotSink;
 import io.quorate.protocol.snapshot.ZnodeImage;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.Txn;
-import io.quorate.protocol.txn.TxnDigest;
 import io.quorate.protocol.txn.TxnHeader;
 import java.util.HashMap;
 import java.util.List;
@@ -30,18 +27,12 @@ public final class ZnodeChangeReader implements SnapshotSink {
     }
 
     @Override
-    public void session(SessionId session, int timeoutMillis) {}
-
-    @Override
     public void znode(ZnodeImage znode) {
         String path = znode.path().isEmpty() ? "/" : znode.path();
         if (filter.test(path)) {
             updateData(path, znode.data());
         }
     }
-
-    @Override
-    public void digest(Zxid zxid, TxnDigest digest) {}
 
     public void add(LoggedTxn logged) {
         add(logged.header(), logged.txn());

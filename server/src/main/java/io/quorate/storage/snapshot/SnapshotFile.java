@@ -1,6 +1,5 @@
 package io.quorate.storage.snapshot;
 
-import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.MalformedException;
@@ -8,8 +7,6 @@ import io.quorate.protocol.snapshot.SnapshotDecoder;
 import io.quorate.protocol.snapshot.SnapshotEncoder;
 import io.quorate.protocol.snapshot.SnapshotSink;
 import io.quorate.protocol.snapshot.SnapshotSource;
-import io.quorate.protocol.snapshot.ZnodeImage;
-import io.quorate.protocol.txn.TxnDigest;
 import io.quorate.storage.Disk;
 import io.quorate.storage.log.LogFile;
 import io.quorate.storage.snapshot.SnapshotForm.Compression;
@@ -30,18 +27,6 @@ import org.jspecify.annotations.Nullable;
 /// current settings.
 public record SnapshotFile(Zxid zxid, Path path, Compression compression) {
     public static final String PREFIX = "snapshot.";
-
-    /// Discards the content, for verifying a snapshot.
-    private static final SnapshotSink DISCARDING_SINK = new SnapshotSink() {
-        @Override
-        public void session(SessionId session, int timeoutMillis) {}
-
-        @Override
-        public void znode(ZnodeImage znode) {}
-
-        @Override
-        public void digest(Zxid zxid, TxnDigest digest) {}
-    };
 
     private static final int MIN_CHUNK_BYTES = 4 * 1024;
     private static final int CHUNK_BYTES = 64 * 1024;
@@ -179,7 +164,7 @@ public record SnapshotFile(Zxid zxid, Path path, Compression compression) {
 
     /// @throws MalformedException if it cannot be read from beginning to end
     public void verify(Disk disk, int maxBufferBytes) throws IOException {
-        read(disk, maxBufferBytes, DISCARDING_SINK);
+        read(disk, maxBufferBytes, ignored -> {});
     }
 
     /// Writes `source` to `path` and syncs the content. The caller must sync the directory.

@@ -27,7 +27,6 @@ import io.quorate.transport.clients.statistics.SlowRequest;
 import io.quorate.transport.tls.Encryption;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -273,11 +272,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     }
 
     private void onLoop(Runnable work) {
-        try {
-            channel.eventLoop().execute(work);
-        } catch (RejectedExecutionException ignored) {
-            // The listener has been closed, and with it this connection.
-        }
+        EventLoops.execute(channel.eventLoop(), work);
     }
 
     // ---- four-letter words

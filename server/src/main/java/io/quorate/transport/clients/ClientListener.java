@@ -2,7 +2,6 @@ package io.quorate.transport.clients;
 
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
@@ -17,7 +16,6 @@ import io.quorate.replica.ConnectionId;
 import io.quorate.replica.DisconnectReason;
 import io.quorate.transport.Inbox;
 import io.quorate.transport.ListenSockets;
-import io.quorate.transport.PortUnavailableException;
 import io.quorate.transport.SocketLoops;
 import io.quorate.transport.clients.statistics.CloseLog;
 import io.quorate.transport.clients.statistics.CloseReason;
@@ -108,7 +106,7 @@ public final class ClientListener implements AutoCloseable {
 
     /// Listens on one more address and returns the bound port, which is useful if the address has port 0.
     ///
-    /// @throws PortUnavailableException if the port cannot be bound
+    /// @throws io.quorate.transport.PortUnavailableException if the port cannot be bound
     public int start(InetSocketAddress address) {
         return defaultPort.open(address);
     }
@@ -132,12 +130,7 @@ public final class ClientListener implements AutoCloseable {
         if (settings.backlog() >= 0) {
             bootstrap.option(ChannelOption.SO_BACKLOG, settings.backlog());
         }
-        ChannelFuture bound = ListenSockets.bind(bootstrap, address);
-        if (!bound.isSuccess()) {
-            throw new PortUnavailableException(
-                    ListenSockets.bindFailureMessage("clients", address, bound.cause()), bound.cause());
-        }
-        return bound.channel();
+        return ListenSockets.bind(bootstrap, address, "clients");
     }
 
     // ---- sending
@@ -231,11 +224,6 @@ public final class ClientListener implements AutoCloseable {
 
     // ---- monitoring and administration
 
-    /// How many clients are connected.
-    public int connections() {
-        return connections.size();
-    }
-
     /// A snapshot of all connections and counters. Its cost grows with the number of connections.
     public ConnectionTable table() {
         List<ConnectionTable.Row> rows =
@@ -268,6 +256,11 @@ public final class ClientListener implements AutoCloseable {
                                 .mapToLong(writer -> writer.replySizes().sum())
                                 .sum(),
                         writers.stream().mapToLong(FrameWriter::notifiedBytes).sum()));
+    }
+
+    /// The bytes that all clients together have not read yet, for back-pressure.
+    public long unreadOutputBytes() {
+        return waitingOutput.get();
     }
 
     /// Read statistics by path.

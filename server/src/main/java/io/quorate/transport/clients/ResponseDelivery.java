@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /// Delivers the replica's messages to the connections of one event loop.
@@ -45,11 +44,7 @@ final class ResponseDelivery {
     void add(List<ResponseBatch> batch) {
         batches.add(batch);
         if (scheduled.compareAndSet(false, true)) {
-            try {
-                loop.execute(this::deliver);
-            } catch (RejectedExecutionException ignored) {
-                // The listener and all its connections are closed.
-            }
+            EventLoops.execute(loop, this::deliver);
         }
     }
 

@@ -94,14 +94,6 @@ public record TransportSettings(
         return new TransportSettings(connections, requests, memory, other, backlog, slowMillis);
     }
 
-    public TransportSettings withBacklog(int waiting) {
-        return new TransportSettings(connections, requests, memory, connectionThrottle, waiting, slowMillis);
-    }
-
-    public TransportSettings withSlowMillis(int millis) {
-        return new TransportSettings(connections, requests, memory, connectionThrottle, backlog, millis);
-    }
-
     public TransportSettings withMaxFrameBytes(int bytes) {
         return with(new Requests(
                 bytes,

@@ -199,18 +199,13 @@ final class ElectionPeer {
         if (configured.isEmpty() || port.isClosed()) {
             return;
         }
-        if (nextDial != null) {
-            nextDial.cancel(false);
-        }
+        cancelNextDial();
         nextDial = loop.schedule(this::dialNow, pauseMillis, TimeUnit.MILLISECONDS);
         pauseMillis = Math.min(2 * pauseMillis, MAX_PAUSE_MILLIS);
     }
 
     private void dialNow() {
-        if (nextDial != null) {
-            nextDial.cancel(false);
-            nextDial = null;
-        }
+        cancelNextDial();
         if (dial != null || channel != null || configured.isEmpty() || port.isClosed()) {
             return;
         }
@@ -266,6 +261,10 @@ final class ElectionPeer {
             dial.cancel();
             dial = null;
         }
+        cancelNextDial();
+    }
+
+    private void cancelNextDial() {
         if (nextDial != null) {
             nextDial.cancel(false);
             nextDial = null;

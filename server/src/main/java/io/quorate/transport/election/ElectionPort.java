@@ -6,6 +6,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.socket.SocketChannel;
+import io.quorate.model.HostPort;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.peer.ElectionCodec;
@@ -23,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
@@ -125,15 +125,14 @@ public final class ElectionPort implements AutoCloseable {
             if (!after.contains(listener)) {
                 Channel left = listener.channel();
                 listener.close();
-                execute(() -> peers.values().forEach(peer -> peer.closeIfAcceptedBy(left)));
+                EventLoops.execute(loop, () -> peers.values().forEach(peer -> peer.closeIfAcceptedBy(left)));
             }
         }
         after.stream().filter(listener -> !before.contains(listener)).forEach(PeerListener::open);
     }
 
     private static String text(InetSocketAddress bound) {
-        String host = bound.getAddress().getHostAddress();
-        return (host.indexOf(':') < 0 ? host : "[" + host + "]") + ":" + bound.getPort();
+        return new HostPort(bound.getAddress().getHostAddress(), bound.getPort()).toString();
     }
 
     /// Sets the servers and their election addresses. Only these are dialed. A removed server keeps its
@@ -141,7 +140,7 @@ public final class ElectionPort implements AutoCloseable {
     /// tried too, unless another server has that address now.
     public void members(Map<ServerId, List<InetSocketAddress>> addresses) {
         Map<ServerId, List<InetSocketAddress>> copy = Map.copyOf(addresses);
-        execute(() -> {
+        EventLoops.execute(loop, () -> {
             members = copy;
             Set<InetSocketAddress> taken =
                     copy.values().stream().flatMap(List::stream).collect(Collectors.toUnmodifiableSet());
@@ -155,7 +154,7 @@ public final class ElectionPort implements AutoCloseable {
             inbox.post(new Event.NotificationReceived(to, notification));
             return;
         }
-        execute(() -> {
+        EventLoops.execute(loop, () -> {
             ElectionPeer peer = peers.get(to);
             if (peer != null || members.containsKey(to)) {
                 peerOf(to).send(framed(notification));
@@ -168,14 +167,6 @@ public final class ElectionPort implements AutoCloseable {
         JuteWriter frame = new JuteWriter(Integer.BYTES + body.length);
         frame.writeBuffer(body);
         return frame.toByteArray();
-    }
-
-    private void execute(Runnable task) {
-        try {
-            loop.execute(task);
-        } catch (RejectedExecutionException ignored) {
-            // The port is closed.
-        }
     }
 
     // ---- on the event loop
@@ -256,11 +247,9 @@ public final class ElectionPort implements AutoCloseable {
     }
 
     /// The codec has already checked the form `host:port`.
-    private static InetSocketAddress parsed(String address) {
-        int colon = address.lastIndexOf(':');
-        String host = address.substring(0, colon);
-        String bare = host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
-        return InetSocketAddress.createUnresolved(bare, Integer.parseInt(address.substring(colon + 1)));
+    private static InetSocketAddress parsed(String text) {
+        HostPort address = HostPort.parse(text);
+        return InetSocketAddress.createUnresolved(address.host(), address.port());
     }
 
     /// Reports the lost connection, and removes the peer if it is not in the configuration.
@@ -278,10 +267,12 @@ public final class ElectionPort implements AutoCloseable {
             closed = true;
             listeners.forEach(PeerListener::close);
         }
-        execute(() -> peers.values().forEach(peer -> {
-            peer.stopDialing();
-            peer.disconnect();
-        }));
+        EventLoops.execute(
+                loop,
+                () -> peers.values().forEach(peer -> {
+                    peer.stopDialing();
+                    peer.disconnect();
+                }));
         EventLoops.shutDown(loops);
     }
 

@@ -224,10 +224,6 @@ final class Link extends ChannelInboundHandlerAdapter {
         return id;
     }
 
-    EventLoop loop() {
-        return loop;
-    }
-
     boolean isAccepted() {
         return !toLeader;
     }

@@ -2,6 +2,7 @@ package io.quorate.transport.quorum;
 
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.quorate.transport.EventLoops;
 import java.io.IOException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
@@ -61,7 +62,7 @@ final class LongMessageSender implements Runnable {
             end = sent;
         } finally {
             close();
-            runOnLoop(end);
+            EventLoops.execute(channel.eventLoop(), end);
         }
     }
 
@@ -79,14 +80,6 @@ final class LongMessageSender implements Runnable {
             message.close();
         } catch (IOException e) {
             LOG.warn("Cannot close the source of the history that was sent to {}", channel.remoteAddress(), e);
-        }
-    }
-
-    private void runOnLoop(Runnable end) {
-        try {
-            channel.eventLoop().execute(end);
-        } catch (RejectedExecutionException ignored) {
-            // The event loop has shut down.
         }
     }
 }

@@ -9,6 +9,7 @@ import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.SnapshotPart;
 import io.quorate.protocol.snapshot.SnapshotSource;
 import io.quorate.replica.LinkId;
+import io.quorate.transport.EventLoops;
 import io.quorate.transport.Inbox;
 import io.quorate.transport.LimitedWarnings;
 import io.quorate.transport.PeerListener;
@@ -21,7 +22,6 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -102,7 +102,7 @@ public final class QuorumPort implements AutoCloseable {
     public void dial(LinkId link, List<InetSocketAddress> addresses, long timeoutMillis) {
         Link dialed = new Link(this, link, loop, true);
         links.put(link, dialed);
-        execute(dialed, () -> dialed.dial(addresses, timeoutMillis));
+        EventLoops.execute(loop, () -> dialed.dial(addresses, timeoutMillis));
     }
 
     /// Sends `message` after all earlier messages on this link. Does nothing if the link is closed.
@@ -165,7 +165,7 @@ public final class QuorumPort implements AutoCloseable {
         if (paused != readingPaused) {
             readingPaused = paused;
             if (!paused) {
-                links.values().forEach(link -> execute(link, link::resumeReading));
+                links.values().forEach(link -> EventLoops.execute(loop, link::resumeReading));
             }
         }
     }
@@ -176,25 +176,15 @@ public final class QuorumPort implements AutoCloseable {
         Link target = links.get(link);
         if (target != null) {
             PacketBatch last = target.takePackets();
-            if (!execute(target, () -> target.deliverAndClose(last))) {
+            if (!EventLoops.execute(loop, () -> target.deliverAndClose(last))) {
                 last.release();
             }
         }
     }
 
-    private static void deliver(Link link, PacketBatch packets) {
-        if (!execute(link, () -> link.deliver(packets))) {
+    private void deliver(Link link, PacketBatch packets) {
+        if (!EventLoops.execute(loop, () -> link.deliver(packets))) {
             packets.release();
-        }
-    }
-
-    /// Returns false if the event loop has shut down. All links have already been told to close then.
-    private static boolean execute(Link link, Runnable task) {
-        try {
-            link.loop().execute(task);
-            return true;
-        } catch (RejectedExecutionException ignored) {
-            return false;
         }
     }
 
@@ -234,7 +224,7 @@ public final class QuorumPort implements AutoCloseable {
         open = wanted;
         if (!before.isEmpty()) {
             before.forEach(PeerListener::close);
-            links.values().stream().filter(Link::isAccepted).forEach(link -> execute(link, link::close));
+            links.values().stream().filter(Link::isAccepted).forEach(link -> EventLoops.execute(loop, link::close));
         }
         wanted.forEach(PeerListener::open);
     }
@@ -265,7 +255,7 @@ public final class QuorumPort implements AutoCloseable {
     }
 
     private void admit(SocketChannel channel) {
-        Link link = new Link(this, new LinkId(lastAccepted.incrementAndGet()), channel.eventLoop(), false);
+        Link link = new Link(this, new LinkId(lastAccepted.incrementAndGet()), loop, false);
         links.put(link.id(), link);
         // Register first, then check. Closing the port uses the opposite order, so no link is missed.
         boolean accepting = !open.isEmpty();
@@ -285,7 +275,7 @@ public final class QuorumPort implements AutoCloseable {
     @Override
     public void close() {
         accept(List.of());
-        links.values().forEach(link -> execute(link, link::close));
+        links.values().forEach(link -> EventLoops.execute(loop, link::close));
     }
 
     // ---- for its links

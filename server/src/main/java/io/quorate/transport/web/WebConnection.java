@@ -13,13 +13,13 @@ import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.util.ReferenceCountUtil;
+import io.quorate.transport.EventLoops;
 import io.quorate.transport.tls.Encryption;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -129,11 +129,7 @@ final class WebConnection extends ChannelDuplexHandler {
         body = requestBody;
         Thread.ofVirtual().name("web").start(() -> {
             boolean keepAlive = answer(channel, request, requestBody, handler);
-            try {
-                channel.eventLoop().execute(() -> answered(channel, keepAlive));
-            } catch (RejectedExecutionException ignored) {
-                // The port has been closed, and with it this connection.
-            }
+            EventLoops.execute(channel.eventLoop(), () -> answered(channel, keepAlive));
         });
     }
 

@@ -2,7 +2,6 @@ package io.quorate.transport.web;
 
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.group.ChannelGroup;
@@ -13,7 +12,6 @@ import io.netty.handler.flow.FlowControlHandler;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.quorate.transport.EventLoops;
 import io.quorate.transport.ListenSockets;
-import io.quorate.transport.PortUnavailableException;
 import io.quorate.transport.tls.Encryption;
 import java.net.InetSocketAddress;
 import java.util.Comparator;
@@ -49,16 +47,11 @@ public final class WebPort implements AutoCloseable {
 
     /// Listens and returns the bound port, which is useful if the address has port 0.
     ///
-    /// @throws PortUnavailableException if the port cannot be bound
+    /// @throws io.quorate.transport.PortUnavailableException if the port cannot be bound
     public int start(InetSocketAddress address) {
         ServerBootstrap bootstrap =
                 ListenSockets.bootstrap(loop, loop, this::admit).childOption(ChannelOption.AUTO_READ, false);
-        ChannelFuture bound = ListenSockets.bind(bootstrap, address);
-        if (!bound.isSuccess()) {
-            throw new PortUnavailableException(
-                    ListenSockets.bindFailureMessage(purpose, address, bound.cause()), bound.cause());
-        }
-        Channel listening = bound.channel();
+        Channel listening = ListenSockets.bind(bootstrap, address, purpose);
         connections.add(listening);
         return ((InetSocketAddress) listening.localAddress()).getPort();
     }

@@ -1,0 +1,22 @@
+package io.quorate.model;
+
+/// An address in the form `host:port`, with an IPv6 literal in brackets.
+///
+/// @param host a name or an IP address, without brackets
+public record HostPort(String host, int port) {
+
+    /// @param text an address that has already been validated
+    public static HostPort parse(String text) {
+        int colon = text.lastIndexOf(':');
+        return new HostPort(stripBrackets(text.substring(0, colon)), Integer.parseInt(text.substring(colon + 1)));
+    }
+
+    public static String stripBrackets(String host) {
+        return host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host;
+    }
+
+    @Override
+    public String toString() {
+        return (host.indexOf(':') < 0 ? host : "[" + host + "]") + ":" + port;
+    }
+}

@@ -27,11 +27,11 @@ final class MultiRead {
             return OperationResult.failed(ErrorCode.MARSHALLING_ERROR);
         }
         for (Request operation : request.operations()) {
-            OperationResult answer = Operations.read(member(operation, caller), caller, context);
+            OperationResult result = Operations.read(member(operation, caller), caller, context);
             results.add(
-                    answer.error() == ErrorCode.OK || caller.knowsFeatures()
-                            ? new Response.Result(operation.op(), answer.error(), answer.response())
-                            : Response.Result.failed(answer.error()));
+                    result.error() == ErrorCode.OK || caller.knowsFeatures()
+                            ? new Response.Result(operation.op(), result.error(), result.response())
+                            : Response.Result.failed(result.error()));
             bytes += ResponseSize.of(results.getLast());
             if (!context.limits().allowsBytes(bytes)) {
                 return OperationResult.failed(ErrorCode.BAD_ARGUMENTS);

@@ -6,6 +6,7 @@ package io.quorate.operation;
 /// @param multiReadOps the maximum number of reads in one multiRead; 0 for no limit
 /// @param answerBytes the maximum memory for one reply
 /// @param requestBytes the maximum size of a client request, which is advertised to ClickHouse Keeper clients
+/// @param room the memory budget for large replies that clients have not read yet
 public record ReadSettings(int multiReadOps, long answerBytes, int requestBytes, ResponseMemory room) {
     public static final int USUAL_REQUEST_BYTES = 1_048_575;
 

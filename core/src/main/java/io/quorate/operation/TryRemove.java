@@ -29,9 +29,9 @@ final class TryRemove {
             return new Txn.Failed(ErrorCode.NO_AUTH);
         }
         Znode znode = parent.child(ZnodePath.name(path));
-        boolean goes = znode != null
+        boolean removable = znode != null
                 && Operations.versionMatches(request.version(), znode.version())
                 && znode.childCount() == 0;
-        return goes ? new Txn.Delete(OpCode.DELETE, path) : NoOp.at(path);
+        return removable ? new Txn.Delete(OpCode.DELETE, path) : NoOp.at(path);
     }
 }

@@ -2,10 +2,10 @@ package io.quorate.replica;
 
 /// Whether new sessions are global or local.
 public enum NewSessions {
-    /// A txn makes it known to all servers.
+    /// The session is created by a txn, so all servers know it.
     GLOBAL,
-    /// Only the session's server ever knows it. It cannot own ephemeral znodes.
+    /// Only the client's server knows the session, which cannot own ephemeral znodes.
     LOCAL,
-    /// Local until it creates its first ephemeral znode, then global.
+    /// The session is local until it creates its first ephemeral znode, and then becomes global.
     UPGRADABLE
 }

@@ -7,7 +7,7 @@ final class BTreeCursor {
     private final CopyOnWriteBTree<?> tree;
     private final int stride;
 
-    /// For each level, the current page; the next field holds the entry index within it.
+    /// For each level, the current page. `indexes` has the current entry of each page.
     private final Object[][] pages;
 
     private final int[] indexes;

@@ -199,6 +199,6 @@ final class SnapshotBranch {
         while (depth > 1) {
             close();
         }
-        edit.root(Znode.unpacked(withAddedChildren(last())));
+        edit.setRoot(Znode.unpacked(withAddedChildren(last())));
     }
 }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The replicated state after some txn: the znodes and the session table. A tree is immutable and thread-safe.
 /// Applying a txn returns a new tree, and copies only the path to each changed znode. The only mutable fields
-/// are three caches that speed up the next txn or reads: `latest`, `precomputed` and `lookahead`.
+/// are three caches that speed up the next txn or reads: `lastTrail`, `precomputed` and `lookahead`.
 public final class Tree implements SnapshotSource {
     private static final String CONFIG = "/zookeeper/config";
 
@@ -42,7 +42,7 @@ public final class Tree implements SnapshotSource {
     private final PastDigests pastDigests;
 
     /// The trail to the znode that was last looked up for a write. Not synchronized: a stale value is harmless.
-    private @Nullable ZnodeTrail latest;
+    private @Nullable ZnodeTrail lastTrail;
 
     /// The outcome of the next txn, if already computed. Not synchronized: a stale value is harmless.
     private @Nullable Precomputed precomputed;
@@ -77,7 +77,7 @@ public final class Tree implements SnapshotSource {
         this.ttlsCreated = edit.ttlsCreated();
         this.ttlsDeleted = edit.ttlsDeleted();
         this.pastDigests = pastDigests;
-        this.latest = edit.lastTrail();
+        this.lastTrail = edit.lastTrail();
     }
 
     /// Returns the state before the first txn, which contains only the system znodes.
@@ -183,8 +183,8 @@ public final class Tree implements SnapshotSource {
     /// Like {@link #find}, for a znode whose content or children are about to change. Caches the trail, so that
     /// {@link #apply} need not search again.
     public @Nullable Znode findForUpdate(String path) {
-        ZnodeTrail trail = ZnodeTrail.to(root, ZnodeTrail.toInternalPath(path), latest);
-        latest = trail;
+        ZnodeTrail trail = ZnodeTrail.to(root, ZnodeTrail.toInternalPath(path), lastTrail);
+        lastTrail = trail;
         return trail == null ? null : trail.last();
     }
 
@@ -192,14 +192,14 @@ public final class Tree implements SnapshotSource {
     /// last znode passed to {@link #findForUpdate}.
     public @Nullable Znode findChildForUpdate(String path) {
         ChildPath child = ChildPath.of(path);
-        ZnodeTrail toParent = child == null ? null : ZnodeTrail.to(root, child.parent(), latest);
+        ZnodeTrail toParent = child == null ? null : ZnodeTrail.to(root, child.parent(), lastTrail);
         return child == null || toParent == null ? null : toParent.child(child);
     }
 
     /// The trail to the znode that {@link #findForUpdate} found last, or null.
     @Nullable
-    ZnodeTrail latestTrail() {
-        return latest;
+    ZnodeTrail lastTrail() {
+        return lastTrail;
     }
 
     /// The distinct ACLs in current or recent use. The list is incomplete if there are thousands.

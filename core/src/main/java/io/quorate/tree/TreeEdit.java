@@ -48,7 +48,7 @@ final class TreeEdit {
         dataSize = tree.approximateDataSize();
         ttlsCreated = tree.ttlsCreated();
         ttlsDeleted = tree.ttlsDeleted();
-        lastTrail = tree.latestTrail();
+        lastTrail = tree.lastTrail();
     }
 
     Znode root() {
@@ -73,7 +73,7 @@ final class TreeEdit {
     }
 
     /// Sets the root. The caller must already have counted its znodes.
-    void root(Znode other) {
+    void setRoot(Znode other) {
         root = other;
     }
 

@@ -19,7 +19,7 @@ final class ZnodeTrail {
     private final int depth;
 
     /// Caches the last child lookup. Not synchronized: a stale value is harmless.
-    private @Nullable ChildPosition latest;
+    private @Nullable ChildPosition lastChild;
 
     private record ChildPosition(ChildPath path, long position) {}
 
@@ -132,10 +132,10 @@ final class ZnodeTrail {
 
     /// Returns the position of `path` among the children of the last znode; negative if it does not exist.
     long positionOf(ChildPath path) {
-        ChildPosition cached = latest;
+        ChildPosition cached = lastChild;
         if (cached == null || !cached.path.full().equals(path.full())) {
             cached = new ChildPosition(path, last().children().positionOfLikelyLast(path.name()));
-            latest = cached;
+            lastChild = cached;
         }
         return cached.position;
     }

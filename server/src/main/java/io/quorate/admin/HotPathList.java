@@ -14,8 +14,8 @@ public final class HotPathList {
         return new Fields().with("reads", fields(stats.reads())).with("writes", fields(stats.writes()));
     }
 
-    private static List<Fields> fields(MergedPathStats uses) {
-        return uses.hottest(MAX_PATHS).stream()
+    private static List<Fields> fields(MergedPathStats accesses) {
+        return accesses.hottest(MAX_PATHS).stream()
                 .map(hot -> new Fields().with("path", hot.path()).with("per_second", Numbers.rounded(hot.perSecond())))
                 .toList();
     }
@@ -25,9 +25,9 @@ public final class HotPathList {
         return lines("read", stats.reads()) + lines("write", stats.writes());
     }
 
-    private static String lines(String kind, MergedPathStats uses) {
+    private static String lines(String kind, MergedPathStats accesses) {
         StringBuilder text = new StringBuilder();
-        uses.hottest(MAX_PATHS)
+        accesses.hottest(MAX_PATHS)
                 .forEach(hot -> text.append(String.format(
                         Locale.ROOT, "%s\t%s\t%s%n", kind, Numbers.average(hot.perSecond()), hot.path())));
         return text.toString();

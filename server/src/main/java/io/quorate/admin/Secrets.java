@@ -15,7 +15,7 @@ public final class Secrets {
     private static final List<String> SECRET_WORDS =
             List.of("password", "passwd", "secret", "token", "credential", "superdigest");
 
-    /// Up to the last `@`, since people write passwords into URLs without escaping them.
+    /// Matches up to the last `@`, since people write passwords into URLs without escaping them.
     private static final Pattern USER_AND_PASSWORD = Pattern.compile("^(.*?://)?.*@", Pattern.DOTALL);
 
     /// Some services take their API key in the query.
@@ -54,7 +54,7 @@ public final class Secrets {
 
     /// The text of a properties file without its secrets, also those in comments. Continued lines are joined.
     public static String redactFile(String settings) {
-        List<String> redact = new ArrayList<>();
+        List<String> redacted = new ArrayList<>();
         for (Iterator<String> lines = settings.lines().iterator(); lines.hasNext(); ) {
             String line = lines.next();
             while (lines.hasNext()
@@ -62,9 +62,9 @@ public final class Secrets {
                     && !COMMENT.matcher(line).lookingAt()) {
                 line = line.substring(0, line.length() - 1) + lines.next().stripLeading();
             }
-            redact.add(redactLine(line));
+            redacted.add(redactLine(line));
         }
-        return String.join("\n", redact);
+        return String.join("\n", redacted);
     }
 
     private static String redactLine(String line) {

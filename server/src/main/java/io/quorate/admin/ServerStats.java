@@ -49,7 +49,7 @@ public interface ServerStats {
     /// Returns all quotas that can be parsed.
     List<Quota> quotas();
 
-    /// Null if there is none.
+    /// Returns the newest complete snapshot; null if there is none.
     @Nullable
     LastSnapshot lastSnapshot();
 

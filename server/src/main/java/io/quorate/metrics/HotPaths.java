@@ -25,7 +25,7 @@ final class HotPaths {
 
     private int samples;
 
-    private Minute now;
+    private Minute current;
 
     /// The previous minute; null if it had no accesses.
     private @Nullable Minute previous;
@@ -38,7 +38,7 @@ final class HotPaths {
 
     HotPaths(LongSupplier nanoClock) {
         this.nanoClock = nanoClock;
-        now = new Minute(nanoClock.getAsLong());
+        current = new Minute(nanoClock.getAsLong());
     }
 
     /// Only one thread at a time may call this.
@@ -52,7 +52,7 @@ final class HotPaths {
     private synchronized int sample(String path) {
         int weight = sampleWeight;
         rotate(nanoClock.getAsLong());
-        now.paths().add(LongPaths.shortened(path), weight);
+        current.paths().add(LongPaths.shortened(path), weight);
         if (++samples == SAMPLES_PER_HALVING) {
             samples = 0;
             sampleWeight *= 2;
@@ -61,10 +61,10 @@ final class HotPaths {
     }
 
     private void rotate(long nowNanos) {
-        long age = nowNanos - now.beganNanos();
+        long age = nowNanos - current.beganNanos();
         if (age >= MINUTE_NANOS) {
-            previous = age < 2 * MINUTE_NANOS ? now : null;
-            now = new Minute(nowNanos);
+            previous = age < 2 * MINUTE_NANOS ? current : null;
+            current = new Minute(nowNanos);
             samples = 0;
             sampleWeight = Math.max(1, sampleWeight / 4);
         }
@@ -74,15 +74,15 @@ final class HotPaths {
     synchronized Map<String, Double> perSecond() {
         long nowNanos = nanoClock.getAsLong();
         rotate(nowNanos);
-        Map<String, Long> uses = new HashMap<>(now.paths().counts());
-        long sinceNanos = now.beganNanos();
+        Map<String, Long> accesses = new HashMap<>(current.paths().counts());
+        long sinceNanos = current.beganNanos();
         if (previous != null) {
             sinceNanos = previous.beganNanos();
-            previous.paths().counts().forEach((path, count) -> uses.merge(path, count, Long::sum));
+            previous.paths().counts().forEach((path, count) -> accesses.merge(path, count, Long::sum));
         }
         double seconds = Math.max(1, (double) (nowNanos - sinceNanos) / TimeUnit.SECONDS.toNanos(1));
         Map<String, Double> rates = new HashMap<>();
-        uses.forEach((path, count) -> {
+        accesses.forEach((path, count) -> {
             if (count > 0) {
                 rates.put(path, count / seconds);
             }

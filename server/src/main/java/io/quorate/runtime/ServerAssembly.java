@@ -108,7 +108,7 @@ final class ServerAssembly {
         ClientListener clients = clientPorts.open(loops, inbox);
         Peers peers = openPeerPorts(loops, inbox, directory, recentEvents, audit);
         ReplicaMetrics replicaMetrics = new ReplicaMetrics(measurements, System::nanoTime);
-        ReplicaLogger replicaLog =
+        ReplicaLogger replicaLogger =
                 new ReplicaLogger(System::nanoTime, measurements, audit, recentEvents, restorer::onRestored);
         EffectExecutor effects = new EffectExecutor(
                 clients,
@@ -118,7 +118,7 @@ final class ServerAssembly {
                 storage,
                 stats,
                 replicaMetrics,
-                replicaLog);
+                replicaLogger);
         ReplicaLoop loop =
                 new ReplicaLoop(replica, loops.replicaLoop(), inbox, effects, stats, replicaMetrics, fatalErrors);
         stats.attach(loop);

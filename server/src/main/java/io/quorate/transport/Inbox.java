@@ -3,7 +3,8 @@ package io.quorate.transport;
 import io.quorate.replica.Event;
 import java.util.List;
 
-/// Receives the events from the network. Several event loops call it concurrently, so it must not block.
+/// Receives the events from the network. Several event loops call it concurrently, so it may block only
+/// briefly, for back-pressure.
 public interface Inbox {
     void post(Event event);
 
@@ -15,8 +16,8 @@ public interface Inbox {
     /// Posts the last event of a connection.
     ///
     /// @param onDrained runs, on any thread, once none of the connection's requests is queued here any more
-    default void postLast(Event.ClientDisconnected gone, Runnable onDrained) {
+    default void postLast(Event.ClientDisconnected disconnected, Runnable onDrained) {
         onDrained.run();
-        post(gone);
+        post(disconnected);
     }
 }

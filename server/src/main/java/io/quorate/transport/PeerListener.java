@@ -117,7 +117,7 @@ public final class PeerListener {
         /// A separate event loop, because `open` and `close` wait for it, so it must never wait for their
         /// caller. It is shut down at `close`: the OS frees the port only when the loop has deregistered the
         /// channel, which may be long after the channel reports that it is closed.
-        private final EventLoopGroup acceptLoop = EventLoops.named("door-for-" + purpose, 1);
+        private final EventLoopGroup acceptLoop = EventLoops.named("accept-" + purpose, 1);
 
         private @Nullable Channel channel;
         private @Nullable Failure failure;

@@ -15,11 +15,11 @@ import java.util.List;
 ///
 /// ```
 /// type                zxid                    data
-/// LEADERINFO          start of the new epoch  int protocolVersion, optionally long EXTENSIONS,
-///                                              or from LONG_COUNTERS on the epoch in which they began
+/// LEADERINFO          start of the new epoch  int protocolVersion, then optionally a long: EXTENSIONS_MARKER, or
+///                                             the first epoch with 40-bit counters if the version supports them
 /// DIFF                last of the diff        -
 /// TRUNC               last txn to keep        -
-/// SNAP                of the snapshot         - or a SnapshotPart, and the snapshot or its rest follows
+/// SNAP                of the snapshot         - or a SnapshotPart; the snapshot, or its missing part, follows
 /// NEWLEADER           start of the new epoch  the configuration's text
 /// UPTODATE            -1                      -
 /// PROPOSAL, INFORM    of the txn              the txn

@@ -6,7 +6,7 @@ import io.quorate.protocol.JuteWriter;
 /// The size of the largest txn that a server can read, appended after the last field of a message:
 ///
 /// ```
-/// long MARK, int bytes
+/// long MARKER, int bytes
 /// ```
 ///
 /// ZooKeeper ignores these trailing bytes, and never sends them.

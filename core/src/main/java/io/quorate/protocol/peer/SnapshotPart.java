@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// to ACKEPOCH. A leader that resumes the transfer echoes it as the data of SNAP:
 ///
 /// ```
-/// long MARK, long zxid, long bytes, int checksum
+/// long MARKER, long zxid, long bytes, int checksum
 /// ```
 ///
 /// Leaders without this feature ignore the extra bytes and send the whole snapshot.

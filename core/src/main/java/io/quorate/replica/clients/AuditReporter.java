@@ -26,7 +26,7 @@ final class AuditReporter {
     private final Outbox outbox;
 
     /// Clients that disconnected with writes in flight, by session.
-    private final Map<SessionId, List<Client>> gone = new HashMap<>();
+    private final Map<SessionId, List<Client>> disconnected = new HashMap<>();
 
     AuditReporter(Settings settings, Outbox outbox) {
         this.settings = settings;
@@ -57,7 +57,9 @@ final class AuditReporter {
     /// The outcome of writes in flight is still reported, so that a client cannot hide a write by disconnecting.
     void onDisconnect(Client client) {
         if (level() != Audit.NOTHING && hasWritesInFlight(client)) {
-            gone.computeIfAbsent(client.session(), ignored -> new ArrayList<>()).add(client);
+            disconnected
+                    .computeIfAbsent(client.session(), ignored -> new ArrayList<>())
+                    .add(client);
         }
     }
 
@@ -67,7 +69,7 @@ final class AuditReporter {
 
     /// Called when the server stops serving: it will not learn the outcome of the writes in flight.
     void clear() {
-        gone.clear();
+        disconnected.clear();
     }
 
     /// Called before the txn's client gets its reply.
@@ -76,7 +78,7 @@ final class AuditReporter {
             return;
         }
         SessionId session = txn.header().session();
-        List<Client> clients = gone.getOrDefault(session, new ArrayList<>());
+        List<Client> clients = disconnected.getOrDefault(session, new ArrayList<>());
         for (Client client : clients) {
             Client.PendingRequest write =
                     removePendingWrite(client, txn.header().cxid());
@@ -86,7 +88,7 @@ final class AuditReporter {
         }
         clients.removeIf(client -> !hasWritesInFlight(client));
         if (txn.txn() instanceof Txn.CloseSession) {
-            gone.remove(session);
+            disconnected.remove(session);
             reportDeletedEphemerals(session, applied);
         }
     }
@@ -102,12 +104,12 @@ final class AuditReporter {
     }
 
     private void reportDeletedEphemerals(SessionId session, Applied applied) {
-        List<String> gone = applied.changes().stream()
+        List<String> paths = applied.changes().stream()
                 .filter(change -> change.type() == EventType.DELETED)
                 .map(Change::path)
                 .toList();
-        if (!gone.isEmpty()) {
-            outbox.emit(new Effect.EphemeralsDeleted(session, gone));
+        if (!paths.isEmpty()) {
+            outbox.emit(new Effect.EphemeralsDeleted(session, paths));
         }
     }
 }

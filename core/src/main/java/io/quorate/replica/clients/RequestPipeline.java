@@ -146,9 +146,9 @@ public final class RequestPipeline {
     public void onTick() {
         if (upstream != null) {
             handshakes.onTick();
-            throttle.releaseDeferred((client, asked) -> {
+            throttle.releaseDeferred((client, deferred) -> {
                 if (clients.isConnected(client)) {
-                    process(client, asked.xid(), asked.request());
+                    process(client, deferred.xid(), deferred.request());
                 }
                 return clients.isConnected(client);
             });
@@ -187,7 +187,7 @@ public final class RequestPipeline {
         }
     }
 
-    public void onRequest(ConnectionId connection, int xid, Request asked) {
+    public void onRequest(ConnectionId connection, int xid, Request received) {
         Client client = clients.byConnection(connection);
         if (client == null || upstream == null || client.isClosing()) {
             return;
@@ -195,16 +195,16 @@ public final class RequestPipeline {
         if (!localSessions.touch(client.session(), client.timeoutMillis(), clock.nowMillis())) {
             upstream.touch(client.session(), client.timeoutMillis());
         }
-        if (!throttle.deferIfNeeded(client, xid, asked)) {
-            process(client, xid, asked);
+        if (!throttle.deferIfNeeded(client, xid, received)) {
+            process(client, xid, received);
         }
     }
 
-    private void process(Client client, int xid, Request asked) {
+    private void process(Client client, int xid, Request received) {
         if (upstream == null || client.isClosing()) {
             return;
         }
-        Request request = hideUnsupported(asked, upstream);
+        Request request = hideUnsupported(received, upstream);
         switch (request) {
             case Request.Auth auth -> authentication.authenticate(client, xid, auth);
             case Request.Malformed(OpCode op, String reason)
@@ -236,10 +236,10 @@ public final class RequestPipeline {
 
     /// Treats an extension operation as unknown unless extensions are enabled. Extension writes also need the
     /// leader's support, because a leader without it would never reply.
-    private Request hideUnsupported(Request asked, Upstream leader) {
-        boolean supported =
-                settings.writes().extensions() && (leader.takesExtensions() || !Extensions.needsLeaderSupport(asked));
-        return supported ? asked : Extensions.asUnsupported(asked);
+    private Request hideUnsupported(Request received, Upstream leader) {
+        boolean supported = settings.writes().extensions()
+                && (leader.takesExtensions() || !Extensions.needsLeaderSupport(received));
+        return supported ? received : Extensions.asUnsupported(received);
     }
 
     private FeatureNodes features() {
@@ -337,16 +337,16 @@ public final class RequestPipeline {
                     features(),
                     settings.maxTxnBytes(),
                     reads);
-            OperationResult answer = Operations.read(request, client.caller(), readContext);
+            OperationResult outcome = Operations.read(request, client.caller(), readContext);
             if (readContext.readsFeatureNode(request)) {
                 client.markFeaturesRead();
             }
-            for (ServerMessage.Notification notification : answer.missedEvents()) {
+            for (ServerMessage.Notification notification : outcome.missedEvents()) {
                 send(client, notification);
             }
-            throttle.onResponse(answer.response());
-            audit.onReply(client, request, answer.error(), null);
-            send(client, new ServerMessage.Reply(xid, zxid(), answer.error(), answer.response()));
+            throttle.onResponse(outcome.response());
+            audit.onReply(client, request, outcome.error(), null);
+            send(client, new ServerMessage.Reply(xid, zxid(), outcome.error(), outcome.response()));
         }
     }
 
@@ -396,11 +396,11 @@ public final class RequestPipeline {
             }
             case Txn.CloseSession ignored -> {
                 Client.PendingRequest head = client.queue().peek();
-                boolean asked = head != null && head.request().op() == OpCode.CLOSE_SESSION;
+                boolean byClient = head != null && head.request().op() == OpCode.CLOSE_SESSION;
                 replyToWrite(client, txn.header().cxid(), applied.result());
                 closeConnection(
                         client,
-                        asked ? DisconnectReason.CLOSED_BY_CLIENT : DisconnectReason.SESSION_ENDED,
+                        byClient ? DisconnectReason.CLOSED_BY_CLIENT : DisconnectReason.SESSION_ENDED,
                         "session %s".formatted(client.session()));
             }
             case Txn.Failed ignored
@@ -423,12 +423,12 @@ public final class RequestPipeline {
             return;
         }
         client.queue().remove();
-        OperationResult answer = result.type() == OpCode.RECONFIG && result.error() == ErrorCode.OK
+        OperationResult outcome = result.type() == OpCode.RECONFIG && result.error() == ErrorCode.OK
                 ? reconfigResponse(result)
                 : Operations.reply(head.request(), result);
-        ErrorCode error = translateError(client, answer.error());
+        ErrorCode error = translateError(client, outcome.error());
         audit.onReply(client, head.request(), error, result);
-        send(client, new ServerMessage.Reply(cxid, zxid(), error, answer.response()));
+        send(client, new ServerMessage.Reply(cxid, zxid(), error, outcome.response()));
         if (result.type() != OpCode.CLOSE_SESSION) {
             // Requests that follow a closeSession get no reply.
             replyToQueuedRequests(client);

@@ -88,8 +88,8 @@ public final class Broadcast implements Upstream {
         cleaner = new ContainerCleaner(settings.cleaner(), history, clock);
         warnings = new WriteWarnings() {
             @Override
-            public void quotaExceeded(String sentence) {
-                outbox.emit(new Effect.QuotaExceeded(sentence));
+            public void quotaExceeded(String message) {
+                outbox.emit(new Effect.QuotaExceeded(message));
             }
 
             @Override
@@ -98,9 +98,9 @@ public final class Broadcast implements Upstream {
             }
 
             @Override
-            public void rejectedForZooKeeper(String sentence) {
+            public void rejectedForZooKeeper(String message) {
                 outbox.emit(new Effect.Warning("Refused a write: it asks for %s, and server %s may run ZooKeeper"
-                        .formatted(sentence, peerTxnLimits.possibleZooKeeper(membership.configurations()))));
+                        .formatted(message, peerTxnLimits.possibleZooKeeper(membership.configurations()))));
             }
         };
     }
@@ -163,20 +163,20 @@ public final class Broadcast implements Upstream {
     /// A write that has not been turned into a txn yet.
     private record PendingWrite(SessionId session, int cxid, Request request, List<Identity> identities) {}
 
-    private void propose(PendingWrite asked, GlobalSessions.Origin from) {
+    private void propose(PendingWrite write, GlobalSessions.Origin from) {
         if (proposals.isClosed()) {
             // Return before a new session is tracked. The client will reconnect under the next leader.
             return;
         }
-        ErrorCode sessionError = sessions.checkWrite(asked.session(), asked.request(), from);
-        Txn txn = sessionError != ErrorCode.OK ? new Txn.Failed(sessionError) : prepare(asked);
+        ErrorCode sessionError = sessions.checkWrite(write.session(), write.request(), from);
+        Txn txn = sessionError != ErrorCode.OK ? new Txn.Failed(sessionError) : prepare(write);
         if (txn instanceof Txn.CloseSession) {
-            sessions.setClosing(asked.session());
+            sessions.setClosing(write.session());
         }
-        append(asked.session(), asked.cxid(), txn);
+        append(write.session(), write.cxid(), txn);
     }
 
-    private Txn prepare(PendingWrite asked) {
+    private Txn prepare(PendingWrite write) {
         peerTxnLimits.setFollowers(followers());
         WriteContext writeContext = new WriteContext(
                 history.preparedTree(),
@@ -186,8 +186,8 @@ public final class Broadcast implements Upstream {
                 peerTxnLimits.possibleZooKeeper(membership.configurations()) != null,
                 settings.writes(),
                 warnings);
-        Request request = asked.request();
-        Caller caller = new Caller(asked.session(), 0, "", asked.identities());
+        Request request = write.request();
+        Caller caller = new Caller(write.session(), 0, "", write.identities());
         if (request instanceof Request.Reconfig reconfig) {
             return new Reconfiguration(
                             settings, membership, peerTxnLimits, outbox, nextZxid, supervision.responsiveFollowers())
@@ -199,7 +199,7 @@ public final class Broadcast implements Upstream {
                 && !(request instanceof Request.Malformed)) {
             // A request that was decoded gets this error only if its txn is too large.
             outbox.emit(new Effect.TxnTooLarge(
-                    asked.session(), writeContext.maxTxnBytes(), peerTxnLimits.limitingServer()));
+                    write.session(), writeContext.maxTxnBytes(), peerTxnLimits.limitingServer()));
         }
         return txn;
     }
@@ -247,7 +247,7 @@ public final class Broadcast implements Upstream {
         proposals.commitAcknowledged(zxid -> sendSyncReplies(pendingSyncs.completeForwardedBefore(zxid)));
         history.apply(
                 proposals.committed(),
-                nextZxid -> pipeline.onSyncsCompleted(pendingSyncs.completeLocalBefore(nextZxid)),
+                next -> pipeline.onSyncsCompleted(pendingSyncs.completeLocalBefore(next)),
                 this::onApplied);
     }
 
@@ -290,10 +290,10 @@ public final class Broadcast implements Upstream {
         pipeline.onRevalidated(session, sessions.claim(session, timeoutMillis, OWNER_SELF));
     }
 
-    public void revalidate(Learner learner, PeerMessage.Revalidate asked) {
+    public void revalidate(Learner learner, PeerMessage.Revalidate request) {
         boolean valid = sessions.claim(
-                asked.session(), asked.timeoutMillis(), learner.link().value());
-        send(learner, new PeerMessage.Revalidated(asked.session(), valid));
+                request.session(), request.timeoutMillis(), learner.link().value());
+        send(learner, new PeerMessage.Revalidated(request.session(), valid));
     }
 
     public SortedMap<Long, List<SessionId>> expiries() {

@@ -24,7 +24,7 @@ public final class GlobalSessions {
     private final LocalSessions localSessions;
     private final ReplicaClock clock;
     private final SessionTracker tracker;
-    private final RecentlyClosedSessions ended = new RecentlyClosedSessions();
+    private final RecentlyClosedSessions recentlyClosed = new RecentlyClosedSessions();
 
     /// Where a request came from.
     ///
@@ -75,7 +75,7 @@ public final class GlobalSessions {
             return localSessions.contains(session);
         }
         boolean isFromItsCreator = session.isMadeBy(server) || mayBeFromObserver(session);
-        return isFromItsCreator && !ended.contains(session);
+        return isFromItsCreator && !recentlyClosed.contains(session);
     }
 
     /// An observer master forwards requests of sessions that other servers created. The creator need not be an
@@ -119,7 +119,7 @@ public final class GlobalSessions {
     public void onClosed(SessionId session) {
         tracker.remove(session);
         if (settings.service().newSessions() != NewSessions.GLOBAL) {
-            ended.add(session);
+            recentlyClosed.add(session);
         }
     }
 }

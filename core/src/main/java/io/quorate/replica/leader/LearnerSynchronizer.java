@@ -114,9 +114,9 @@ public final class LearnerSynchronizer {
         }
     }
 
-    /// Resumes an interrupted transfer, which is equivalent to a slow one. The older tree cannot undo txns that
-    /// the learner has acknowledged, because a learner discards its partial snapshot when it is synchronized in
-    /// another way.
+    /// Resumes an interrupted transfer: sends the rest of the older tree, then the txns after it. The older tree
+    /// cannot undo txns that the learner has acknowledged, because a learner discards its partial snapshot when
+    /// it is synchronized in another way.
     private void resume(Learner learner, Tree interrupted) {
         sendSnapshot(learner, interrupted, learner.partialSnapshot());
         learner.syncDescription("snap, resumed after %d bytes"

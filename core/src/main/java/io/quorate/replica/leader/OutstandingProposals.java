@@ -158,7 +158,8 @@ public final class OutstandingProposals {
         }
     }
 
-    /// The configurations whose quorums are required now. The oracle never overrides a synchronized voter.
+    /// The configurations whose quorums are required now. A synchronized voter must acknowledge even if
+    /// the oracle permits leading alone.
     public Configurations quorumConfigs() {
         return oracle.applies()
                 ? oracle.quorumConfigs(learners.stream().anyMatch(this::isSynchronizedVoter))

@@ -4,8 +4,8 @@ import io.quorate.replica.Settings;
 import io.quorate.replica.state.Membership;
 import io.quorate.replica.state.ReplicaClock;
 
-/// Lets a follower that needs a snapshot first join a new epoch that has no quorum without it. Until it requests
-/// the snapshot, it logs and acknowledges proposals as usual, but serves no clients.
+/// Postpones a follower's snapshot request if the new leader has no quorum without this follower. Until the
+/// follower requests the snapshot, it logs and acknowledges proposals as usual, but serves no clients.
 public final class DeferredSnapshot {
     private final Settings settings;
     private final Membership membership;

@@ -76,19 +76,19 @@ public final class RequestForwarding implements Upstream {
         revalidate(LOCAL, new PeerMessage.Revalidate(session, timeoutMillis));
     }
 
-    public void forward(LinkId origin, PeerMessage.Forward asked) {
-        if (moves.holdIfMoving(origin, asked) || moves.isStale(origin, asked)) {
+    public void forward(LinkId origin, PeerMessage.Forward packet) {
+        if (moves.holdIfMoving(origin, packet) || moves.isStale(origin, packet)) {
             return;
         }
-        if (asked.request().op() == OpCode.SYNC) {
+        if (packet.request().op() == OpCode.SYNC) {
             unansweredSyncs.add(origin);
         }
-        leader.accept(asked);
+        leader.accept(packet);
     }
 
-    public void revalidate(LinkId origin, PeerMessage.Revalidate asked) {
-        moves.startMove(asked.session(), origin);
-        leader.accept(asked);
+    public void revalidate(LinkId origin, PeerMessage.Revalidate packet) {
+        moves.startMove(packet.session(), origin);
+        leader.accept(packet);
     }
 
     @Override

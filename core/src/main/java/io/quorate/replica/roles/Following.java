@@ -130,8 +130,8 @@ public final class Following implements Role {
     @Override
     public Role enter() {
         outbox.emit(new Effect.StateChanged(state(), roleName() + " - discovery"));
-        int asked = settings.peers().connectTicks();
-        int limitTicks = asked == 0 ? settings.initLimitTicks() : asked;
+        int connectTicks = settings.peers().connectTicks();
+        int limitTicks = connectTicks == 0 ? settings.initLimitTicks() : connectTicks;
         resetTimeout(limitTicks);
         long limitMillis = (long) limitTicks * settings.tickMillis();
         outbox.emit(role.connect(link, limitMillis));
@@ -191,7 +191,7 @@ public final class Following implements Role {
             }
         }
         if (!(event instanceof Event.FromLeader fromLeader && fromLeader.message() instanceof PeerMessage.Proposal)) {
-            // A proposal enables nothing until it is flushed.
+            // Skipped for a proposal, which can be neither acknowledged nor applied until it is flushed.
             advance();
         }
         if (failure != null) {
@@ -543,10 +543,10 @@ public final class Following implements Role {
     /// replaced by a malformed multi, the only request that every leader answers with the right error.
     private void forwardToLeader(PeerMessage.FromLearner message) {
         int bytes = context.peerTxnLimits().bytesOf(leader);
-        if (message instanceof PeerMessage.Forward asked && !RequestSize.isWithin(bytes, asked.request())) {
-            outbox.emit(new Effect.TxnTooLarge(asked.session(), bytes, leader));
+        if (message instanceof PeerMessage.Forward forward && !RequestSize.isWithin(bytes, forward.request())) {
+            outbox.emit(new Effect.TxnTooLarge(forward.session(), bytes, leader));
             Request malformed = new Request.Malformed(OpCode.MULTI, "exceeds the leader's size limit");
-            send(new PeerMessage.Forward(asked.session(), asked.cxid(), malformed, asked.identities()));
+            send(new PeerMessage.Forward(forward.session(), forward.cxid(), malformed, forward.identities()));
         } else {
             send(message);
         }

@@ -75,7 +75,7 @@ public final class Leading implements Role {
 
     /// After a reconfiguration has designated another leader, this one steps down when all learners have
     /// disconnected, or at this time.
-    private long handsOverAtNanos = Long.MAX_VALUE;
+    private long handOverAtNanos = Long.MAX_VALUE;
 
     /// Set while a restored snapshot is being written. No client is served and nothing is proposed.
     private boolean isRestoring;
@@ -182,11 +182,11 @@ public final class Leading implements Role {
     /// Followers disconnect when they learn of the new leader, so a connected follower may not have received the
     /// commit yet. The leader waits up to one tick for them.
     private boolean isReadyToLeave() {
-        if (handsOverAtNanos == Long.MAX_VALUE) {
-            handsOverAtNanos = clock.nowNanos() + clock.ticksNanos(1);
+        if (handOverAtNanos == Long.MAX_VALUE) {
+            handOverAtNanos = clock.nowNanos() + clock.ticksNanos(1);
         }
         boolean alone = learners.values().stream().noneMatch(learner -> learner.isAtLeast(Learner.Stage.SYNCHRONIZING));
-        return alone || clock.nowNanos() >= handsOverAtNanos;
+        return alone || clock.nowNanos() >= handOverAtNanos;
     }
 
     private Role handOver(ServerId successor) {
@@ -292,7 +292,7 @@ public final class Leading implements Role {
         }
     }
 
-    /// Whether every quorum includes this server. A txn that it does not have then cannot be committed.
+    /// Whether every quorum includes this server. If so, a txn that it lacks cannot have been committed.
     private boolean isIndispensable() {
         return membership.configurations().isIndispensable(settings.self())
                 && !context.oracle().applies();
@@ -513,7 +513,7 @@ public final class Leading implements Role {
     @Override
     public long wakeAtNanos() {
         return phase == Phase.BROADCAST
-                ? Math.min(handsOverAtNanos, broadcast.wakeAtNanos())
+                ? Math.min(handOverAtNanos, broadcast.wakeAtNanos())
                 : Math.min(phaseEndsAtNanos, pingAtNanos);
     }
 

@@ -134,7 +134,7 @@ public final class Replica {
             case Event.ClientHandshake handshake -> pipeline.onHandshake(handshake);
             case Event.ClientRequest(var connection, int xid, var request) ->
                 pipeline.onRequest(connection, xid, request);
-            case Event.SaslEvaluated negotiated -> pipeline.onSaslEvaluated(negotiated);
+            case Event.SaslEvaluated evaluated -> pipeline.onSaslEvaluated(evaluated);
             case Event.ClientDisconnected(var connection) -> pipeline.onDisconnect(connection);
             case Event.NotificationReceived(var from, var notification) -> {
                 recordTxnLimit(from, notification.maxTxnBytes());
@@ -166,9 +166,9 @@ public final class Replica {
     }
 
     /// Records the maximum txn size that a server has reported; 0 if it reported none.
-    private void recordTxnLimit(ServerId server, int readsBytes) {
+    private void recordTxnLimit(ServerId server, int maxTxnBytes) {
         PeerTxnLimits limits = context.peerTxnLimits();
-        if (limits.recordLimit(server, readsBytes, membership.configurations())) {
+        if (limits.recordLimit(server, maxTxnBytes, membership.configurations())) {
             outbox.emit(new Effect.SavePeerTxnLimits(limits.reported()));
         }
     }

@@ -54,8 +54,8 @@ public final class ServerContext {
         history = new History(recovered, recent, settings.service().watchHistoryBytes(), outbox);
         mayVote = recovered.mayVote();
         peerTxnLimits = new PeerTxnLimits(settings.self(), settings.txns(), recovered.peerTxnLimits());
-        var repeats = new Election.ResendBackoff(peers.minRepeatMillis(), peers.maxRepeatMillis());
-        election = new Election(settings.self(), configurations, repeats, peerTxnLimits.ownBytes(), outbox);
+        var backoff = new Election.ResendBackoff(peers.minRepeatMillis(), peers.maxRepeatMillis());
+        election = new Election(settings.self(), configurations, backoff, peerTxnLimits.ownBytes(), outbox);
         membership = new Membership(settings, history, election, clock, outbox, configurations);
         oracle = new Oracle(settings.self(), membership, clock, outbox);
         disk = new DiskWatchdog(settings, history, clock, outbox);

@@ -188,8 +188,8 @@ public final class Election {
 
     /// Whether `voter` voted for the same leader as this server in the last completed election.
     public boolean isElectedBy(ServerId voter) {
-        ReceivedVote ballot = thisRound.of(voter);
-        return !searching && ballot != null && ballot.vote().leader().equals(currentVote.leader());
+        ReceivedVote received = thisRound.of(voter);
+        return !searching && received != null && received.vote().leader().equals(currentVote.leader());
     }
 
     /// After synchronization, the advertised vote carries the established epoch, so that a restarted server finds
@@ -209,7 +209,7 @@ public final class Election {
         }
         if (nowNanos >= finalizeAtNanos) {
             finalizeAtNanos = Long.MAX_VALUE;
-            if (thisRound.isQuorumFor(ownBallot())) {
+            if (thisRound.isQuorumFor(ownVote())) {
                 decide(proposal);
             } else if (mayVote()
                     && eligibility.mustBecomeCandidate(proposal)
@@ -287,11 +287,11 @@ public final class Election {
             }
             return;
         }
-        ReceivedVote ballot =
+        ReceivedVote received =
                 new ReceivedVote(from, notification.state(), notification.vote(), notification.formatVersion());
         switch (notification.state()) {
-            case LOOKING -> onLookingVote(ballot, nowNanos);
-            case FOLLOWING, LEADING -> onFollowingOrLeadingVote(ballot);
+            case LOOKING -> onLookingVote(received, nowNanos);
+            case FOLLOWING, LEADING -> onFollowingOrLeadingVote(received);
             case OBSERVING -> {
                 // Observers do not vote.
             }
@@ -312,12 +312,12 @@ public final class Election {
         return true;
     }
 
-    private void onLookingVote(ReceivedVote ballot, long nowNanos) {
-        Vote vote = ballot.vote();
+    private void onLookingVote(ReceivedVote received, long nowNanos) {
+        Vote vote = received.vote();
         if (vote.leader().equals(self) && !initial.leader().equals(self)) {
             return; // this server is not a candidate, so it cannot be elected
         }
-        if (vote.round() < round && !joinsLowerRound(ballot.from(), nowNanos)) {
+        if (vote.round() < round && !joinsLowerRound(received.from(), nowNanos)) {
             return;
         }
         if (!mayVote() || vote.zxid().equals(Zxid.UNKNOWN)) {
@@ -336,13 +336,13 @@ public final class Election {
         if (joins) {
             enterRound(vote.round());
         }
-        thisRound.add(ballot);
+        thisRound.add(received);
         if (joins || (eligibility.isIneligible(proposal) && !proposal.equals(initial))) {
             finalizeAtNanos = Long.MAX_VALUE;
-            propose(isBetter(vote, initial) ? switchTo(ballot, initial) : initial);
+            propose(isBetter(vote, initial) ? switchTo(received, initial) : initial);
         } else if (isBetter(vote, proposal)) {
             finalizeAtNanos = Long.MAX_VALUE;
-            propose(switchTo(ballot, proposal));
+            propose(switchTo(received, proposal));
         }
         countVotes(nowNanos);
     }
@@ -375,20 +375,20 @@ public final class Election {
                         || (than.leader().equals(NO_CANDIDATE) && eligibility.isOnlyChoice(vote, initial)));
     }
 
-    private void onFollowingOrLeadingVote(ReceivedVote ballot) {
-        Vote vote = ballot.vote();
+    private void onFollowingOrLeadingVote(ReceivedVote received) {
+        Vote vote = received.vote();
         if (vote.leader().equals(self) && !hasHistoryOf(vote)) {
             return; // its disk may have been replaced; the followers will time out and look again
         }
         if (vote.round() == round) {
-            thisRound.add(ballot.ofThisRound());
-            if (vote.leader().equals(self) ? thisRound.isQuorumFor(ballot) : thisRound.confirmsLeaderOf(ballot)) {
+            thisRound.add(received.ofThisRound());
+            if (vote.leader().equals(self) ? thisRound.isQuorumFor(received) : thisRound.confirmsLeaderOf(received)) {
                 decide(vote);
                 return;
             }
         }
-        outOfElection.add(ballot);
-        if (outOfElection.confirmsLeaderOf(ballot)) {
+        outOfElection.add(received);
+        if (outOfElection.confirmsLeaderOf(received)) {
             round = vote.round();
             decide(vote);
         }
@@ -423,7 +423,7 @@ public final class Election {
         if (!mayVote()) {
             return;
         }
-        ReceivedVote own = ownBallot();
+        ReceivedVote own = ownVote();
         if (configurations.isVoter(self)) {
             thisRound.add(own);
         }
@@ -443,7 +443,7 @@ public final class Election {
         }
     }
 
-    private ReceivedVote ownBallot() {
+    private ReceivedVote ownVote() {
         return new ReceivedVote(self, ServerState.LOOKING, proposal, FORMAT_WITH_CONFIG);
     }
 

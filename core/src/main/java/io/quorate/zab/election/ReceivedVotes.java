@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// The last vote of each server, and the quorum checks on these votes.
 final class ReceivedVotes {
     /// Sorted, so that no result depends on hash order.
-    private final Map<ServerId, ReceivedVote> ballots = new TreeMap<>();
+    private final Map<ServerId, ReceivedVote> byServer = new TreeMap<>();
 
     /// The servers that voted for themselves with a zxid before the proposed reconfiguration. They do not have it
     /// and cannot receive it while looking. A vote for another server proves nothing, because a non-candidate may
@@ -32,23 +32,23 @@ final class ReceivedVotes {
     }
 
     void clear() {
-        ballots.clear();
+        byServer.clear();
         withoutChange.clear();
     }
 
-    void add(ReceivedVote ballot) {
-        ballots.put(ballot.from(), ballot);
-        boolean revealsOwnZxid =
-                ballot.state() == ServerState.LOOKING && ballot.vote().leader().equals(ballot.from());
+    void add(ReceivedVote received) {
+        byServer.put(received.from(), received);
+        boolean revealsOwnZxid = received.state() == ServerState.LOOKING
+                && received.vote().leader().equals(received.from());
         if (revealsOwnZxid
-                && configurations.lastSeen().version() > ballot.vote().zxid().value()) {
-            withoutChange.add(ballot.from());
+                && configurations.lastSeen().version() > received.vote().zxid().value()) {
+            withoutChange.add(received.from());
         }
     }
 
     @Nullable
     ReceivedVote of(ServerId voter) {
-        return ballots.get(voter);
+        return byServer.get(voter);
     }
 
     /// Whether the proposed reconfiguration cannot have been committed.
@@ -56,47 +56,47 @@ final class ReceivedVotes {
         return configurations.isGivenUpWithout(withoutChange);
     }
 
-    /// Whether a quorum agrees with `ballot`.
-    boolean isQuorumFor(ReceivedVote ballot) {
-        List<ServerId> supporters = supporters(ballot);
+    /// Whether a quorum agrees with `received`.
+    boolean isQuorumFor(ReceivedVote received) {
+        List<ServerId> supporters = supporters(received);
         return configurations.isQuorum(supporters)
                 || (isChangeAbandoned() && configurations.current().isQuorum(supporters));
     }
 
-    /// Whether all voters except the `absent` ones agree with `ballot`.
-    boolean isUnanimousFor(ReceivedVote ballot, Set<ServerId> absent) {
-        List<ServerId> supporters = supporters(ballot);
+    /// Whether all voters except the `absent` ones agree with `received`.
+    boolean isUnanimousFor(ReceivedVote received, Set<ServerId> absent) {
+        List<ServerId> supporters = supporters(received);
         return configurations.voterIds().stream()
                 .allMatch(voter -> supporters.contains(voter) || absent.contains(voter));
     }
 
-    /// Whether the leader in `ballot` itself reports that it leads, and a quorum agrees. The first condition
+    /// Whether the leader in `received` itself reports that it leads, and a quorum agrees. The first condition
     /// avoids following a dead leader. During a reconfiguration, a quorum of either configuration is enough: the
     /// leader already had its quorum, and this server cannot know whether the change was abandoned or the old
     /// members have left.
-    boolean confirmsLeaderOf(ReceivedVote ballot) {
-        ReceivedVote leaderVote = ballots.get(ballot.vote().leader());
+    boolean confirmsLeaderOf(ReceivedVote received) {
+        ReceivedVote leaderVote = byServer.get(received.vote().leader());
         return leaderVote != null
                 && leaderVote.state() == ServerState.LEADING
-                && configurations.isQuorumOfEither(supporters(ballot));
+                && configurations.isQuorumOfEither(supporters(received));
     }
 
-    private List<ServerId> supporters(ReceivedVote ballot) {
-        return ballots.values().stream()
-                .filter(ballot::agreesWith)
+    private List<ServerId> supporters(ReceivedVote received) {
+        return byServer.values().stream()
+                .filter(received::agreesWith)
                 .map(ReceivedVote::from)
                 .toList();
     }
 
     // ---- texts for operators
 
-    /// Describes how many of the voters agree with `ballot`.
-    Sentence describeCount(ReceivedVote ballot) {
+    /// Describes how many of the voters agree with `received`.
+    Sentence describeCount(ReceivedVote received) {
         return Sentence.of(
                 "%d of %d votes for %s",
-                supporters(ballot).size(),
+                supporters(received).size(),
                 configurations.voterIds().size(),
-                ballot.vote().leader());
+                received.vote().leader());
     }
 
     /// Describes the required quorum.

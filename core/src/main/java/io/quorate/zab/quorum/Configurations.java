@@ -42,7 +42,7 @@ public record Configurations(EnsembleConfig current, EnsembleConfig lastSeen) {
         return current.isVoter(server) || lastSeen.isVoter(server);
     }
 
-    /// Whether every quorum includes `server`. A txn that it does not have then cannot be committed.
+    /// Whether every quorum includes `server`. If so, a txn that it lacks cannot have been committed.
     public boolean isIndispensable(ServerId server) {
         return areIndispensable(List.of(server), current) && areIndispensable(List.of(server), lastSeen);
     }

@@ -109,7 +109,7 @@ public final class Prometheus {
                 totals(name, Map.of("", total), snapshots);
             } else if (value instanceof Summary summary) {
                 snapshots.metricSnapshot(summaries(name, List.of(summary(name, "", summary))));
-            } else if (value instanceof NumberSet(var members, boolean growing) && growing) {
+            } else if (value instanceof NumberSet(var members, boolean isCounter) && isCounter) {
                 totals(name, members, snapshots);
             } else if (value instanceof NumberSet(var members, var unused)) {
                 snapshots.metricSnapshot(numbers(name, members));

@@ -23,33 +23,33 @@ final class AuditEntries {
     private static final Map<OpCode, String> NAMES = new EnumMap<>(
             Arrays.stream(OpCode.values()).collect(Collectors.toMap(Function.identity(), AuditEntries::nameOf)));
 
-    private final Effect.RequestCompleted answered;
+    private final Effect.RequestCompleted completed;
     private final List<String> lines = new ArrayList<>();
 
-    private AuditEntries(Effect.RequestCompleted answered) {
-        this.answered = answered;
+    private AuditEntries(Effect.RequestCompleted completed) {
+        this.completed = completed;
     }
 
     /// The reply to a failed multi has the error code OK; the failure is in its result.
-    static boolean hasSucceeded(Effect.RequestCompleted answered) {
-        TxnResult result = answered.result();
-        return answered.error() == ErrorCode.OK && (result == null || result.error() == ErrorCode.OK);
+    static boolean hasSucceeded(Effect.RequestCompleted completed) {
+        TxnResult result = completed.result();
+        return completed.error() == ErrorCode.OK && (result == null || result.error() == ErrorCode.OK);
     }
 
     /// Returns one line, or one line per change for a successful multi.
-    static List<String> of(Effect.RequestCompleted answered) {
-        AuditEntries account = new AuditEntries(answered);
-        TxnResult result = answered.result();
-        if (answered.request() instanceof Request.Multi multi && multi.op() == OpCode.MULTI) {
-            if (hasSucceeded(answered) && result != null) {
-                account.addLines(multi, result);
+    static List<String> of(Effect.RequestCompleted completed) {
+        AuditEntries entries = new AuditEntries(completed);
+        TxnResult result = completed.result();
+        if (completed.request() instanceof Request.Multi multi && multi.op() == OpCode.MULTI) {
+            if (hasSucceeded(completed) && result != null) {
+                entries.addLines(multi, result);
             } else {
-                account.addLines("multiOperation", null, null, null);
+                entries.addLines("multiOperation", null, null, null);
             }
         } else {
-            account.addLines(answered.request(), result == null ? null : result.path());
+            entries.addLines(completed.request(), result == null ? null : result.path());
         }
-        return account.lines;
+        return entries.lines;
     }
 
     private void addLines(Request.Multi multi, TxnResult result) {
@@ -81,14 +81,14 @@ final class AuditEntries {
 
     private void addLines(String operation, @Nullable String znode, @Nullable String type, @Nullable String acl) {
         AuditLine line = new AuditLine()
-                .with("session", answered.session().toString())
-                .with("user", String.join(",", answered.users()))
-                .with("ip", answered.address())
+                .with("session", completed.session().toString())
+                .with("user", String.join(",", completed.users()))
+                .with("ip", completed.address())
                 .with("operation", operation)
                 .with("znode", znode)
                 .with("znode_type", type)
                 .with("acl", acl)
-                .with("result", hasSucceeded(answered) ? "success" : "failure");
+                .with("result", hasSucceeded(completed) ? "success" : "failure");
         lines.add(line.toString());
     }
 

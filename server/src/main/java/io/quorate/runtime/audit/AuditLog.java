@@ -115,10 +115,10 @@ public final class AuditLog implements AutoCloseable {
         });
     }
 
-    public void write(Effect.RequestCompleted answered) {
-        add(RequestSize.upperBound(answered.request()), () -> {
-            for (String line : AuditEntries.of(answered)) {
-                if (AuditEntries.hasSucceeded(answered)) {
+    public void write(Effect.RequestCompleted completed) {
+        add(RequestSize.upperBound(completed.request()), () -> {
+            for (String line : AuditEntries.of(completed)) {
+                if (AuditEntries.hasSucceeded(completed)) {
                     LOG.info(line);
                 } else {
                     LOG.error(line);
@@ -127,13 +127,13 @@ public final class AuditLog implements AutoCloseable {
         });
     }
 
-    public void write(Effect.EphemeralsDeleted gone) {
-        long bytes = gone.paths().stream().mapToLong(String::length).sum();
+    public void write(Effect.EphemeralsDeleted deleted) {
+        long bytes = deleted.paths().stream().mapToLong(String::length).sum();
         add(
                 bytes,
-                () -> gone.paths()
+                () -> deleted.paths()
                         .forEach(path -> LOG.info(new AuditLine()
-                                .with("session", gone.session().toString())
+                                .with("session", deleted.session().toString())
                                 .with("user", serverUser)
                                 .with("operation", "ephemeralZNodeDeletionOnSessionCloseOrExpire")
                                 .with("znode", path)

@@ -13,8 +13,8 @@ public record LoginLog(@Nullable AuditLog audit) implements LoginListener {
     private static final Logger LOG = LoggerFactory.getLogger(Login.class);
 
     @Override
-    public void said(String sentence) {
-        LOG.info(sentence);
+    public void said(String message) {
+        LOG.info(message);
     }
 
     @Override

@@ -55,7 +55,7 @@ final class RebindablePort {
         }
         address = target;
         // Binding can block, and the caller must not.
-        Thread.ofVirtual().name("client door").start(() -> move(target, stopping));
+        Thread.ofVirtual().name("client-port").start(() -> move(target, stopping));
     }
 
     /// Retries until the port is bound or a newer address is requested.

@@ -133,9 +133,9 @@ final class AdminSection {
         }
     }
 
-    private int port(String key, int defaults) throws InvalidConfigException {
+    private int port(String key, int defaultPort) throws InvalidConfigException {
         String expected = "a port from 1 to 65535, or 0 for any free port";
-        int port = values.propertyNumber(key, defaults, 0, expected);
+        int port = values.propertyNumber(key, defaultPort, 0, expected);
         if (port > ConfigValues.MAX_PORT && enabled()) {
             throw InvalidConfigException.badValue(key, String.valueOf(port), expected);
         }

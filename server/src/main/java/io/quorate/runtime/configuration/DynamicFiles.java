@@ -31,16 +31,16 @@ public final class DynamicFiles {
 
     /// Reads files, from the real disk or a simulated one.
     public interface FileSource {
-        /// Null if there is no such file.
+        /// Returns the text of `file`; null if it does not exist.
         @Nullable
         String of(Path file) throws IOException;
     }
 
-    private final FileSource texts;
+    private final FileSource source;
     private final Consumer<String> warnings;
 
-    private DynamicFiles(FileSource texts, Consumer<String> warnings) {
-        this.texts = texts;
+    private DynamicFiles(FileSource source, Consumer<String> warnings) {
+        this.source = source;
         this.warnings = warnings;
     }
 
@@ -52,9 +52,9 @@ public final class DynamicFiles {
                 .read(entries, file, values.flag("reconfigEnabled", false));
     }
 
-    /// Reads the membership through `texts`, as if `reconfigEnabled` were true.
-    public static Configurations read(Path file, FileSource texts) throws InvalidConfigException {
-        DynamicFiles files = new DynamicFiles(texts, ignored -> {});
+    /// Reads the membership through `source`, as if `reconfigEnabled` were true.
+    public static Configurations read(Path file, FileSource source) throws InvalidConfigException {
+        DynamicFiles files = new DynamicFiles(source, ignored -> {});
         return files.read(files.entries(file), file, true);
     }
 
@@ -94,13 +94,13 @@ public final class DynamicFiles {
             throw new InvalidConfigException(file + " file is missing");
         }
         ConfigText read = ConfigText.parse(text);
-        read.warnings().forEach(remark -> warnings.accept(file + ": " + remark));
+        read.warnings().forEach(warning -> warnings.accept(file + ": " + warning));
         return read.entries();
     }
 
     private @Nullable String readIfExists(Path file) throws InvalidConfigException {
         try {
-            return texts.of(file);
+            return source.of(file);
         } catch (IOException e) {
             throw new InvalidConfigException(file + " cannot be read: " + e);
         }

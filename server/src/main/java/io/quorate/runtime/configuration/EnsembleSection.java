@@ -62,9 +62,9 @@ final class EnsembleSection {
     }
 
     private void checkMembers() throws InvalidConfigException {
-        String objection = ensemble.objection(!ensembleOfOneAllowed);
-        if (objection != null) {
-            throw new InvalidConfigException(objection);
+        String problem = ensemble.objection(!ensembleOfOneAllowed);
+        if (problem != null) {
+            throw new InvalidConfigException(problem);
         }
         int voters = ensemble.voters();
         boolean hasOracle = voters == 2 && values.text("oraclePath") != null;

@@ -186,7 +186,7 @@ final class KnownKeys {
 
     /// Returns the known key that is most similar to an unknown one, or null if none is close.
     static @Nullable String nearest(String unknown) {
-        // Only `server.trustStore` and `client.keyStore` exist per direction.
+        // There is no `server.keyStore` or `client.trustStore`, so suggest the key for both directions.
         String common =
                 unknown.replace(".server.keyStore.", ".keyStore.").replace(".client.trustStore.", ".trustStore.");
         if (IMPLEMENTED.contains(common)) {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 public final class MyId {
     private MyId() {}
 
-    /// Null if there is no such file.
+    /// Returns null if the file does not exist.
     ///
     /// @throws InvalidConfigException if it does not begin with a number
     public static @Nullable ServerId read(Path dataDir) throws InvalidConfigException {

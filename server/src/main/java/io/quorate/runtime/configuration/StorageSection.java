@@ -118,7 +118,7 @@ final class StorageSection {
         return (int) Math.min((long) maxFrameBytes + Math.max(MIN_EXTRA_BYTES, extra), MAX_RECORD_BYTES);
     }
 
-    /// Hours, or a number with one of ms, s, m, h, d.
+    /// The value is in hours, unless it ends with a unit: ms, s, m, h or d.
     private Duration purgeInterval() throws InvalidConfigException {
         String key = "autopurge.purgeInterval";
         String text = values.text(key);

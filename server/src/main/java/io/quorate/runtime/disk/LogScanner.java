@@ -22,7 +22,7 @@ public final class LogScanner {
     private final Consumer<Event> done;
     private final FatalErrorHandler fatalErrors;
     private final ExecutorService executor = Executors.newSingleThreadExecutor(
-            Thread.ofPlatform().name("log survey").daemon().factory());
+            Thread.ofPlatform().name("log-scanner").daemon().factory());
 
     public LogScanner(TxnLog log, Consumer<Event> done, FatalErrorHandler fatalErrors) {
         this.log = log;
@@ -34,7 +34,7 @@ public final class LogScanner {
     public void scan(Effect.SearchLog command, BooleanSupplier isWanted) {
         Runnable work = () -> done.accept(MissedTxns.scan(log, command, isWanted));
         try {
-            executor.execute(() -> fatalErrors.runGuarded("log survey", FailureKind.UNEXPECTED, work));
+            executor.execute(() -> fatalErrors.runGuarded("log-scanner", FailureKind.UNEXPECTED, work));
         } catch (RejectedExecutionException e) {
             LOG.info("Not reading the log for a learner: the server is stopping");
         }

@@ -103,8 +103,8 @@ public final class AdminPorts {
         return tls.alsoPlain() ? encryption.orPlain(false) : encryption;
     }
 
-    private void open(String purpose, String key, String host, int port, Encryption encryption, WebHandler answers) {
-        WebPort web = new WebPort(purpose, encryption, answers);
+    private void open(String purpose, String key, String host, int port, Encryption encryption, WebHandler handler) {
+        WebPort web = new WebPort(purpose, encryption, handler);
         shutdown.add(web::close);
         try {
             int bound = web.start(InetSocketAddress.createUnresolved(host, port));

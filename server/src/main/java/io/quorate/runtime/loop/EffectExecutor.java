@@ -24,7 +24,7 @@ public final class EffectExecutor {
     private final StorageThread storage;
     private final LiveServerStats stats;
     private final ReplicaMetrics metrics;
-    private final ReplicaLogger replicaLog;
+    private final ReplicaLogger logger;
 
     /// Storage commands are collected until the batch ends. Otherwise the first txn would be flushed alone.
     private final List<Effect.StorageCommand> storageCommands = new ArrayList<>();
@@ -38,7 +38,7 @@ public final class EffectExecutor {
             StorageThread storage,
             LiveServerStats stats,
             ReplicaMetrics metrics,
-            ReplicaLogger replicaLog) {
+            ReplicaLogger logger) {
         this.clients = clients;
         this.clientPortBinding = clientPortBinding;
         this.sasl = sasl;
@@ -46,7 +46,7 @@ public final class EffectExecutor {
         this.storage = storage;
         this.stats = stats;
         this.metrics = metrics;
-        this.replicaLog = replicaLog;
+        this.logger = logger;
     }
 
     /// Whether the disk keeps up.
@@ -54,20 +54,20 @@ public final class EffectExecutor {
         return storage.hasRoom();
     }
 
-    /// The latest time at which {@link #carryOut} must be called again, even without new effects.
+    /// The latest time at which {@link #execute(List, boolean)} must be called again, even without new effects.
     long wakeAtNanos() {
         return clients.wakeAtNanos();
     }
 
     /// Messages to clients and peers are flushed together at the end.
     ///
-    /// @param quiet whether an inline flush would delay at most one client
-    void execute(List<Effect> effects, boolean quiet) {
+    /// @param mayFlushInline whether an inline flush would delay at most one client
+    void execute(List<Effect> effects, boolean mayFlushInline) {
         for (Effect effect : effects) {
             execute(effect);
         }
         metrics.endBatch();
-        boolean inline = quiet && storage.canExecuteInline(storageCommands);
+        boolean inline = mayFlushInline && storage.canExecuteInline(storageCommands);
         if (!inline) {
             storage.add(storageCommands);
         }
@@ -93,22 +93,22 @@ public final class EffectExecutor {
             case Effect.CloseConnection(var connection, var reason, var detail) ->
                 clients.closeConnection(connection, reason, detail);
 
-            case Effect.EvaluateSaslToken negotiate -> sasl.negotiate(negotiate);
+            case Effect.EvaluateSaslToken token -> sasl.negotiate(token);
             case Effect.EndSaslExchange(var connection) -> sasl.end(connection);
 
             case Effect.SendNotification(var to, var notification) ->
                 peers(effect).notify(to, notification);
-            case Effect.ConnectToLeader dial -> peers(effect).dial(dial);
+            case Effect.ConnectToLeader connect -> peers(effect).dial(connect);
             case Effect.AcceptLearners(boolean open) -> peers(effect).quorum().acceptLearners(open);
-            case Effect.ConnectToObserverMaster dial -> peers(effect).dial(dial);
+            case Effect.ConnectToObserverMaster connect -> peers(effect).dial(connect);
             case Effect.AcceptObservers(boolean open) -> peers(effect).quorum().acceptObservers(open);
             case Effect.SendToPeer(var link, var message) -> {
                 metrics.sent(message);
                 peers(effect).quorum().send(link, message);
             }
-            case Effect.SendSnapshot(var link, var tree, var held) ->
-                peers(effect).quorum().sendSnapshot(link, tree, held);
-            case Effect.SearchLog scan -> peers(effect).scanLog(scan);
+            case Effect.SendSnapshot(var link, var tree, var alreadyReceived) ->
+                peers(effect).quorum().sendSnapshot(link, tree, alreadyReceived);
+            case Effect.SearchLog search -> peers(effect).scanLog(search);
             case Effect.SendLog missed -> peers(effect).send(missed);
             case Effect.CloseLink(var link) -> peers(effect).quorum().drop(link);
 
@@ -125,7 +125,7 @@ public final class EffectExecutor {
                 storageCommands.add(command);
             }
 
-            case Effect.Report report -> replicaLog.write(report);
+            case Effect.Report report -> logger.write(report);
         }
     }
 

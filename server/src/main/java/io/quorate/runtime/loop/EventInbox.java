@@ -105,14 +105,14 @@ public final class EventInbox implements Inbox {
     }
 
     @Override
-    public void postLast(Event.ClientDisconnected gone, Runnable taken) {
+    public void postLast(Event.ClientDisconnected disconnected, Runnable onDrained) {
         lock.lock();
         try {
             if (closed) {
-                taken.run();
+                onDrained.run();
             } else {
-                afterLast.put(gone.connection(), taken);
-                add(gone);
+                afterLast.put(disconnected.connection(), onDrained);
+                add(disconnected);
             }
         } finally {
             lock.unlock();

@@ -33,7 +33,7 @@ public final class ReplicaLoop implements ReplicaAccess {
     private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(10);
 
     private final Replica replica;
-    private final ReplicaEventLoop home;
+    private final ReplicaEventLoop eventLoop;
     private final EventInbox inbox;
     private final EffectExecutor executor;
     private final LiveServerStats stats;
@@ -51,14 +51,14 @@ public final class ReplicaLoop implements ReplicaAccess {
 
     public ReplicaLoop(
             Replica replica,
-            ReplicaEventLoop home,
+            ReplicaEventLoop eventLoop,
             EventInbox inbox,
             EffectExecutor executor,
             LiveServerStats stats,
             ReplicaMetrics metrics,
             FatalErrorHandler fatalErrors) {
         this.replica = replica;
-        this.home = home;
+        this.eventLoop = eventLoop;
         this.inbox = inbox;
         this.executor = executor;
         this.stats = stats;
@@ -67,11 +67,11 @@ public final class ReplicaLoop implements ReplicaAccess {
     }
 
     public void start() {
-        home.execute(() -> guarded(() -> {
+        eventLoop.execute(() -> guarded(() -> {
             replica.start(now(), effects);
             finishBatch();
             scheduleWakeUp();
-            inbox.setWakeUp(() -> home.execute(this::runIteration));
+            inbox.setWakeUp(() -> eventLoop.execute(this::runIteration));
         }));
     }
 
@@ -83,7 +83,7 @@ public final class ReplicaLoop implements ReplicaAccess {
     @Override
     public <T> @Nullable T ask(Function<Replica, T> query) {
         CompletableFuture<@Nullable T> answer = new CompletableFuture<>();
-        home.execute(() -> answer.complete(stopped ? null : query.apply(replica)));
+        eventLoop.execute(() -> answer.complete(stopped ? null : query.apply(replica)));
         return answer.completeOnTimeout(null, QUERY_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                 .join();
     }
@@ -92,7 +92,7 @@ public final class ReplicaLoop implements ReplicaAccess {
     public void stop() throws InterruptedException {
         inbox.close();
         CountDownLatch done = new CountDownLatch(1);
-        home.execute(() -> {
+        eventLoop.execute(() -> {
             while (!stopped && (inbox.hasMore(takesRequests()) || executor.wakeAtNanos() != Long.MAX_VALUE)) {
                 guarded(this::work);
             }
@@ -105,7 +105,7 @@ public final class ReplicaLoop implements ReplicaAccess {
     private void runIteration() {
         guarded(this::work);
         if (!stopped && inbox.hasMore(takesRequests())) {
-            home.executeNextIteration(this::runIteration);
+            eventLoop.executeNextIteration(this::runIteration);
         }
     }
 
@@ -162,8 +162,8 @@ public final class ReplicaLoop implements ReplicaAccess {
         metrics.onStatus(now);
         metrics.onTree(tree);
         // With learners, an inline flush would delay the processing of their acks.
-        boolean quiet = now.learners().connected() == 0 && activeClients.hasAtMostOne(System.nanoTime());
-        executor.execute(effects.drain(), quiet);
+        boolean mayFlushInline = now.learners().connected() == 0 && activeClients.hasAtMostOne(System.nanoTime());
+        executor.execute(effects.drain(), mayFlushInline);
     }
 
     /// Schedules a wake-up only if it is earlier than the pending one. Waking too early is harmless.
@@ -171,7 +171,7 @@ public final class ReplicaLoop implements ReplicaAccess {
         long wake = Math.min(replica.wakeAtNanos(), executor.wakeAtNanos());
         if (wake < wakeUpNanos) {
             wakeUpNanos = wake;
-            home.schedule(wake - System.nanoTime(), () -> {
+            eventLoop.schedule(wake - System.nanoTime(), () -> {
                 if (wakeUpNanos == wake) {
                     wakeUpNanos = Long.MAX_VALUE;
                     runIteration();

@@ -36,8 +36,8 @@ final class HotPathLog {
         LOG.info("Most written paths, per second: {}", text(stats.writes()));
     }
 
-    private String text(MergedPathStats uses) {
-        List<MergedPathStats.PathRate> hottest = uses.hottest(settings.paths());
+    private String text(MergedPathStats accesses) {
+        List<MergedPathStats.PathRate> hottest = accesses.hottest(settings.paths());
         return hottest.isEmpty()
                 ? "nothing"
                 : hottest.stream()

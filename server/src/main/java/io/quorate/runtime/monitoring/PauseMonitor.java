@@ -35,37 +35,33 @@ final class PauseMonitor {
     }
 
     private void watch() {
-        long collectedMillis = collectedMillis();
+        long gcMillis = totalGcMillis();
         try {
             while (true) {
                 long began = System.nanoTime();
                 Thread.sleep(settings.sleepMillis());
                 long tookNanos = System.nanoTime() - began;
-                long collectedBefore = collectedMillis;
-                collectedMillis = collectedMillis();
+                long gcMillisBefore = gcMillis;
+                gcMillis = totalGcMillis();
                 recordPause(
-                        tookNanos - TimeUnit.MILLISECONDS.toNanos(settings.sleepMillis()),
-                        collectedMillis - collectedBefore);
+                        tookNanos - TimeUnit.MILLISECONDS.toNanos(settings.sleepMillis()), gcMillis - gcMillisBefore);
             }
         } catch (InterruptedException ignored) {
             // Interrupted by `stop`.
         }
     }
 
-    /// @param collectingMillis the time spent in garbage collection during the sleep
-    void recordPause(long nanos, long collectingMillis) {
+    /// @param gcMillis the time spent in garbage collection during the sleep
+    void recordPause(long nanos, long gcMillis) {
         measurements.recordDuration(Metric.JVM_PAUSE_TIME_MS, nanos);
         long millis = TimeUnit.NANOSECONDS.toMillis(nanos);
         if (millis > settings.infoMillis()) {
             LOG.atLevel(millis > settings.warnMillis() ? Level.WARN : Level.INFO)
-                    .log(
-                            "The JVM paused for about {} ms, including {} ms of garbage collection",
-                            millis,
-                            collectingMillis);
+                    .log("The JVM paused for about {} ms, including {} ms of garbage collection", millis, gcMillis);
         }
     }
 
-    private static long collectedMillis() {
+    private static long totalGcMillis() {
         return ManagementFactory.getGarbageCollectorMXBeans().stream()
                 .mapToLong(GarbageCollectorMXBean::getCollectionTime)
                 .sum();

@@ -26,13 +26,13 @@ public final class ReplicaLogger {
 
     private final LongSupplier nanoClock;
     private final LogRateLimit expiries = new LogRateLimit(LINES_PER_SECOND, Duration.ofSeconds(1));
-    private final LogRateLimit cleanings = new LogRateLimit(LINES_PER_SECOND, Duration.ofSeconds(1));
+    private final LogRateLimit deletions = new LogRateLimit(LINES_PER_SECOND, Duration.ofSeconds(1));
     private final LogRateLimit quotas = new LogRateLimit(LINES_PER_SECOND, Duration.ofSeconds(1));
     private final LogRateLimit warnings = new LogRateLimit(LINES_PER_SECOND, Duration.ofSeconds(1));
-    private final LogRateLimit recentEvents = new LogRateLimit(LINES_PER_SECOND, Duration.ofSeconds(1));
+    private final LogRateLimit electionSteps = new LogRateLimit(LINES_PER_SECOND, Duration.ofSeconds(1));
     private final Measurements measurements;
     private final @Nullable AuditLog audit;
-    private final RecentEvents recent;
+    private final RecentEvents recentEvents;
     private final Consumer<Effect.Restored> onRestored;
     private @Nullable ServerState state;
 
@@ -41,9 +41,9 @@ public final class ReplicaLogger {
             LongSupplier nanoClock,
             Measurements measurements,
             @Nullable AuditLog audit,
-            RecentEvents recent,
+            RecentEvents recentEvents,
             Consumer<Effect.Restored> onRestored) {
-        this.recent = recent;
+        this.recentEvents = recentEvents;
         this.onRestored = onRestored;
         this.audit = audit;
         this.nanoClock = nanoClock;
@@ -62,10 +62,10 @@ public final class ReplicaLogger {
             case Effect.Reconfigured(var config) ->
                 LOG.info("The configuration is now {}", config.text().replace('\n', ' '));
             case Effect.ElectionProgress(Sentence sentence) -> {
-                if (recentEvents.allows(
+                if (electionSteps.allows(
                         nanoClock.getAsLong(), count -> LOG.info("... and {} more lines like these", count))) {
                     ELECTION.info("{}", sentence);
-                    recent.onElectionStep(sentence);
+                    recentEvents.onElectionStep(sentence);
                 }
             }
             case Effect.LearnerSynchronized(var learner, String syncMode, var zxid) ->
@@ -82,7 +82,7 @@ public final class ReplicaLogger {
                     LOG.info("Expired local session {}", session);
                 }
             }
-            case Effect.TxnTooLarge(var session, int limitBytes, var reader) -> {
+            case Effect.TxnTooLarge(var session, int limitBytes, var limitedBy) -> {
                 measurements.count(Metric.TXNS_TOO_LARGE);
                 if (warnings.allows(nanoClock.getAsLong(), count -> LOG.warn("... and {} more warnings", count))) {
                     LOG.warn(
@@ -91,17 +91,17 @@ public final class ReplicaLogger {
                                     + " with the same -Djute.maxbuffer",
                             session,
                             limitBytes,
-                            reader);
+                            limitedBy);
                 }
             }
             case Effect.DeletingContainer(String path) -> {
-                if (cleanings.allows(nanoClock.getAsLong(), count -> LOG.info("... and {} more candidates", count))) {
+                if (deletions.allows(nanoClock.getAsLong(), count -> LOG.info("... and {} more candidates", count))) {
                     LOG.info("Attempting to delete candidate container: {}", path);
                 }
             }
-            case Effect.QuotaExceeded(String sentence) -> {
+            case Effect.QuotaExceeded(String message) -> {
                 if (quotas.allows(nanoClock.getAsLong(), count -> LOG.warn("... and {} more exceeded quotas", count))) {
-                    LOG.warn("{}", sentence);
+                    LOG.warn("{}", message);
                 }
             }
             case Effect.QuotaRejected(String path) ->
@@ -114,11 +114,11 @@ public final class ReplicaLogger {
                 }
                 onRestored.accept(restored);
             }
-            case Effect.RequestCompleted answered -> audit().write(answered);
-            case Effect.EphemeralsDeleted gone -> audit().write(gone);
-            case Effect.Warning(String sentence) -> {
+            case Effect.RequestCompleted completed -> audit().write(completed);
+            case Effect.EphemeralsDeleted deleted -> audit().write(deleted);
+            case Effect.Warning(String message) -> {
                 if (warnings.allows(nanoClock.getAsLong(), count -> LOG.warn("... and {} more warnings", count))) {
-                    LOG.warn("{}", sentence);
+                    LOG.warn("{}", message);
                 }
             }
         }

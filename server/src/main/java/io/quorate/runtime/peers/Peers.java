@@ -64,14 +64,14 @@ public final class Peers {
     private volatile Set<String> hosts = Set.of();
 
     /// @param ownVotes receives the notifications that this server sends to itself; must not block
-    /// @param recent records lost and restored connections to other servers
+    /// @param recentEvents records lost and restored connections to other servers
     public Peers(
             ServerConfig config,
             SocketLoops loops,
             Inbox inbox,
             Consumer<Event> ownVotes,
             LogScanner scanner,
-            RecentEvents recent,
+            RecentEvents recentEvents,
             LoginListener logins) {
         this.scanner = scanner;
         this.membership = config.membership();
@@ -93,9 +93,9 @@ public final class Peers {
                 security,
                 event -> {
                     if (event instanceof Event.PeerLost(ServerId peer)) {
-                        recent.onPeerLost(peer);
+                        recentEvents.onPeerLost(peer);
                     } else if (event instanceof Event.NotificationReceived(ServerId peer, var ignored)) {
-                        recent.onPeerMessage(peer);
+                        recentEvents.onPeerMessage(peer);
                     }
                     inbox.post(event);
                 });
@@ -206,16 +206,16 @@ public final class Peers {
         }
     }
 
-    public void dial(Effect.ConnectToLeader dial) {
-        quorum.dial(dial.link(), addresses(dial.leader(), PeerAddress::quorumPort), dial.timeoutMillis());
+    public void dial(Effect.ConnectToLeader command) {
+        quorum.dial(command.link(), addresses(command.leader(), PeerAddress::quorumPort), command.timeoutMillis());
     }
 
     /// Assumes that all followers use the same `observerMasterPort` as this server.
-    public void dial(Effect.ConnectToObserverMaster dial) {
+    public void dial(Effect.ConnectToObserverMaster command) {
         quorum.dial(
-                dial.link(),
-                addresses(dial.master(), ignored -> membership.observerMasterPort()),
-                dial.timeoutMillis());
+                command.link(),
+                addresses(command.master(), ignored -> membership.observerMasterPort()),
+                command.timeoutMillis());
     }
 
     /// Checks whether the log files hold the txns that a learner has missed.

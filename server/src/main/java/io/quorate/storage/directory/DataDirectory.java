@@ -163,12 +163,12 @@ public final class DataDirectory implements Closeable {
     /// A record above this server's size limit looks like damage. If there is one, reports it instead.
     private StorageFailure withOversizeDiagnosis(StorageFailure failure) {
         try {
-            OversizedRecord oversize = failure.kind() == Kind.UNUSABLE_DATA
+            OversizedRecord oversized = failure.kind() == Kind.UNUSABLE_DATA
                     ? OversizedRecord.in(disk, snapshotDirectory, logDirectory, settings.maxRecordBytes())
                     : null;
-            return oversize == null
+            return oversized == null
                     ? failure
-                    : new StorageFailure(Kind.UNUSABLE_DATA, oversize.description() + ": " + oversize.remedy());
+                    : new StorageFailure(Kind.UNUSABLE_DATA, oversized.description() + ": " + oversized.remedy());
         } catch (IOException ignored) {
             return failure;
         }

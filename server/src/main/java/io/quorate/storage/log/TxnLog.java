@@ -55,7 +55,7 @@ public final class TxnLog {
 
     /// Appends `txn`, which is durable after the next {@link #flush}. Flushes by itself when the batch is full.
     ///
-    /// @throws Invariant.Broken if `txn` does not follow the previous txn
+    /// @throws Invariant.ViolationException if `txn` does not follow the previous txn
     public void append(LoggedTxn txn) {
         if (add(txn)) {
             flush();

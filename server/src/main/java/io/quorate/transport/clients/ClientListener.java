@@ -187,7 +187,7 @@ public final class ClientListener implements AutoCloseable {
         InetAddress address = remote.getAddress();
         int fromAddress = perAddress.merge(address, 1, Integer::sum);
         int all = total.incrementAndGet();
-        ResponseDelivery delivery = Objects.requireNonNull(deliveries.get(channel.eventLoop()), "of one of our loops");
+        ResponseDelivery delivery = Objects.requireNonNull(deliveries.get(channel.eventLoop()), "unknown event loop");
         ClientConnection connection =
                 new ClientConnection(this, new ConnectionId(lastId.incrementAndGet()), channel, delivery, remote);
         var unused = channel.closeFuture().addListener(ignored -> {

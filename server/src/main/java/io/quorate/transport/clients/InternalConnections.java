@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 ///
 /// Each is a pair of sockets. A temporary port connects them, and accepts only the expected client address.
 public final class InternalConnections {
-    private static final AttributeKey<Boolean> OWN = AttributeKey.valueOf(InternalConnections.class, "own");
+    private static final AttributeKey<Boolean> INTERNAL = AttributeKey.valueOf(InternalConnections.class, "own");
 
     private InternalConnections() {}
 
@@ -46,7 +46,7 @@ public final class InternalConnections {
         CountDownLatch accepted = new CountDownLatch(1);
         Channel port = listener.bind(new InetSocketAddress(socket.getLocalAddress(), 0), channel -> {
             if (expected.equals(channel.remoteAddress())) {
-                channel.attr(OWN).set(true);
+                channel.attr(INTERNAL).set(true);
                 listener.admitPlain(channel);
                 accepted.countDown();
             } else {
@@ -67,6 +67,6 @@ public final class InternalConnections {
     }
 
     static boolean contains(SocketChannel channel) {
-        return channel.hasAttr(OWN);
+        return channel.hasAttr(INTERNAL);
     }
 }

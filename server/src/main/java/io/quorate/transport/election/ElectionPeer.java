@@ -45,7 +45,7 @@ final class ElectionPeer {
     private final LinkedHashSet<InetSocketAddress> formerAddresses = new LinkedHashSet<>();
 
     private @Nullable Channel channel;
-    private @Nullable PeerDialer dial;
+    private @Nullable PeerDialer dialer;
     private @Nullable ScheduledFuture<?> nextDial;
     private int pauseMillis = MIN_PAUSE_MILLIS;
     private int dials;
@@ -84,7 +84,7 @@ final class ElectionPeer {
         helloAddresses = List.of();
         dials = 0;
         pauseMillis = MIN_PAUSE_MILLIS;
-        boolean dialing = dial != null || nextDial != null;
+        boolean dialing = dialer != null || nextDial != null;
         stopDialing();
         if (channel != null && channel.parent() == null) {
             var unused = channel.close();
@@ -187,7 +187,7 @@ final class ElectionPeer {
     // ---- dialing
 
     private void dialSoon() {
-        if (dial == null && nextDial == null) {
+        if (dialer == null && nextDial == null) {
             dialNow();
         } else if (nextDial != null && nextDial.getDelay(TimeUnit.MILLISECONDS) > MIN_PAUSE_MILLIS) {
             pauseMillis = MIN_PAUSE_MILLIS;
@@ -206,7 +206,7 @@ final class ElectionPeer {
 
     private void dialNow() {
         cancelNextDial();
-        if (dial != null || channel != null || configured.isEmpty() || port.isClosed()) {
+        if (dialer != null || channel != null || configured.isEmpty() || port.isClosed()) {
             return;
         }
         // The addresses in the peer's hello are newer than the configuration, but may be unreachable from here.
@@ -218,21 +218,21 @@ final class ElectionPeer {
         int limitMillis = port.settings().connectTimeoutMillis();
         List<PeerDialer.SetupStep> setupSteps =
                 List.of(port.security().encryption()::onDialed, (dialed, ignored) -> sendHello(dialed));
-        dial = new PeerDialer(loop, setupSteps, PeerDialer.RetryPolicy.ONE, limitMillis, new PeerDialer.Callback() {
+        dialer = new PeerDialer(loop, setupSteps, PeerDialer.RetryPolicy.ONE, limitMillis, new PeerDialer.Callback() {
             @Override
             public void connected(Channel connected) {
-                dial = null;
+                dialer = null;
                 onConnected(connected);
             }
 
             @Override
             public void failed(String reason) {
-                dial = null;
+                dialer = null;
                 LOG.debug("Could not reach server {} at {} for elections: {}", peer, addresses, reason);
                 dialLater();
             }
         });
-        dial.start(addresses);
+        dialer.start(addresses);
     }
 
     /// Sends the hello, then authenticates if SASL is enabled.
@@ -257,9 +257,9 @@ final class ElectionPeer {
 
     /// Cancels the current and the scheduled attempt to connect.
     void stopDialing() {
-        if (dial != null) {
-            dial.cancel();
-            dial = null;
+        if (dialer != null) {
+            dialer.cancel();
+            dialer = null;
         }
         cancelNextDial();
     }

@@ -16,7 +16,7 @@ public final class IncomingSnapshots {
     private final SnapshotReceiver.Factory receiverFactory;
     private final int maxBufferBytes;
     private @Nullable Transfer interrupted;
-    private volatile SnapshotPart held = SnapshotPart.NONE;
+    private volatile SnapshotPart received = SnapshotPart.NONE;
 
     public IncomingSnapshots(SnapshotReceiver.Factory receiverFactory, int maxBufferBytes) {
         this.receiverFactory = receiverFactory;
@@ -26,7 +26,7 @@ public final class IncomingSnapshots {
     /// Adds the kept part of a snapshot to an ACKEPOCH; returns other messages unchanged. Thread-safe.
     public PeerMessage withHeldPart(PeerMessage message) {
         return message instanceof PeerMessage.AckEpoch ack
-                ? new PeerMessage.AckEpoch(ack.lastZxid(), ack.currentEpoch(), held)
+                ? new PeerMessage.AckEpoch(ack.lastZxid(), ack.currentEpoch(), received)
                 : message;
     }
 
@@ -43,7 +43,7 @@ public final class IncomingSnapshots {
             return null;
         }
         Transfer kept = interrupted;
-        boolean fits = snap.received().equals(held) && snap.zxid().equals(held.zxid());
+        boolean fits = snap.received().equals(received) && snap.zxid().equals(received.zxid());
         discard();
         if (snap.received().isEmpty()) {
             return new Transfer(snap.zxid());
@@ -58,7 +58,7 @@ public final class IncomingSnapshots {
     /// Discards the kept part and frees its memory.
     void discard() {
         interrupted = null;
-        held = SnapshotPart.NONE;
+        received = SnapshotPart.NONE;
     }
 
     /// The transfer of one snapshot, which may span several links.
@@ -102,7 +102,7 @@ public final class IncomingSnapshots {
             if (resumable) {
                 resumable = false;
                 interrupted = this;
-                held = new SnapshotPart(zxid, receivedBytes, (int) checksum.getValue());
+                received = new SnapshotPart(zxid, receivedBytes, (int) checksum.getValue());
             }
         }
     }

@@ -38,7 +38,7 @@ final class Link extends ChannelInboundHandlerAdapter {
     private final EventLoop loop;
     private final boolean toLeader;
 
-    private @Nullable PeerDialer dial;
+    private @Nullable PeerDialer dialer;
     private volatile @Nullable Channel channel;
     private boolean closed;
     private boolean paused;
@@ -91,12 +91,12 @@ final class Link extends ChannelInboundHandlerAdapter {
         if (closed) {
             return;
         }
-        PeerDialer.RetryPolicy tries =
+        PeerDialer.RetryPolicy retryPolicy =
                 new PeerDialer.RetryPolicy(TRIES, port.settings().betweenDialsMillis());
         List<PeerDialer.SetupStep> setupSteps = List.of(
                 port.security().encryption()::onDialed,
                 (dialed, ignored) -> port.security().sasl().onDialed(dialed));
-        dial = new PeerDialer(loop, setupSteps, tries, timeoutMillis, new PeerDialer.Callback() {
+        dialer = new PeerDialer(loop, setupSteps, retryPolicy, timeoutMillis, new PeerDialer.Callback() {
             @Override
             public void connected(Channel connected) {
                 attach(connected);
@@ -110,7 +110,7 @@ final class Link extends ChannelInboundHandlerAdapter {
                 close();
             }
         });
-        dial.start(addresses);
+        dialer.start(addresses);
     }
 
     void accepted(Channel accepted) {
@@ -135,8 +135,8 @@ final class Link extends ChannelInboundHandlerAdapter {
         }
         closed = true;
         port.remove(this);
-        if (dial != null) {
-            dial.cancel();
+        if (dialer != null) {
+            dialer.cancel();
         }
         if (channel != null) {
             var unused = channel.close();

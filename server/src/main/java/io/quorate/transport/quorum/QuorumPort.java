@@ -130,9 +130,9 @@ public final class QuorumPort implements AutoCloseable {
     /// Streams `source`, in order with the other messages. Another thread reads `source` for the whole
     /// transfer, so it must be immutable.
     ///
-    /// @param held the part of the snapshot that the learner already has
-    public void sendSnapshot(LinkId link, SnapshotSource source, SnapshotPart held) {
-        send(link, new SnapshotMessage(encodings, source, held));
+    /// @param alreadyReceived the part of the snapshot that the learner already has
+    public void sendSnapshot(LinkId link, SnapshotSource source, SnapshotPart alreadyReceived) {
+        send(link, new SnapshotMessage(encodings, source, alreadyReceived));
     }
 
     /// Streams `message`, in order with the other messages.

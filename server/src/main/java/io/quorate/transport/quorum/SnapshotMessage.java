@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
 public final class SnapshotMessage implements LongMessage {
     private final SharedSnapshotEncodings encodings;
     private final SnapshotSource source;
-    private final SnapshotPart held;
+    private final SnapshotPart alreadyReceived;
     private SharedSnapshotEncodings.Encoding.@Nullable Reader reader;
 
-    public SnapshotMessage(SharedSnapshotEncodings encodings, SnapshotSource source, SnapshotPart held) {
+    public SnapshotMessage(SharedSnapshotEncodings encodings, SnapshotSource source, SnapshotPart alreadyReceived) {
         this.encodings = encodings;
         this.source = source;
-        this.held = held;
+        this.alreadyReceived = alreadyReceived;
     }
 
     @Override
@@ -27,13 +27,13 @@ public final class SnapshotMessage implements LongMessage {
             return reader.next();
         }
         reader = encodings.open(source);
-        return firstAfterHeld(reader);
+        return firstMissingChunk(reader);
     }
 
     /// Verifies the learner's part, which may come from another server whose tree has the same zxid but other bytes.
-    private byte[] firstAfterHeld(SharedSnapshotEncodings.Encoding.Reader chunks) throws IOException {
+    private byte[] firstMissingChunk(SharedSnapshotEncodings.Encoding.Reader chunks) throws IOException {
         var checksum = new CRC32C();
-        long left = held.bytes();
+        long left = alreadyReceived.bytes();
         byte[] chunk = chunks.next();
         while (chunk != null && chunk.length <= left) {
             checksum.update(chunk);
@@ -42,7 +42,7 @@ public final class SnapshotMessage implements LongMessage {
         }
         if (chunk != null) {
             checksum.update(chunk, 0, (int) left);
-            if ((int) checksum.getValue() == held.checksum()) {
+            if ((int) checksum.getValue() == alreadyReceived.checksum()) {
                 return Arrays.copyOfRange(chunk, (int) left, chunk.length);
             }
         }

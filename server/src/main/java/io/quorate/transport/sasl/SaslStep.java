@@ -14,7 +14,7 @@ final class SaslStep {
 
     /// Calls exactly one of the two callbacks, on the event loop of `channel`.
     static <T> void run(Channel channel, Action<T> action, Consumer<T> onSuccess, Consumer<SaslException> onFailure) {
-        Thread.ofVirtual().name("proof").start(() -> {
+        Thread.ofVirtual().name("sasl").start(() -> {
             try {
                 T outcome = action.run();
                 channel.eventLoop().execute(() -> onSuccess.accept(outcome));

@@ -49,7 +49,7 @@ final class WebBody extends InputStream {
         expectsContinue = HttpUtil.is100ContinueExpected(request);
     }
 
-    /// From the event loop.
+    /// Queues the next part of the body. Called on the event loop.
     void add(HttpContent content) {
         if (content.decoderResult().isFailure()) {
             // The decoder reports a malformed chunk as the last one.

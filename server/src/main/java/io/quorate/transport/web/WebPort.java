@@ -36,7 +36,7 @@ public final class WebPort implements AutoCloseable {
     /// The connections that count towards the limit. Owned by the event loop.
     private final Map<WebConnection, Channel> admitted = new HashMap<>();
 
-    /// @param purpose what the port is for, in error messages: `monitors`
+    /// @param purpose what the port is for, in error messages, such as `Prometheus`
     public WebPort(String purpose, Encryption encryption, WebHandler handler) {
         this.purpose = purpose;
         this.encryption = encryption;

@@ -3,7 +3,6 @@ package io.quorate.storage.inspection;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.snapshot.SnapshotSink;
-import io.quorate.protocol.snapshot.ZnodeImage;
 import io.quorate.protocol.txn.TxnDigest;
 import io.quorate.storage.Disk;
 import io.quorate.storage.StorageFailure;
@@ -206,9 +205,6 @@ public final class Inspection {
         Zxid highestZxid() {
             return highestZxid;
         }
-
-        @Override
-        public void znode(ZnodeImage znode) {}
 
         @Override
         public void digest(Zxid zxid, TxnDigest digest) {

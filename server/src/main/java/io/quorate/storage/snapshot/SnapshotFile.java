@@ -164,7 +164,8 @@ public record SnapshotFile(Zxid zxid, Path path, Compression compression) {
 
     /// @throws MalformedException if it cannot be read from beginning to end
     public void verify(Disk disk, int maxBufferBytes) throws IOException {
-        read(disk, maxBufferBytes, ignored -> {});
+        SnapshotSink discarding = new SnapshotSink() {};
+        read(disk, maxBufferBytes, discarding);
     }
 
     /// Writes `source` to `path` and syncs the content. The caller must sync the directory.

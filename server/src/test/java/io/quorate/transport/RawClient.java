@@ -5,11 +5,11 @@ import io.quorate.protocol.client.ClientCodec;
 import io.quorate.protocol.client.Request;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.apache.jute.BinaryOutputArchive;
 import org.apache.jute.Record;
@@ -100,17 +100,13 @@ public final class RawClient implements AutoCloseable {
     }
 
     public static byte[] length(int length) {
-        return new byte[] {(byte) (length >>> 24), (byte) (length >>> 16), (byte) (length >>> 8), (byte) length};
+        return ByteBuffer.allocate(Integer.BYTES).putInt(length).array();
     }
 
     public static byte[] concat(byte[]... parts) {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
-        try (DataOutputStream out = new DataOutputStream(all)) {
-            for (byte[] part : parts) {
-                out.write(part);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        for (byte[] part : parts) {
+            all.writeBytes(part);
         }
         return all.toByteArray();
     }

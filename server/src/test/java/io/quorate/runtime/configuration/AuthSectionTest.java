@@ -2,6 +2,7 @@ package io.quorate.runtime.configuration;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.auth.AuthSettings;
 import io.quorate.auth.Authentication;
@@ -9,12 +10,12 @@ import io.quorate.auth.DigestScheme;
 import io.quorate.auth.EnsembleScheme;
 import io.quorate.auth.Scheme;
 import io.quorate.model.Identity;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
+import org.assertj.core.api.AbstractStringAssert;
 import org.junit.jupiter.api.Test;
 
 class AuthSectionTest {
@@ -22,31 +23,20 @@ class AuthSectionTest {
     private static final String ENSEMBLE = ZOOKEEPER_PROVIDERS + "EnsembleAuthenticationProvider";
     private static final String DIGEST = ZOOKEEPER_PROVIDERS + "DigestAuthenticationProvider";
 
-    private static ConfigValues values(String... pairs) {
-        Map<String, String> file = new HashMap<>();
-        for (int i = 0; i < pairs.length; i += 2) {
-            file.put(pairs[i], pairs[i + 1]);
-        }
-        return new ConfigValues(file, new Properties());
-    }
-
     private static AuthSettings read(String... pairs) throws InvalidConfigException {
-        return AuthSection.read(values(pairs), false);
+        return AuthSection.read(TestConfigs.values(pairs), false);
     }
 
     private static List<String> warnings(String... pairs) throws InvalidConfigException {
-        ConfigValues values = values(pairs);
+        ConfigValues values = TestConfigs.values(pairs);
         AuthSettings _ = AuthSection.read(values, false);
         return values.warnings();
     }
 
-    private static String errorMessage(String... pairs) {
-        try {
-            AuthSettings settings = read(pairs);
-            throw new AssertionError("read as " + settings);
-        } catch (InvalidConfigException e) {
-            return String.valueOf(e.getMessage());
-        }
+    private static AbstractStringAssert<?> assertThatError(String... pairs) {
+        return assertThatThrownBy(() -> read(pairs))
+                .isInstanceOf(InvalidConfigException.class)
+                .message();
     }
 
     // ---- built-in schemes
@@ -224,18 +214,18 @@ class AuthSectionTest {
 
     @Test
     void unavailableRequiredSchemePreventsTheStart() {
-        assertThat(errorMessage("enforce.auth.enabled", "true"))
+        assertThatError("enforce.auth.enabled", "true")
                 .isEqualTo("enforce.auth.enabled=true requires clients to authenticate: set"
                         + " enforce.auth.schemes to a scheme, such as digest");
-        assertThat(errorMessage("enforce.auth.enabled", "true", "enforce.auth.schemes", "digest,sasl"))
+        assertThatError("enforce.auth.enabled", "true", "enforce.auth.schemes", "digest,sasl")
                 .startsWith("enforce.auth.schemes=sasl cannot be used");
-        assertThat(errorMessage(
+        assertThatError(
                         "enforce.auth.enabled",
                         "true",
                         "enforce.auth.schemes",
                         "digest",
                         "DigestAuthenticationProvider.enabled",
-                        "false"))
+                        "false")
                 .startsWith("enforce.auth.schemes=digest cannot be used");
     }
 

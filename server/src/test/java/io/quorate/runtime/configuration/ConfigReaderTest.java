@@ -15,7 +15,6 @@ import io.quorate.runtime.configuration.ServerConfig.SnapshotCommands;
 import io.quorate.storage.snapshot.SnapshotForm;
 import io.quorate.zab.quorum.Member;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -166,7 +165,7 @@ final class ConfigReaderTest {
     @Test
     void aDynamicFileWithoutServersIsMentioned() throws Exception {
         Path empty = Files.writeString(directory.resolve("zoo.cfg.dynamic"), "");
-        ServerConfig config = read("clientPort=1\ndynamicConfigFile=" + empty + "\n");
+        ServerConfig config = standalone("dynamicConfigFile=" + empty + "\n");
         assertThat(config.membership().standalone()).isTrue();
         assertThat(config.warnings())
                 .containsExactly(empty + " lists no servers, so this server belongs to no ensemble.");
@@ -194,23 +193,15 @@ final class ConfigReaderTest {
 
     @Test
     void watchHistoryIsOnUnlessItsSizeIsZero() throws Exception {
-        assertThat(read("clientPort=1\n").membership().service().watchHistoryBytes())
-                .isEqualTo(4 << 20);
-        assertThat(read("clientPort=1\nwatchHistoryBytes=0\n")
-                        .membership()
-                        .service()
-                        .watchHistoryBytes())
+        assertThat(standalone("").membership().service().watchHistoryBytes()).isEqualTo(4 << 20);
+        assertThat(standalone("watchHistoryBytes=0\n").membership().service().watchHistoryBytes())
                 .isZero();
     }
 
     @Test
     void linearizableReadsAreOffByDefault() throws Exception {
-        assertThat(read("clientPort=1\n").membership().service().linearizableReads())
-                .isFalse();
-        assertThat(read("clientPort=1\nlinearizableReads=true\n")
-                        .membership()
-                        .service()
-                        .linearizableReads())
+        assertThat(standalone("").membership().service().linearizableReads()).isFalse();
+        assertThat(standalone("linearizableReads=true\n").membership().service().linearizableReads())
                 .isTrue();
     }
 
@@ -228,7 +219,7 @@ final class ConfigReaderTest {
         system.setProperty("zookeeper.snapCount", "11");
         system.setProperty("zookeeper.preAllocSize", "13");
         system.setProperty("jute.maxbuffer", "0xfffff");
-        ServerConfig config = read("clientPort=1\nsnapCount=22\n");
+        ServerConfig config = standalone("snapCount=22\n");
 
         assertThat(config.storage().snapshotLimits().txns()).isEqualTo(22);
         assertThat(config.storage().preallocationBytes()).isEqualTo(13 * 1024);
@@ -237,8 +228,7 @@ final class ConfigReaderTest {
 
     @Test
     void aKeyWithThePrefixOfSystemPropertiesDoesNothingAsInZooKeeper() throws Exception {
-        ServerConfig config = read("""
-                clientPort=1
+        ServerConfig config = standalone("""
                 zookeeper.skipACL=yes
                 zookeeper.forceSync=no
                 zookeeper.authProvider.1=no.such.Scheme
@@ -255,8 +245,7 @@ final class ConfigReaderTest {
 
     @Test
     void fourLetterWordsAreTrimmedAndSrvrIsAlwaysThere() throws Exception {
-        assertThat(read("clientPort=1\n4lw.commands.whitelist=stat, ruok ,mntr\n")
-                        .fourLetterWords())
+        assertThat(standalone("4lw.commands.whitelist=stat, ruok ,mntr\n").fourLetterWords())
                 .containsExactlyInAnyOrder("srvr", "stat", "ruok", "mntr");
     }
 
@@ -285,13 +274,13 @@ final class ConfigReaderTest {
 
     @Test
     void sessionTimeoutIsNeverZero() throws Exception {
-        assertThat(read("clientPort=1\nminSessionTimeout=0\n").timing().minSessionTimeoutMillis())
+        assertThat(standalone("minSessionTimeout=0\n").timing().minSessionTimeoutMillis())
                 .isEqualTo(1);
     }
 
     @Test
     void theFrameLimitIsCappedAtTheMaxBufferSize() throws Exception {
-        ServerConfig most = read("clientPort=1\njute.maxbuffer=2147483647\njute.maxbuffer.extrasize=2147483647\n");
+        ServerConfig most = standalone("jute.maxbuffer=2147483647\njute.maxbuffer.extrasize=2147483647\n");
         assertThat(most.clients().maxFrameBytes()).isEqualTo(1 << 30);
         assertThat(most.warnings()).singleElement().asString().endsWith("Using 1073741824.");
         assertThat(most.storage().maxRecordBytes()).isBetween(1 << 30, Integer.MAX_VALUE - (1 << 21));
@@ -301,7 +290,7 @@ final class ConfigReaderTest {
     @Test
     void txnsOfTheDefaultSizeStayReadableWithASmallFrameLimit() throws Exception {
         for (String small : List.of("jute.maxbuffer=4096", "jute.maxbuffer.extrasize=0")) {
-            assertThat(read("clientPort=1\n" + small + "\n").storage().maxRecordBytes())
+            assertThat(standalone(small + "\n").storage().maxRecordBytes())
                     .as(small)
                     .isEqualTo(2_097_150);
         }
@@ -318,12 +307,12 @@ final class ConfigReaderTest {
     }
 
     private int txnBytes(String text) throws Exception {
-        return read("clientPort=1\n" + text).storage().maxTxnBytes();
+        return standalone(text).storage().maxTxnBytes();
     }
 
     @Test
     void throttlingIsOffByDefault() throws Exception {
-        assertThat(read("clientPort=1\n").clients().throttling())
+        assertThat(standalone("").clients().throttling())
                 .isEqualTo(new ServerConfig.Throttling(
                         0, 0, -1, 100 << 20, new ServerConfig.ConnectionTokens(0, 1, 1, -1, 0.02, 0.002, 0, 1, 1)));
     }
@@ -331,8 +320,7 @@ final class ConfigReaderTest {
     /// With weights, tokens are counted in new global sessions, as `BlueThrottle` does.
     @Test
     void throttlingHasZooKeepersKeys() throws Exception {
-        ServerConfig config = read("""
-                clientPort=1
+        ServerConfig config = standalone("""
                 request_throttle_max_requests=5
                 throttled_op_wait_time=6
                 largeRequestThreshold=7
@@ -355,8 +343,7 @@ final class ConfigReaderTest {
 
     @Test
     void ignoredThrottlingKeysCauseWarnings() throws Exception {
-        ServerConfig config = read("""
-                clientPort=1
+        ServerConfig config = standalone("""
                 request_throttle_stall_time=50
                 request_throttle_drop_stale=false
                 request_stale_connection_check=false
@@ -379,7 +366,7 @@ final class ConfigReaderTest {
 
     @Test
     void standaloneServerHasNoLocalSessions() throws Exception {
-        ServerConfig config = read("clientPort=1\nlocalSessionsEnabled=true\n");
+        ServerConfig config = standalone("localSessionsEnabled=true\n");
         assertThat(config.membership().service().newSessions()).isEqualTo(NewSessions.GLOBAL);
         assertThat(config.warnings()).hasSize(1).first().asString().startsWith("localSessionsEnabled has no effect");
     }
@@ -390,7 +377,7 @@ final class ConfigReaderTest {
         ServerConfig config = member("readonlymode.enabled=true\n");
         assertThat(config.membership().service().readOnlyMode()).isTrue();
         assertThat(config.fourLetterWords()).containsExactlyInAnyOrder("srvr", "isro");
-        assertThat(read("clientPort=1\nreadonlymode.enabled=true\n4lw.commands.whitelist=ruok\n")
+        assertThat(standalone("readonlymode.enabled=true\n4lw.commands.whitelist=ruok\n")
                         .fourLetterWords())
                 .contains("isro");
     }
@@ -419,20 +406,17 @@ final class ConfigReaderTest {
     }
 
     private Duration purge(String text) throws Exception {
-        return read("clientPort=1\nautopurge.purgeInterval=" + text + "\n")
-                .storage()
-                .purgeInterval();
+        return standalone("autopurge.purgeInterval=" + text + "\n").storage().purgeInterval();
     }
 
     @Test
     void storageKeysAreRead() throws Exception {
-        ServerConfig.Storage usual = read("clientPort=1\n").storage();
+        ServerConfig.Storage usual = standalone("").storage();
         assertThat(usual.snapshotLimits()).isEqualTo(new SnapshotLimits(100_000, 4L << 30));
         assertThat(usual.snapshotForm()).isEqualTo(SnapshotForm.PLAIN);
         assertThat(usual.logSizeLimitBytes()).isZero();
 
-        ServerConfig config = read("""
-                clientPort=1
+        ServerConfig config = standalone("""
                 snapSizeLimitInKb=3
                 snapshot.compression.method=snappy
                 digest.enabled=false
@@ -452,7 +436,7 @@ final class ConfigReaderTest {
         assertThat(config.storage().flushWarningMillis()).isEqualTo(8);
         assertThat(config.warnings()).isEmpty();
 
-        assertThat(read("clientPort=1\nsnapSizeLimitInKb=0\n")
+        assertThat(standalone("snapSizeLimitInKb=0\n")
                         .storage()
                         .snapshotLimits()
                         .bytes())
@@ -512,7 +496,7 @@ final class ConfigReaderTest {
 
     @Test
     void unknownKeysAreAcceptedWithTheNearestKnownOne() throws Exception {
-        assertThat(read("clientPort=1\ntickTim=2000\nsomething.else=1\n").warnings())
+        assertThat(standalone("tickTim=2000\nsomething.else=1\n").warnings())
                 .containsExactlyInAnyOrder(
                         "tickTim is not a known key and has no effect; did you mean tickTime?",
                         "something.else is not a known key and has no effect.");
@@ -520,8 +504,7 @@ final class ConfigReaderTest {
 
     @Test
     void unsupportedKeysAreReportedOnceWithoutValue() throws Exception {
-        ServerConfig config = read("""
-                clientPort=1
+        ServerConfig config = standalone("""
                 audit.impl.class=x
                 jmx.log4j.disable=secret
                 readonlymode.enabled=false
@@ -538,8 +521,7 @@ final class ConfigReaderTest {
 
     @Test
     void storesThatZooKeeperDoesNotHaveAreNamed() throws Exception {
-        ServerConfig config = read("""
-                clientPort=1
+        ServerConfig config = standalone("""
                 ssl.quorum.server.keyStore.location=server.pem
                 ssl.quorum.client.trustStore.location=servers.pem
                 ssl.client.keyStore.location=client.pem
@@ -562,7 +544,7 @@ final class ConfigReaderTest {
         system.setProperty("zookeeper.snapCout", "8");
         system.setProperty("zookeeper.audit.impl.class", "x");
         system.setProperty("zookeeper.flushDelay", "1");
-        ServerConfig config = read("clientPort=1\n");
+        ServerConfig config = standalone("");
 
         assertThat(config.timing().tickMillis()).isEqualTo(3000);
         assertThat(config.warnings())
@@ -575,11 +557,10 @@ final class ConfigReaderTest {
 
     @Test
     void adminServerListensOnLoopbackByDefault() throws Exception {
-        assertThat(read("clientPort=1\n").admin())
+        assertThat(standalone("").admin())
                 .isEqualTo(new ServerConfig.Admin(
                         true, "127.0.0.1", 8080, "/commands", false, SnapshotCommands.USUAL, null, null, List.of()));
-        assertThat(read("""
-                clientPort=1
+        assertThat(standalone("""
                 admin.enableServer=false
                 admin.serverAddress=0.0.0.0
                 admin.serverPort=0
@@ -711,9 +692,11 @@ final class ConfigReaderTest {
     }
 
     private ServerConfig read(String text) throws IOException, InvalidConfigException {
-        Path file = directory.resolve("zoo.cfg");
-        Files.writeString(file, "dataDir=" + directory + "\n" + text, StandardCharsets.ISO_8859_1);
-        return ConfigReader.read(List.of(file.toString()), system);
+        return TestConfigs.read(directory, text, system);
+    }
+
+    private ServerConfig standalone(String text) throws IOException, InvalidConfigException {
+        return read("clientPort=1\n" + text);
     }
 
     private ServerConfig member(String text) throws IOException, InvalidConfigException {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.runtime.configuration.ServerConfig.MetricsPort;
 import io.quorate.transport.tls.TlsSettings.Proof;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -15,6 +14,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Prometheus is served over HTTP, over HTTPS, or both, as by ZooKeeper 3.10.
 class MetricsPortsTest {
+    private static final String PROMETHEUS = """
+            clientPort=0
+            metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider
+            """;
     private static final String KEYS = "metricsProvider.ssl.keyStore.location=server.p12\n";
     private static final String TRUST = "metricsProvider.ssl.trustStore.location=monitors.pem\n";
 
@@ -22,13 +25,7 @@ class MetricsPortsTest {
     Path directory;
 
     private ServerConfig read(String settings) throws Exception {
-        Path file = Files.writeString(
-                directory.resolve("zoo.cfg"), "dataDir=" + directory.resolve("data") + """
-
-                clientPort=0
-                metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider
-                """ + settings);
-        return ConfigReader.read(List.of(file.toString()), new Properties());
+        return TestConfigs.read(directory, PROMETHEUS + settings, new Properties());
     }
 
     private List<MetricsPort> ports(String settings) throws Exception {

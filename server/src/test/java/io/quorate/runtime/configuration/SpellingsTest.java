@@ -1,14 +1,11 @@
 package io.quorate.runtime.configuration;
 
-import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
 import java.util.function.Function;
@@ -28,99 +25,81 @@ final class SpellingsTest {
 
     /// @param here reads the value that this server uses
     /// @param apache see {@link ApacheConfig}
-    private record Effect(Function<ServerConfig, @Nullable Object> here, String apache) {}
+    private record Effect(String key, Function<ServerConfig, @Nullable Object> here, String apache) {}
 
-    private static final Map<String, Effect> EFFECTS = Map.ofEntries(
-            entry("tickTime", new Effect(config -> config.timing().tickMillis(), "getTickTime")),
-            entry("initLimit", new Effect(config -> config.timing().initLimitTicks(), "getInitLimit")),
-            entry("syncLimit", new Effect(config -> config.timing().syncLimitTicks(), "getSyncLimit")),
-            entry(
-                    "minSessionTimeout",
-                    new Effect(config -> config.timing().minSessionTimeoutMillis(), "getMinSessionTimeout")),
-            entry(
-                    "maxSessionTimeout",
-                    new Effect(config -> config.timing().maxSessionTimeoutMillis(), "getMaxSessionTimeout")),
-            entry("maxClientCnxns", new Effect(config -> config.clients().maxPerAddress(), "getMaxClientCnxns")),
-            entry(
-                    "clientPortListenBacklog",
-                    new Effect(config -> config.clients().backlog(), "getClientPortListenBacklog")),
-            entry(
+    private static final List<Effect> EFFECTS = List.of(
+            new Effect("tickTime", config -> config.timing().tickMillis(), "getTickTime"),
+            new Effect("initLimit", config -> config.timing().initLimitTicks(), "getInitLimit"),
+            new Effect("syncLimit", config -> config.timing().syncLimitTicks(), "getSyncLimit"),
+            new Effect(
+                    "minSessionTimeout", config -> config.timing().minSessionTimeoutMillis(), "getMinSessionTimeout"),
+            new Effect(
+                    "maxSessionTimeout", config -> config.timing().maxSessionTimeoutMillis(), "getMaxSessionTimeout"),
+            new Effect("maxClientCnxns", config -> config.clients().maxPerAddress(), "getMaxClientCnxns"),
+            new Effect("clientPortListenBacklog", config -> config.clients().backlog(), "getClientPortListenBacklog"),
+            new Effect(
                     "connectToLearnerMasterLimit",
-                    new Effect(config -> config.peers().limits().connectTicks(), "getConnectToLearnerMasterLimit")),
-            entry(
-                    "observerMasterPort",
-                    new Effect(config -> config.membership().observerMasterPort(), "getObserverMasterPort")),
-            entry(
+                    config -> config.peers().limits().connectTicks(),
+                    "getConnectToLearnerMasterLimit"),
+            new Effect(
+                    "observerMasterPort", config -> config.membership().observerMasterPort(), "getObserverMasterPort"),
+            new Effect(
                     "autopurge.purgeInterval",
-                    new Effect(config -> config.storage().purgeInterval().toHours(), "getPurgeInterval")),
-            entry(
-                    "autopurge.snapRetainCount",
-                    new Effect(config -> config.storage().retainedSnapshots(), "getSnapRetainCount")),
-            entry(
-                    "reconfigEnabled",
-                    new Effect(config -> config.membership().settings().reconfigurable(), "isReconfigEnabled")),
-            entry(
-                    "server.3",
-                    new Effect(config -> config.membership().ensemble().voters(), ApacheConfig.STARTS)),
-            entry(
-                    "leaderServes",
-                    new Effect(config -> config.membership().service().leaderServes(), ApacheConfig.STARTS)),
-            entry("group.1", new Effect(config -> config.membership().ensemble().voters(), ApacheConfig.STARTS)),
-            entry("peerType", new Effect(config -> config.membership().own().role(), "getPeerType")),
-            entry("skipACL", new Effect(config -> config.auth().skipAcl(), "server.ZooKeeperServer#skipACL")),
-            entry("forceSync", new Effect(config -> config.storage().sync(), ApacheConfig.STARTS)),
-            entry(
+                    config -> config.storage().purgeInterval().toHours(),
+                    "getPurgeInterval"),
+            new Effect(
+                    "autopurge.snapRetainCount", config -> config.storage().retainedSnapshots(), "getSnapRetainCount"),
+            new Effect(
+                    "reconfigEnabled", config -> config.membership().settings().reconfigurable(), "isReconfigEnabled"),
+            new Effect("server.3", config -> config.membership().ensemble().voters(), ApacheConfig.STARTS),
+            new Effect("leaderServes", config -> config.membership().service().leaderServes(), ApacheConfig.STARTS),
+            new Effect("group.1", config -> config.membership().ensemble().voters(), ApacheConfig.STARTS),
+            new Effect("peerType", config -> config.membership().own().role(), "getPeerType"),
+            new Effect("skipACL", config -> config.auth().skipAcl(), "server.ZooKeeperServer#skipACL"),
+            new Effect("forceSync", config -> config.storage().sync(), ApacheConfig.STARTS),
+            new Effect(
                     "snapCount",
-                    new Effect(
-                            config -> config.storage().snapshotLimits().txns(), "server.ZooKeeperServer#getSnapCount")),
-            entry(
+                    config -> config.storage().snapshotLimits().txns(),
+                    "server.ZooKeeperServer#getSnapCount"),
+            new Effect(
                     "snapSizeLimitInKb",
-                    new Effect(
-                            config -> config.storage().snapshotLimits().bytes(),
-                            "server.ZooKeeperServer#getSnapSizeInBytes")),
-            entry(
+                    config -> config.storage().snapshotLimits().bytes(),
+                    "server.ZooKeeperServer#getSnapSizeInBytes"),
+            new Effect(
                     "preAllocSize",
-                    new Effect(
-                            config -> config.storage().preallocationBytes(),
-                            "server.persistence.FilePadding#getPreAllocSize")),
-            entry(
+                    config -> config.storage().preallocationBytes(),
+                    "server.persistence.FilePadding#getPreAllocSize"),
+            new Effect(
                     "fsync.warningthresholdms",
-                    new Effect(
-                            config -> config.storage().flushWarningMillis(),
-                            "server.persistence.FileTxnLog#fsyncWarningThresholdMS")),
-            entry(
+                    config -> config.storage().flushWarningMillis(),
+                    "server.persistence.FileTxnLog#fsyncWarningThresholdMS"),
+            new Effect(
                     "snapshot.compression.method",
-                    new Effect(
-                            config -> config.storage().snapshotForm().compression(),
-                            "server.persistence.SnapStream#getStreamMode")),
-            entry(
+                    config -> config.storage().snapshotForm().compression(),
+                    "server.persistence.SnapStream#getStreamMode"),
+            new Effect(
                     "enforceQuota",
-                    new Effect(
-                            config -> config.znodes().writes().enforceQuota(), "server.ZooKeeperServer#enforceQuota")),
-            entry(
+                    config -> config.znodes().writes().enforceQuota(),
+                    "server.ZooKeeperServer#enforceQuota"),
+            new Effect(
                     "digest.enabled",
-                    new Effect(config -> config.znodes().writes().digests(), "server.ZooKeeperServer#isDigestEnabled")),
-            entry(
+                    config -> config.znodes().writes().digests(),
+                    "server.ZooKeeperServer#isDigestEnabled"),
+            new Effect(
                     "fastleader.minNotificationInterval",
-                    new Effect(
-                            config -> config.peers().limits().minRepeatMillis(),
-                            "server.quorum.FastLeaderElection#minNotificationInterval")),
-            entry(
+                    config -> config.peers().limits().minRepeatMillis(),
+                    "server.quorum.FastLeaderElection#minNotificationInterval"),
+            new Effect(
                     "connection_throttle_tokens",
-                    new Effect(
-                            config -> config.clients()
-                                    .throttling()
-                                    .connectionTokens()
-                                    .size(),
-                            "server.BlueThrottle#DEFAULT_CONNECTION_THROTTLE_TOKENS")),
-            entry("4lw.commands.whitelist", new Effect(ServerConfig::fourLetterWords, ApacheConfig.STARTS)),
-            entry("admin.enableServer", new Effect(config -> config.admin().enabled(), ApacheConfig.STARTS)),
-            entry(
+                    config -> config.clients().throttling().connectionTokens().size(),
+                    "server.BlueThrottle#DEFAULT_CONNECTION_THROTTLE_TOKENS"),
+            new Effect("4lw.commands.whitelist", ServerConfig::fourLetterWords, ApacheConfig.STARTS),
+            new Effect("admin.enableServer", config -> config.admin().enabled(), ApacheConfig.STARTS),
+            new Effect(
                     "metricsProvider.className",
-                    new Effect(config -> !config.admin().metrics().isEmpty(), "getMetricsProviderClassName")),
-            entry(
-                    "authProvider.1",
-                    new Effect(config -> config.auth().schemes().named("x509") != null, ApacheConfig.STARTS)));
+                    config -> !config.admin().metrics().isEmpty(),
+                    "getMetricsProviderClassName"),
+            new Effect("authProvider.1", config -> config.auth().schemes().named("x509") != null, ApacheConfig.STARTS));
 
     @TempDir
     Path directory;
@@ -213,7 +192,10 @@ final class SpellingsTest {
             """)
     void lineHasTheExpectedEffect(String line, String here, String apache, String said) throws Exception {
         String key = line.substring(0, line.indexOf('='));
-        Effect effect = Objects.requireNonNull(EFFECTS.get(KnownKeys.withoutPrefix(key)), key);
+        Effect effect = EFFECTS.stream()
+                .filter(candidate -> candidate.key().equals(KnownKeys.withoutPrefix(key)))
+                .findFirst()
+                .orElseThrow();
         Path file = write(key, line);
 
         assertThat(ApacheConfig.ask(file, effect.apache()))

@@ -10,29 +10,18 @@ import io.quorate.transport.tls.TlsSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class TlsSectionTest {
-    private static ConfigValues values(String... pairs) {
-        Map<String, String> file = new HashMap<>();
-        for (int i = 0; i < pairs.length; i += 2) {
-            file.put(pairs[i], pairs[i + 1]);
-        }
-        return new ConfigValues(file, new Properties());
-    }
-
     private static ClientTls ofClients(String... pairs) throws InvalidConfigException {
         String[] all = Arrays.copyOf(pairs, pairs.length + 2);
         all[pairs.length] = "secureClientPort";
         all[pairs.length + 1] = "2281";
-        return Objects.requireNonNull(TlsSection.ofClients(values(all), new ClientAddress(null, 2281)));
+        return Objects.requireNonNull(TlsSection.ofClients(TestConfigs.values(all), new ClientAddress(null, 2281)));
     }
 
     private static void assertRefused(String sentence, String... pairs) {
@@ -43,8 +32,9 @@ class TlsSectionTest {
 
     @Test
     void tlsIsOffByDefault() throws Exception {
-        assertThat(TlsSection.ofClients(values(), new ClientAddress(null, -1))).isNull();
-        assertThat(TlsSection.ofPeers(values())).isNull();
+        assertThat(TlsSection.ofClients(TestConfigs.values(), new ClientAddress(null, -1)))
+                .isNull();
+        assertThat(TlsSection.ofPeers(TestConfigs.values())).isNull();
     }
 
     @ParameterizedTest
@@ -75,8 +65,8 @@ class TlsSectionTest {
     @CsvSource({"TLS, '', false", "TLSv1.3, TLSv1.3, false", "tlsv1.2, TLSv1.2, false", "SSLv3, '', true"})
     void theProtocolRestrictsOnlyIfItIsAnEnabledVersion(String protocol, String versions, boolean warns)
             throws Exception {
-        ConfigValues values =
-                values("sslQuorum", "true", "ssl.quorum.keyStore.location", "a.pem", "ssl.quorum.protocol", protocol);
+        ConfigValues values = TestConfigs.values(
+                "sslQuorum", "true", "ssl.quorum.keyStore.location", "a.pem", "ssl.quorum.protocol", protocol);
         TlsSettings tls = Objects.requireNonNull(TlsSection.ofPeers(values)).settings();
 
         assertThat(String.join(",", tls.protocols())).isEqualTo(versions);
@@ -110,8 +100,8 @@ class TlsSectionTest {
 
     @Test
     void serversHaveKeysOfTheirOwn() throws Exception {
-        PeerTls tls = Objects.requireNonNull(
-                TlsSection.ofPeers(values("sslQuorum", "true", "ssl.quorum.keyStore.location", "peer.pem")));
+        PeerTls tls = Objects.requireNonNull(TlsSection.ofPeers(
+                TestConfigs.values("sslQuorum", "true", "ssl.quorum.keyStore.location", "peer.pem")));
 
         assertThat(tls.settings().accepting().keys().path()).isEqualTo(Path.of("peer.pem"));
         assertThat(tls.encrypted()).isTrue();
@@ -120,7 +110,7 @@ class TlsSectionTest {
 
     @Test
     void eachDirectionMayHaveItsOwnStore() throws Exception {
-        ConfigValues values = values(
+        ConfigValues values = TestConfigs.values(
                 "sslQuorum", "true",
                 "ssl.quorum.keyStore.location", "server.p12",
                 "ssl.quorum.keyStore.password", "first",
@@ -154,7 +144,7 @@ class TlsSectionTest {
 
     @Test
     void aPasswordWithoutItsStoreIsNamed() throws Exception {
-        ConfigValues values = values(
+        ConfigValues values = TestConfigs.values(
                 "sslQuorum", "true",
                 "ssl.quorum.keyStore.location", "server.p12",
                 "ssl.quorum.client.keyStore.password", "second");
@@ -168,7 +158,7 @@ class TlsSectionTest {
 
     @Test
     void namesOfServersAreCheckedInFipsModeToo() throws Exception {
-        PeerTls tls = Objects.requireNonNull(TlsSection.ofPeers(values(
+        PeerTls tls = Objects.requireNonNull(TlsSection.ofPeers(TestConfigs.values(
                 "sslQuorum", "true",
                 "ssl.quorum.keyStore.location", "peer.pem",
                 "fips-mode", "true",

@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,7 +53,7 @@ class MembershipFilesTest {
 
     @Test
     void membershipMovesToADynamicFile() throws Exception {
-        EnsembleConfig config = config(MEMBERS + "version=100000003");
+        EnsembleConfig config = ConfigLines.parse(MEMBERS + "version=100000003");
         files.backUp();
         files.save(Configurations.of(config));
         Path dynamic = directory.resolve("zoo.cfg.dynamic.100000003");
@@ -76,14 +75,16 @@ class MembershipFilesTest {
 
     @Test
     void proposalStaysInTheNextFileUntilCommitted() throws Exception {
-        EnsembleConfig current = config(MEMBERS + "version=100000003");
-        EnsembleConfig next = config(MEMBERS.replace("observer", "participant") + "version=100000009");
+        EnsembleConfig current = ConfigLines.parse(MEMBERS + "version=100000003");
+        EnsembleConfig next = ConfigLines.parse(MEMBERS.replace("observer", "participant") + "version=100000009");
         files.save(Configurations.of(current));
         files.save(new Configurations(current, next));
         assertThat(Files.readString(directory.resolve("zoo.cfg.dynamic.next"))).endsWith("\nversion=100000009");
         assertThat(read().membership().configurations()).isEqualTo(new Configurations(current, next));
         files.save(Configurations.of(next));
-        assertThat(names()).doesNotContain("zoo.cfg.dynamic.next").contains("zoo.cfg.dynamic.100000003");
+        assertThat(directory.toFile().list())
+                .doesNotContain("zoo.cfg.dynamic.next")
+                .contains("zoo.cfg.dynamic.100000003");
         assertThat(read().membership().configurations()).isEqualTo(Configurations.of(next));
     }
 
@@ -98,7 +99,7 @@ class MembershipFilesTest {
 
     @Test
     void clientPortStaysIfTheServerLineHasNone() throws Exception {
-        files.save(Configurations.of(config(MEMBERS.replace(";127.0.0.1:2181", "") + "version=5")));
+        commit(MEMBERS.replace(";127.0.0.1:2181", "") + "version=5");
         assertThat(Files.readString(file)).contains("clientPort=2181");
         assertThat(read().clients().port()).isEqualTo(2181);
     }
@@ -106,11 +107,11 @@ class MembershipFilesTest {
     /// The running server also keeps that port.
     @Test
     void clientPortOfTheOldServerLineIsKept() throws Exception {
-        files.save(Configurations.of(config(MEMBERS.replace("127.0.0.1:2181", "127.0.0.1:2191") + "version=5")));
+        commit(MEMBERS.replace("127.0.0.1:2181", "127.0.0.1:2191") + "version=5");
         assertThat(Files.readString(file)).doesNotContain("clientPort");
         String silent = MEMBERS.replace(";127.0.0.1:2181", "") + "version=";
         for (String version : List.of("6", "7")) {
-            files.save(Configurations.of(config(silent + version)));
+            commit(silent + version);
             assertThat(read().clients().port()).isEqualTo(2191);
             assertThat(read().clients().host()).isEqualTo("127.0.0.1");
         }
@@ -120,22 +121,22 @@ class MembershipFilesTest {
     void tlsPortFollowsTheServerLine() throws Exception {
         String keys = "secureClientPort=2281\nssl.keyStore.location=/keys.p12\n";
         Files.writeString(file, Files.readString(file) + keys);
-        files.save(Configurations.of(config(MEMBERS + "version=5")));
+        commit(MEMBERS + "version=5");
         assertThat(Objects.requireNonNull(read().clientTls()).port()).isEqualTo(2281);
 
         String both = MEMBERS.replace("127.0.0.1:2181", "127.0.0.1:2181;127.0.0.1:2291") + "version=";
-        files.save(Configurations.of(config(both + "6")));
+        commit(both + "6");
         assertThat(Files.readString(file)).doesNotContain("secureClientPort");
         assertThat(Files.readString(directory.resolve("zoo.cfg.dynamic.6")))
                 .contains("server.1=127.0.0.1:2881:3881:participant;127.0.0.1:2181;127.0.0.1:2291\n");
         assertThat(Objects.requireNonNull(read().clientTls()).port()).isEqualTo(2291);
 
-        files.save(Configurations.of(config(MEMBERS.replace(";127.0.0.1:2181", "") + "version=7")));
+        commit(MEMBERS.replace(";127.0.0.1:2181", "") + "version=7");
         assertThat(Objects.requireNonNull(read().clientTls()).port()).isEqualTo(2291);
         assertThat(read().clients().port()).isEqualTo(2181);
 
-        files.save(Configurations.of(config(both.replace(";127.0.0.1:2181;", ";;") + "8")));
-        files.save(Configurations.of(config(MEMBERS + "version=9")));
+        commit(both.replace(";127.0.0.1:2181;", ";;") + "8");
+        commit(MEMBERS + "version=9");
         assertThat(Objects.requireNonNull(read().clientTls()).port())
                 .as("a line that names the other port only")
                 .isEqualTo(-1);
@@ -144,7 +145,7 @@ class MembershipFilesTest {
     @Test
     void continuedLinesAreRemovedCompletely() throws Exception {
         Files.writeString(file, Files.readString(file) + "server.9=h:\\\n  1:2\nsnapCount=7\n");
-        files.save(Configurations.of(config(MEMBERS + "version=5")));
+        commit(MEMBERS + "version=5");
         assertThat(Files.readString(file)).contains("snapCount=7").doesNotContain("1:2\n");
     }
 
@@ -154,7 +155,7 @@ class MembershipFilesTest {
                 file,
                 "\ufeffserver.1=a:1:2\n\u00a0server.2=b:1:2\n"
                         + Files.readString(file).replaceAll("(?m)^server.*\n", ""));
-        files.save(Configurations.of(config(MEMBERS + "version=5")));
+        commit(MEMBERS + "version=5");
         assertThat(Files.readString(file)).doesNotContain("server.");
         assertThat(read().membership().ensemble().version()).isEqualTo(5);
     }
@@ -162,7 +163,7 @@ class MembershipFilesTest {
     @Test
     void groupsAndWeightsAreMembersToo() throws Exception {
         String grouped = MEMBERS + "group.1=1:2\nweight.2=3\n";
-        files.save(Configurations.of(config(grouped + "version=5")));
+        commit(grouped + "version=5");
         assertThat(read().membership().ensemble().text()).isEqualTo(grouped + "version=5");
     }
 
@@ -177,25 +178,19 @@ class MembershipFilesTest {
                 new ServerId(1),
                 Objects.requireNonNull(read().membership().rewritten()));
         files.backUp();
-        EnsembleConfig current = config(MEMBERS.replace("observer", "participant") + "version=100000003");
-        EnsembleConfig next = config(MEMBERS + "version=100000009");
+        EnsembleConfig current = ConfigLines.parse(MEMBERS.replace("observer", "participant") + "version=100000003");
+        EnsembleConfig next = ConfigLines.parse(MEMBERS + "version=100000009");
         files.save(new Configurations(current, next));
         assertThat(read().membership().configurations()).isEqualTo(new Configurations(current, next));
         assertThat(Files.readString(file)).isEqualTo(before);
-        assertThat(names()).containsExactlyInAnyOrder("zoo.cfg", "myid", "elsewhere");
+        assertThat(directory.toFile().list()).containsExactlyInAnyOrder("zoo.cfg", "myid", "elsewhere");
     }
 
-    private EnsembleConfig config(String text) throws Exception {
-        return ConfigLines.parse(text);
+    private void commit(String members) throws Exception {
+        files.save(Configurations.of(ConfigLines.parse(members)));
     }
 
     private ServerConfig read() throws Exception {
         return ConfigReader.read(List.of(file.toString()), new Properties());
-    }
-
-    private List<String> names() throws IOException {
-        try (Stream<Path> children = Files.list(directory)) {
-            return children.map(child -> String.valueOf(child.getFileName())).toList();
-        }
     }
 }

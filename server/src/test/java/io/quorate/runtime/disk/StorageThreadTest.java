@@ -4,14 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.admin.DiskCondition;
 import io.quorate.metrics.Measurements;
-import io.quorate.model.Acl;
-import io.quorate.model.OpCode;
-import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.LoggedTxn;
-import io.quorate.protocol.txn.Txn;
-import io.quorate.protocol.txn.TxnCodec;
-import io.quorate.protocol.txn.TxnHeader;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.runtime.lifecycle.FatalErrorHandler;
@@ -19,6 +13,7 @@ import io.quorate.storage.RealDisk;
 import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.directory.RecoveredState;
 import io.quorate.storage.directory.StorageSettings;
+import io.quorate.storage.directory.Txns;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TtlForms;
 import java.nio.file.Files;
@@ -26,7 +21,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -198,7 +192,8 @@ final class StorageThreadTest {
     @Test
     void progressIsReportedWithEachFlushOfALongBatch() throws InterruptedException {
         for (int counter = 1; counter <= 4; counter++) {
-            storage.add(List.of(new Effect.Append(txn(1, counter, 1_048_576))));
+            storage.add(
+                    List.of(new Effect.Append(Txns.create(Zxid.of(1, counter), "/t" + counter, "x".repeat(1 << 20)))));
         }
         carryOut();
 
@@ -239,12 +234,8 @@ final class StorageThreadTest {
         storage.stop();
     }
 
-    private List<String> names() {
-        try (Stream<Path> files = Files.list(dataDir.resolve("version-2"))) {
-            return files.map(file -> file.getFileName().toString()).toList();
-        } catch (java.io.IOException e) {
-            throw new AssertionError(e);
-        }
+    private String[] names() {
+        return dataDir.resolve("version-2").toFile().list();
     }
 
     private static Tree treeAt(long epoch, long counter) {
@@ -253,14 +244,6 @@ final class StorageThreadTest {
     }
 
     private static LoggedTxn txn(long epoch, long counter) {
-        return txn(epoch, counter, 1);
-    }
-
-    private static LoggedTxn txn(long epoch, long counter, int dataBytes) {
-        Zxid zxid = Zxid.of(epoch, counter);
-        return TxnCodec.toLogged(
-                new TxnHeader(new SessionId(1), 0, zxid, 1_700_000_000_000L),
-                new Txn.Create(OpCode.CREATE, "/t" + counter, new byte[dataBytes], Acl.OPEN, false, -1, 0),
-                null);
+        return Txns.create(Zxid.of(epoch, counter), "/t" + counter, "x");
     }
 }

@@ -2,6 +2,7 @@ package io.quorate.runtime.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.admin.FixedServerStats;
 import io.quorate.metrics.Distribution;
 import io.quorate.metrics.Measurements;
 import io.quorate.metrics.MergedPathStats;
@@ -20,9 +21,6 @@ import io.quorate.protocol.txn.TxnHeader;
 import io.quorate.replica.Status;
 import io.quorate.tree.PastDigests;
 import io.quorate.tree.Tree;
-import io.quorate.zab.quorum.ConfigLines;
-import io.quorate.zab.quorum.EnsembleConfig;
-import io.quorate.zab.quorum.MalformedConfigException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -48,16 +46,8 @@ final class ReplicaMetricsTest {
                 new Status.Counts(0, 0, 0, 0, 0, 0, 0, 0, 0),
                 new Status.Learners(0, 0, 0, Map.of()),
                 0,
-                config(),
+                FixedServerStats.LEADER.config(),
                 PastDigests.none(Zxid.ZERO)));
-    }
-
-    private static EnsembleConfig config() {
-        try {
-            return ConfigLines.parse("server.1=h:1:2:participant\nversion=0");
-        } catch (MalformedConfigException e) {
-            throw new AssertionError(e);
-        }
     }
 
     private void pass(int millis) {

@@ -2,39 +2,27 @@ package io.quorate.runtime.monitoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
+import io.quorate.CapturedLog;
 import io.quorate.metrics.Measurements;
 import io.quorate.metrics.Metric;
 import io.quorate.runtime.configuration.ServerConfig;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.slf4j.LoggerFactory;
 
 final class PauseMonitorTest {
     private final Measurements measurements = new Measurements();
 
     @Test
     void logsLongPausesAndMeasuresAll() {
-        Logger logger = (Logger) LoggerFactory.getLogger(PauseMonitor.class);
-        ListAppender<ILoggingEvent> told = new ListAppender<>();
-        told.start();
-        logger.addAppender(told);
-        logger.setLevel(Level.INFO);
-        try {
+        List<String> lines = CapturedLog.of(PauseMonitor.class, () -> {
             PauseMonitor monitor = new PauseMonitor(new ServerConfig.Pauses(500, 1000, 10_000), measurements);
             monitor.recordPause(TimeUnit.MILLISECONDS.toNanos(1000), 0);
             monitor.recordPause(TimeUnit.MILLISECONDS.toNanos(2000), 1500);
             monitor.recordPause(TimeUnit.MILLISECONDS.toNanos(12_000), 0);
-        } finally {
-            logger.setLevel(null);
-            logger.detachAppender(told);
-        }
-
-        assertThat(told.list.stream().map(Object::toString))
+        });
+        assertThat(lines)
                 .containsExactly(
                         "[INFO] The JVM paused for about 2000 ms, including 1500 ms of garbage collection",
                         "[WARN] The JVM paused for about 12000 ms, including 0 ms of garbage collection");

@@ -3,10 +3,8 @@ package io.quorate.runtime.peers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.replica.TxnLimits;
-import io.quorate.runtime.configuration.ConfigReader;
-import java.nio.file.Files;
+import io.quorate.runtime.configuration.TestConfigs;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,10 +20,8 @@ class TxnSizeLimitsTest {
         if (!option.isEmpty()) {
             system.setProperty("jute.maxbuffer", option);
         }
-        Path file = Files.writeString(
-                directory.resolve("zoo.cfg"),
-                "clientPort=0\ndataDir=" + directory + "\n" + String.join("\n", lines) + "\n");
-        return TxnSizeLimits.of(ConfigReader.read(List.of(file.toString()), system), system);
+        return TxnSizeLimits.of(
+                TestConfigs.read(directory, "clientPort=0\n" + String.join("\n", lines), system), system);
     }
 
     @Test

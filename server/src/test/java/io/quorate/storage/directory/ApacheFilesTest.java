@@ -2,7 +2,6 @@ package io.quorate.storage.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.snapshot.SnapshotEncoder.Sections;
 import io.quorate.protocol.txn.LoggedTxn;
@@ -21,6 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.zookeeper.server.DataNode;
@@ -33,25 +33,21 @@ import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 import org.apache.zookeeper.server.persistence.SnapStream;
 import org.apache.zookeeper.server.persistence.TxnLog.TxnIterator;
 import org.apache.zookeeper.server.util.SerializeUtils;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.xerial.snappy.SnappyOutputStream;
 
 /// Apache ZooKeeper's classes and Quorate's read each other's data directories.
 class ApacheFilesTest {
-    @TempDir
-    Path root;
 
-    @SuppressWarnings("NullAway.Init")
-    private Path directory;
+    @TempDir
+    Path directory;
 
     private final List<LoggedTxn> history = Txns.everyKind(1);
-
-    @BeforeEach
-    void useOneDirectory() {
-        directory = root;
-    }
+    private final Tree expected = TestTrees.after(history);
 
     @Test
     void apacheReadsEveryTxnWeLog() throws Exception {
@@ -77,70 +73,45 @@ class ApacheFilesTest {
     @Test
     void apacheRestoresTheSameStateFromOurLogAlone() throws Exception {
         writeOurs(history);
-        assertApacheRestores(TestTreeLoader.after(history));
+        assertApacheRestores();
     }
 
-    @Test
-    void apacheRestoresTheSameStateFromOurSnapshotAndLog() throws Exception {
-        try (DataDirectory data = open()) {
-            data.load(new TestTreeLoader());
+    @ParameterizedTest
+    @EnumSource(Compression.class)
+    void apacheRestoresTheSameStateFromOurSnapshotAndLog(Compression compression) throws Exception {
+        try (DataDirectory data = TestTrees.recovered(open(new SnapshotForm(compression, Sections.ALL)))) {
             append(data, history.subList(0, 8));
             data.log().roll();
-            assertThat(data.writeSnapshot(TestTreeLoader.after(history.subList(0, 8))))
+            assertThat(data.writeSnapshot(TestTrees.after(history.subList(0, 8))))
                     .isTrue();
             append(data, history.subList(8, history.size()));
         }
-        assertApacheRestores(TestTreeLoader.after(history));
+        assertApacheRestores();
     }
 
-    @Test
-    void apacheRestoresTheSameStateFromOurSnapshotAlone() throws Exception {
-        try (DataDirectory data = open()) {
-            data.load(new TestTreeLoader());
-            data.installSnapshot(TestTreeLoader.after(history));
+    @ParameterizedTest
+    @EnumSource(Compression.class)
+    void apacheRestoresTheSameStateFromOurSnapshotAlone(Compression compression) throws Exception {
+        try (DataDirectory data = TestTrees.recovered(open(new SnapshotForm(compression, Sections.ALL)))) {
+            data.installSnapshot(expected);
         }
-        assertApacheRestores(TestTreeLoader.after(history));
-    }
-
-    @Test
-    void apacheRestoresTheSameStateFromOurCompressedSnapshots() throws Exception {
-        for (Compression compression : Compression.values()) {
-            directory = Files.createDirectory(root.resolve(compression.name()));
-            try (DataDirectory data = open(new SnapshotForm(compression, Sections.ALL))) {
-                data.load(new TestTreeLoader());
-                append(data, history.subList(0, 8));
-                data.log().roll();
-                data.writeSnapshot(TestTreeLoader.after(history.subList(0, 8)));
-                append(data, history.subList(8, history.size()));
-            }
-            assertApacheRestores(TestTreeLoader.after(history));
-            Path installed = Files.createDirectory(root.resolve("installed " + compression));
-            directory = installed;
-            try (DataDirectory data = open(new SnapshotForm(compression, Sections.ALL))) {
-                data.load(new TestTreeLoader());
-                data.installSnapshot(TestTreeLoader.after(history));
-            }
-            assertApacheRestores(TestTreeLoader.after(history));
-            assertThat(TestTreeLoader.after(history).zxid()).isEqualTo(Zxid.of(1, 16));
-            assertThat(installed.resolve("version-2/snapshot.100000010" + compression.suffix()))
-                    .exists();
-        }
+        assertApacheRestores();
+        assertThat(expected.zxid()).isEqualTo(Zxid.of(1, 16));
+        assertThat(directory.resolve("version-2/snapshot.100000010" + compression.suffix()))
+                .exists();
     }
 
     /// ZooKeeper expects the sections that its own settings enable, and treats any other section as damage.
     @Test
     void apacheWithoutDigestsReadsOurSnapshotsWithoutDigests() throws Exception {
         ZooKeeperServer.setDigestEnabled(false);
-        try (DataDirectory data = open(new SnapshotForm(Compression.NONE, new Sections(false, true)))) {
-            data.load(new TestTreeLoader());
-            data.installSnapshot(TestTreeLoader.after(history));
+        try (DataDirectory data =
+                TestTrees.recovered(open(new SnapshotForm(Compression.NONE, new Sections(false, true))))) {
+            data.installSnapshot(expected);
             DataTree apacheTree = new DataTree();
-            FileTxnSnapLog log = new FileTxnSnapLog(directory.toFile(), directory.toFile());
-            long last = log.restore(apacheTree, new ConcurrentHashMap<>(), (header, txn, digest) -> {});
-            log.close();
+            long last = restoreWithApache(apacheTree, new ConcurrentHashMap<>());
             assertThat(last).isEqualTo(history.getLast().zxid().value());
-            assertThat(apacheTree.getNodeCount())
-                    .isEqualTo(TestTreeLoader.after(history).znodeCount());
+            assertThat(apacheTree.getNodeCount()).isEqualTo(expected.znodeCount());
         } finally {
             ZooKeeperServer.setDigestEnabled(true);
         }
@@ -148,24 +119,23 @@ class ApacheFilesTest {
 
     @Test
     void apacheContinuesAfterOurTruncation() throws Exception {
-        try (DataDirectory data = open()) {
-            data.load(new TestTreeLoader());
+        try (DataDirectory data = TestTrees.recovered(open())) {
             data.epochs().save(1, 1);
             append(data, history.subList(0, 10));
             data.log().roll();
             append(data, history.subList(10, 14));
             data.truncate(Zxid.of(1, 7));
-            data.load(new TestTreeLoader());
+            TestTrees.recover(data);
             append(data, history.subList(7, history.size()));
         }
-        assertApacheRestores(TestTreeLoader.after(history));
+        assertApacheRestores();
     }
 
     @Test
     void weRestoreTheSameStateFromApachesPaddedLog() throws Exception {
         writeWithApache(history);
         assertThat(Files.size(logDirectory().toPath().resolve("log.100000001"))).isGreaterThan(1 << 20);
-        assertWeRestore(TestTreeLoader.after(history), history);
+        assertWeRestore(history);
     }
 
     @Test
@@ -173,20 +143,12 @@ class ApacheFilesTest {
         writeWithApache(history.subList(0, 8));
         saveWithApache("");
         writeWithApache(history.subList(8, history.size()));
-        assertWeRestore(TestTreeLoader.after(history), history.subList(8, history.size()));
+        assertWeRestore(history.subList(8, history.size()));
     }
 
-    @Test
-    void weReadApachesSnapshotsCompressedWithGzip() throws Exception {
-        weReadApachesCompressed("gz");
-    }
-
-    @Test
-    void weReadApachesSnapshotsCompressedWithSnappy() throws Exception {
-        weReadApachesCompressed("snappy");
-    }
-
-    private void weReadApachesCompressed(String method) throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"gz", "snappy"})
+    void weReadApachesCompressedSnapshots(String method) throws Exception {
         writeWithApache(history);
         Path log = directory.resolve("version-2/log.100000001");
         Path fresh = directory.resolve("version-2/snapshot.0");
@@ -195,9 +157,8 @@ class ApacheFilesTest {
         Files.delete(log);
         Files.delete(fresh);
         try (DataDirectory data = open()) {
-            RecoveredState<Tree> loaded = data.load(new TestTreeLoader());
-            assertThat(loaded.state().digest())
-                    .isEqualTo(TestTreeLoader.after(history).digest());
+            RecoveredState<Tree> loaded = TestTrees.recover(data);
+            assertThat(loaded.state().digest()).isEqualTo(expected.digest());
         }
     }
 
@@ -232,8 +193,8 @@ class ApacheFilesTest {
     @Test
     void aFirstLogFileHasExactlyApachesSize() throws Exception {
         Path ours = directory.resolve("ours");
-        try (DataDirectory data = DataDirectory.open(new RealDisk(), ours, ours, StorageSettings.defaults())) {
-            data.load(new TestTreeLoader());
+        try (DataDirectory data =
+                TestTrees.recovered(DataDirectory.open(new RealDisk(), ours, ours, StorageSettings.defaults()))) {
             append(data, history.subList(0, 1));
             assertThat(Files.size(ours.resolve("version-2/log.100000001"))).isEqualTo(67_108_880);
         }
@@ -259,17 +220,14 @@ class ApacheFilesTest {
     }
 
     private void writeOurs(List<LoggedTxn> txns) {
-        try (DataDirectory data = open()) {
-            data.load(new TestTreeLoader());
+        try (DataDirectory data = TestTrees.recovered(open())) {
             append(data, txns);
         }
     }
 
     private void writeWithApache(List<LoggedTxn> txns) throws IOException {
         if (Files.notExists(directory.resolve("version-2"))) {
-            FileTxnSnapLog fresh = new FileTxnSnapLog(directory.toFile(), directory.toFile());
-            fresh.restore(new DataTree(), new ConcurrentHashMap<>(), (header, txn, digest) -> {});
-            fresh.close();
+            restoreWithApache(new DataTree(), new ConcurrentHashMap<>());
         }
         try (FileTxnLog log = new FileTxnLog(logDirectory())) {
             for (LoggedTxn txn : txns) {
@@ -296,12 +254,18 @@ class ApacheFilesTest {
         }
     }
 
-    private void assertApacheRestores(Tree expected) throws IOException {
+    /// @return the last zxid
+    private long restoreWithApache(DataTree tree, Map<Long, Integer> sessions) throws IOException {
+        FileTxnSnapLog apache = new FileTxnSnapLog(directory.toFile(), directory.toFile());
+        long last = apache.restore(tree, sessions, (header, txn, digest) -> {});
+        apache.close();
+        return last;
+    }
+
+    private void assertApacheRestores() throws IOException {
         DataTree apacheTree = new DataTree();
         ConcurrentHashMap<Long, Integer> sessions = new ConcurrentHashMap<>();
-        FileTxnSnapLog log = new FileTxnSnapLog(directory.toFile(), directory.toFile());
-        long last = log.restore(apacheTree, sessions, (header, txn, digest) -> {});
-        log.close();
+        long last = restoreWithApache(apacheTree, sessions);
         assertThat(last).isEqualTo(expected.zxid().value());
         assertThat(apacheTree.getTreeDigest()).isEqualTo(expected.digest().treeDigest());
         assertThat(apacheTree.getNodeCount()).isEqualTo(expected.znodeCount());
@@ -321,19 +285,16 @@ class ApacheFilesTest {
         }
     }
 
-    private void assertWeRestore(Tree expected, List<LoggedTxn> recent) {
+    private void assertWeRestore(List<LoggedTxn> recent) {
         try (DataDirectory data = open()) {
-            RecoveredState<Tree> loaded = data.load(new TestTreeLoader());
+            RecoveredState<Tree> loaded = TestTrees.recover(data);
             assertThat(loaded.lastLogged()).isEqualTo(expected.zxid());
             assertThat(loaded.mayVote()).isTrue();
             assertThat(loaded.state().zxid()).isEqualTo(expected.zxid());
             assertThat(loaded.state().digest()).isEqualTo(expected.digest());
             assertThat(loaded.state().sessionCount()).isEqualTo(1);
             assertThat(loaded.state().sessions().get(Txns.SESSION)).isEqualTo(12_000);
-            assertThat(loaded.state()
-                            .ephemeralsOf(new SessionId(Txns.SESSION.value()))
-                            .size())
-                    .isEqualTo(1);
+            assertThat(loaded.state().ephemeralsOf(Txns.SESSION).size()).isEqualTo(1);
             assertThat(loaded.recent().stream().map(LoggedTxn::zxid).toList())
                     .containsSubsequence(recent.stream().map(LoggedTxn::zxid).toList());
             assertThat(loaded.recent().getLast().zxid()).isEqualTo(Zxid.of(1, 16));

@@ -3,7 +3,6 @@ package io.quorate.storage.directory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.Zxid;
-import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.storage.Disk;
 import io.quorate.storage.memory.DiskOperation;
 import io.quorate.tree.Tree;
@@ -12,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,9 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// A purge runs concurrently with other work in the same directory. Each test runs one of them between two disk
 /// operations of the other.
 final class ConcurrentPurgeTest {
-    private static final LoggedTxn FROM_LEADER = Txns.at(5, 1);
-    private static final Tree INSTALLED =
-            Tree.initial().apply(FROM_LEADER.header(), FROM_LEADER.txn()).tree();
+    private static final Tree INSTALLED = TestTrees.after(List.of(Txns.at(5, 1)));
 
     private MemoryDirectory directory = new MemoryDirectory();
     private boolean interrupted;
@@ -44,9 +42,8 @@ final class ConcurrentPurgeTest {
                         throw e.getCause();
                     }
                 });
-        try (DataDirectory data =
-                DataDirectory.open(disk, MemoryDirectory.ROOT, MemoryDirectory.ROOT, directory.settings)) {
-            data.load(new TestTreeLoader());
+        try (DataDirectory data = TestTrees.recovered(
+                DataDirectory.open(disk, MemoryDirectory.ROOT, MemoryDirectory.ROOT, directory.settings))) {
             beforeCall.add(() -> data.installSnapshot(INSTALLED));
             data.purge(2);
         }
@@ -58,8 +55,7 @@ final class ConcurrentPurgeTest {
         int point = 0;
         do {
             fill();
-            try (DataDirectory data = directory.open()) {
-                data.load(new TestTreeLoader());
+            try (DataDirectory data = directory.start()) {
                 interruptAt(point++, _ -> true, this::cleanUp);
                 data.installSnapshot(INSTALLED);
             }
@@ -83,8 +79,7 @@ final class ConcurrentPurgeTest {
         int point = 0;
         do {
             fill();
-            try (DataDirectory data = directory.open()) {
-                data.load(new TestTreeLoader());
+            try (DataDirectory data = directory.start()) {
                 interruptAt(point++, DiskOperation.DELETE::equals, this::cleanUp);
                 data.purge(1);
             }

@@ -1,5 +1,7 @@
 package io.quorate.storage.directory;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.quorate.storage.StorageFailure;
 import io.quorate.storage.memory.FaultyDisk.PowerLost;
 import io.quorate.storage.memory.FaultyDisk.ProcessKilled;
@@ -41,13 +43,7 @@ class CrashTest {
             FixedWorkload workload = runUntilPowerLoss(end);
             workload.disk().crash(random, Unsynced.EITHER);
             for (int failure = 1; failure <= 8; failure++) {
-                workload.disk().losePowerDuringOperation(failure);
-                try {
-                    workload.start();
-                } catch (PowerLost _) {
-                    // The injected fault.
-                }
-                workload.disk().crash(random, Unsynced.EITHER);
+                losePowerDuringStart(workload, failure, random);
             }
             workload.checkStart("power lost at operation " + end + " and in the starts after it");
         }
@@ -61,13 +57,7 @@ class CrashTest {
             for (int failure = 1; failure <= 8; failure++) {
                 FixedWorkload workload = runUntilKilled(end, random);
                 workload.disk().restartProcess();
-                workload.disk().losePowerDuringOperation(failure);
-                try {
-                    workload.start();
-                } catch (PowerLost _) {
-                    // The injected fault.
-                }
-                workload.disk().crash(random, Unsynced.EITHER);
+                losePowerDuringStart(workload, failure, random);
                 workload.checkStart(
                         "killed in operation " + end + ", power lost in operation " + failure + " of the start");
             }
@@ -77,12 +67,8 @@ class CrashTest {
     private static FixedWorkload runUntilKilled(int end, Random random) {
         FixedWorkload workload = new FixedWorkload();
         workload.disk().killDuringOperation(end, random);
-        try {
-            workload.run();
-        } catch (ProcessKilled _) {
-            return workload;
-        }
-        throw new AssertionError("the workload has only " + workload.disk().operations() + " operations, not " + end);
+        assertThatThrownBy(workload::run, "killed at operation %d", end).isInstanceOf(ProcessKilled.class);
+        return workload;
     }
 
     @Test
@@ -104,12 +90,18 @@ class CrashTest {
     private static FixedWorkload runUntilPowerLoss(int end) {
         FixedWorkload workload = new FixedWorkload();
         workload.disk().losePowerDuringOperation(end);
+        assertThatThrownBy(workload::run, "power lost at operation %d", end).isInstanceOf(PowerLost.class);
+        return workload;
+    }
+
+    private static void losePowerDuringStart(FixedWorkload workload, int operation, Random random) {
+        workload.disk().losePowerDuringOperation(operation);
         try {
-            workload.run();
+            workload.start();
         } catch (PowerLost _) {
-            return workload;
+            // The injected fault.
         }
-        throw new AssertionError("the workload has only " + workload.disk().operations() + " operations, not " + end);
+        workload.disk().crash(random, Unsynced.EITHER);
     }
 
     private static long countOperations() {

@@ -59,7 +59,7 @@ class DamageTest {
 
     /// The tree after as many txns as the index.
     private final List<Tree> trees = IntStream.rangeClosed(0, history.size())
-            .mapToObj(count -> TestTreeLoader.after(history.subList(0, count)))
+            .mapToObj(count -> TestTrees.after(history.subList(0, count)))
             .toList();
 
     private static List<LoggedTxn> history() {
@@ -75,8 +75,7 @@ class DamageTest {
     /// Snapshot 0 and three log files.
     private FaultyDisk logs() {
         FaultyDisk disk = new FaultyDisk();
-        try (DataDirectory data = open(disk)) {
-            data.load(new TestTreeLoader());
+        try (DataDirectory data = TestTrees.recovered(open(disk))) {
             data.epochs().save(ACCEPTED, CURRENT);
             appendAll(data, 0, 10);
             appendAll(data, 10, 16);
@@ -88,9 +87,8 @@ class DamageTest {
     /// Like {@link #logs}, with a second snapshot that covers all of epoch 1.
     private FaultyDisk logsAndSnapshot() {
         FaultyDisk disk = logs();
-        try (DataDirectory data = open(disk)) {
-            data.load(new TestTreeLoader());
-            assertThat(data.writeSnapshot(TestTreeLoader.after(history.subList(0, 16))))
+        try (DataDirectory data = TestTrees.recovered(open(disk))) {
+            assertThat(data.writeSnapshot(TestTrees.after(history.subList(0, 16))))
                     .isTrue();
         }
         return disk;
@@ -99,10 +97,9 @@ class DamageTest {
     /// A snapshot of epoch 1, as a leader sent it, and a log file.
     private FaultyDisk installed() {
         FaultyDisk disk = new FaultyDisk();
-        try (DataDirectory data = open(disk)) {
-            data.load(new TestTreeLoader());
+        try (DataDirectory data = TestTrees.recovered(open(disk))) {
             data.epochs().save(ACCEPTED, CURRENT);
-            data.installSnapshot(TestTreeLoader.after(history.subList(0, 16)));
+            data.installSnapshot(TestTrees.after(history.subList(0, 16)));
             appendAll(data, 16, 19);
         }
         return disk;
@@ -124,7 +121,7 @@ class DamageTest {
     /// @param file the file that the message must name if recovery fails
     private Outcome start(String description, FaultyDisk disk, String file) {
         try (DataDirectory data = open(disk)) {
-            RecoveredState<Tree> loaded = data.load(new TestTreeLoader());
+            RecoveredState<Tree> loaded = TestTrees.recover(data);
             Zxid last = loaded.lastLogged();
             List<LoggedTxn> found =
                     history.stream().filter(txn -> txn.zxid().isAtMost(last)).toList();

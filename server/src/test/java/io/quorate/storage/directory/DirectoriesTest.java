@@ -24,8 +24,7 @@ class DirectoriesTest {
     void logAndSnapshotsMayUseSeparateDirectories() {
         Path data = root.resolve("a/data");
         Path logs = root.resolve("b/logs");
-        try (DataDirectory opened = DataDirectory.open(disk, data, logs, settings)) {
-            opened.load(new TestTreeLoader());
+        try (DataDirectory opened = TestTrees.recovered(DataDirectory.open(disk, data, logs, settings))) {
             opened.epochs().save(1, 1);
             opened.log().append(Txns.at(1, 1));
             opened.log().flush();
@@ -34,7 +33,7 @@ class DirectoriesTest {
         assertThat(data.resolve("version-2/currentEpoch")).content().startsWith("1\n");
         assertThat(logs.resolve("version-2/log.100000001")).exists();
         try (DataDirectory opened = DataDirectory.open(disk, data, logs, settings)) {
-            assertThat(opened.load(new TestTreeLoader()).lastLogged()).isEqualTo(Zxid.of(1, 1));
+            assertThat(TestTrees.recover(opened).lastLogged()).isEqualTo(Zxid.of(1, 1));
         }
     }
 

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
@@ -68,7 +69,7 @@ final class FixedWorkload {
         append(2, 10, 12, "");
         data().log().roll();
         append(2, 13, 14, "");
-        purge(1);
+        data().purge(1);
         takeSnapshot();
         append(2, 15, 16, "");
         truncate(Zxid.of(2, 14));
@@ -79,7 +80,7 @@ final class FixedWorkload {
         takeSnapshot();
         append(3, 11, 12, "");
         takeSnapshot();
-        purge(1);
+        data().purge(1);
         append(3, 13, 13, "end");
     }
 
@@ -87,7 +88,7 @@ final class FixedWorkload {
     RecoveredState<Tree> start() {
         DataDirectory opened = DataDirectory.open(disk, DATA, LOGS, SETTINGS);
         data = opened;
-        return opened.load(new TestTreeLoader());
+        return TestTrees.recover(opened);
     }
 
     /// Recovers and checks the state, then cuts the power and recovers again: the recovered state must be
@@ -115,7 +116,7 @@ final class FixedWorkload {
         assertThat(found.includes(last))
                 .as("%s: found %s, expected from %s on", situation, last, found.atLeast)
                 .isTrue();
-        Tree expected = TestTreeLoader.after(found.upTo(last));
+        Tree expected = TestTrees.after(found.upTo(last));
         assertThat(loaded.state().zxid()).as(situation).isEqualTo(last);
         assertThat(loaded.state().digest()).as(situation).isEqualTo(expected.digest());
         assertThat(loaded.state().znodeCount()).as(situation).isEqualTo(expected.znodeCount());
@@ -171,11 +172,7 @@ final class FixedWorkload {
 
     private void takeSnapshot() {
         data().log().roll();
-        assertThat(data().writeSnapshot(TestTreeLoader.after(history.txns))).isTrue();
-    }
-
-    private void purge(int retain) {
-        data().purge(retain);
+        assertThat(data().writeSnapshot(TestTrees.after(history.txns))).isTrue();
     }
 
     private void truncate(Zxid zxid) {
@@ -186,13 +183,13 @@ final class FixedWorkload {
             throw new AssertionError(missing);
         }
         history = new AllowedHistory(history.upTo(zxid), zxid);
-        assertThat(data().load(new TestTreeLoader()).lastLogged()).isEqualTo(zxid);
+        assertThat(TestTrees.recover(data()).lastLogged()).isEqualTo(zxid);
     }
 
     private void install(List<LoggedTxn> txns) {
         AllowedHistory installed = new AllowedHistory(txns, txns.getLast().zxid());
         alternative = installed;
-        data().installSnapshot(TestTreeLoader.after(txns));
+        data().installSnapshot(TestTrees.after(txns));
         history = installed;
         alternative = null;
     }
@@ -219,10 +216,6 @@ final class FixedWorkload {
     }
 
     private DataDirectory data() {
-        DataDirectory opened = data;
-        if (opened == null) {
-            throw new IllegalStateException("not started");
-        }
-        return opened;
+        return Objects.requireNonNull(data, "not started");
     }
 }

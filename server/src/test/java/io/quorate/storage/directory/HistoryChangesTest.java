@@ -11,18 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
 
 /// Truncation, installation of a leader's snapshot, and purging.
 class HistoryChangesTest {
-    /// Epoch 1 in two files, epoch 2 in one.
-    private static MemoryDirectory threeFiles() {
-        MemoryDirectory directory = MemoryDirectory.fresh();
-        directory.append(1, 1, 4);
-        directory.append(1, 5, 7);
-        directory.append(2, 1, 3);
-        return directory;
-    }
-
     private static final List<Zxid> ZXIDS = List.of(
             Zxid.of(1, 1),
             Zxid.of(1, 2),
@@ -35,23 +28,31 @@ class HistoryChangesTest {
             Zxid.of(2, 2),
             Zxid.of(2, 3));
 
+    private final MemoryDirectory directory = MemoryDirectory.fresh();
+
+    /// Epoch 1 in two files, epoch 2 in one.
+    private void writeThreeFiles() {
+        directory.append(1, 1, 4);
+        directory.append(1, 5, 7);
+        directory.append(2, 1, 3);
+    }
+
     // ---- truncation
 
-    @Test
-    void theLogCanBeTruncatedAfterAnyTxn() throws Exception {
-        for (int i = 0; i < ZXIDS.size(); i++) {
-            MemoryDirectory directory = threeFiles();
-            directory.truncate(ZXIDS.get(i));
-            assertThat(directory.logged()).isEqualTo(ZXIDS.subList(0, i + 1));
-            RecoveredState<Tree> loaded = directory.load();
-            assertThat(loaded.lastLogged()).isEqualTo(ZXIDS.get(i));
-            assertThat(loaded.state().zxid()).isEqualTo(ZXIDS.get(i));
-        }
+    @ParameterizedTest
+    @FieldSource("ZXIDS")
+    void theLogCanBeTruncatedAfterAnyTxn(Zxid last) throws Exception {
+        writeThreeFiles();
+        directory.truncate(last);
+        assertThat(directory.logged()).isEqualTo(ZXIDS.subList(0, ZXIDS.indexOf(last) + 1));
+        RecoveredState<Tree> loaded = directory.load();
+        assertThat(loaded.lastLogged()).isEqualTo(last);
+        assertThat(loaded.state().zxid()).isEqualTo(last);
     }
 
     @Test
     void theLogCanBeTruncatedToASnapshot() throws Exception {
-        MemoryDirectory directory = threeFiles();
+        writeThreeFiles();
         directory.truncate(Zxid.ZERO);
         assertThat(directory.logsAndSnapshots()).containsExactly("snapshot.0");
         assertThat(directory.load().lastLogged()).isEqualTo(Zxid.ZERO);
@@ -59,7 +60,7 @@ class HistoryChangesTest {
 
     @Test
     void truncationToAMissingZxidChangesNothing() {
-        MemoryDirectory directory = threeFiles();
+        writeThreeFiles();
         List<String> before = directory.logsAndSnapshots();
         for (Zxid missing : List.of(Zxid.of(1, 8), Zxid.of(2, 4), Zxid.of(3, 1), Zxid.of(2, 0))) {
             assertThatExceptionOfType(MissingZxidException.class)
@@ -72,9 +73,8 @@ class HistoryChangesTest {
 
     @Test
     void theLogAcceptsAppendsAfterARefusedTruncation() {
-        MemoryDirectory directory = threeFiles();
-        try (DataDirectory data = directory.open()) {
-            data.load(new TestTreeLoader());
+        writeThreeFiles();
+        try (DataDirectory data = directory.start()) {
             assertThatExceptionOfType(MissingZxidException.class).isThrownBy(() -> data.truncate(Zxid.of(1, 8)));
             data.log().append(Txns.at(2, 4));
             assertThat(data.log().flush()).isEqualTo(Zxid.of(2, 4));
@@ -84,7 +84,7 @@ class HistoryChangesTest {
 
     @Test
     void truncationBeforeTheOldestSnapshotIsRefused() {
-        MemoryDirectory directory = threeFiles();
+        writeThreeFiles();
         directory.snapshot();
         directory.delete("snapshot.0");
         assertThatExceptionOfType(MissingZxidException.class)
@@ -94,7 +94,7 @@ class HistoryChangesTest {
 
     @Test
     void truncationDeletesNewerSnapshots() throws Exception {
-        MemoryDirectory directory = threeFiles();
+        writeThreeFiles();
         directory.snapshot();
         directory.truncate(Zxid.of(2, 2));
         assertThat(directory.logsAndSnapshots())
@@ -106,11 +106,10 @@ class HistoryChangesTest {
 
     @Test
     void theLogAcceptsAppendsAfterATruncation() throws Exception {
-        MemoryDirectory directory = threeFiles();
-        try (DataDirectory data = directory.open()) {
-            data.load(new TestTreeLoader());
+        writeThreeFiles();
+        try (DataDirectory data = directory.start()) {
             data.truncate(Zxid.of(1, 6));
-            data.load(new TestTreeLoader());
+            TestTrees.recover(data);
             data.log().append(Txns.at(3, 1));
             assertThat(data.log().flush()).isEqualTo(Zxid.of(3, 1));
         }
@@ -119,9 +118,9 @@ class HistoryChangesTest {
 
     @Test
     void aSnapshotOfATruncatedHistoryIsDiscarded() throws Exception {
-        MemoryDirectory directory = threeFiles();
+        writeThreeFiles();
         try (DataDirectory data = directory.open()) {
-            Tree tree = data.load(new TestTreeLoader()).state();
+            Tree tree = TestTrees.recover(data).state();
             // The storage thread truncates while the snapshot thread is writing.
             TreeWithInterruption source = new TreeWithInterruption(tree, () -> {
                 try {
@@ -140,16 +139,15 @@ class HistoryChangesTest {
 
     @Test
     void anInstalledSnapshotReplacesAllFiles() {
-        MemoryDirectory directory = threeFiles();
+        writeThreeFiles();
         directory.snapshot();
         List<LoggedTxn> others = new ArrayList<>(LongStream.rangeClosed(1, 9)
                 .mapToObj(counter -> Txns.at(1, counter))
                 .toList());
         others.add(Txns.at(3, 1));
-        try (DataDirectory data = directory.open()) {
-            data.load(new TestTreeLoader());
+        try (DataDirectory data = directory.start()) {
             data.log().append(Txns.at(2, 4));
-            data.installSnapshot(TestTreeLoader.after(others));
+            data.installSnapshot(TestTrees.after(others));
             assertThat(data.log().durable()).isEqualTo(Zxid.of(3, 1));
             data.log().append(Txns.at(3, 2));
             data.log().flush();
@@ -164,15 +162,13 @@ class HistoryChangesTest {
 
     @Test
     void anInstalledSnapshotMayHaveTheZxidOfAnExistingOne() {
-        MemoryDirectory directory = MemoryDirectory.fresh();
         directory.append(1, 1, 4);
         directory.snapshot();
         List<LoggedTxn> others = LongStream.rangeClosed(1, 4)
                 .mapToObj(counter -> Txns.create(Zxid.of(1, counter), "/other" + counter, ""))
                 .toList();
-        try (DataDirectory data = directory.open()) {
-            data.load(new TestTreeLoader());
-            data.installSnapshot(TestTreeLoader.after(others));
+        try (DataDirectory data = directory.start()) {
+            data.installSnapshot(TestTrees.after(others));
         }
         assertThat(directory.logsAndSnapshots()).containsExactly("snapshot.100000004");
         assertThat(directory.load().state().find("/other1")).isNotNull();
@@ -180,10 +176,9 @@ class HistoryChangesTest {
 
     @Test
     void aRestoreKeepsTheOldFilesUnderOtherNames() {
-        MemoryDirectory directory = threeFiles();
-        try (DataDirectory data = directory.open()) {
-            data.load(new TestTreeLoader());
-            data.replaceState(TestTreeLoader.after(List.of(Txns.at(3, 1))));
+        writeThreeFiles();
+        try (DataDirectory data = directory.start()) {
+            data.replaceState(TestTrees.after(List.of(Txns.at(3, 1))));
             data.log().append(Txns.at(3, 2));
             data.log().flush();
         }
@@ -199,25 +194,22 @@ class HistoryChangesTest {
 
     // ---- purging
 
-    private static MemoryDirectory fiveSnapshots() {
-        MemoryDirectory directory = MemoryDirectory.fresh();
+    private void writeFiveSnapshots() {
         for (int i = 0; i < 5; i++) {
             directory.append(1, 1 + 2 * i, 2 + 2 * i);
             directory.snapshot();
         }
-        return directory;
     }
 
-    private static void purge(MemoryDirectory directory, int retain) {
-        try (DataDirectory data = directory.open()) {
-            data.load(new TestTreeLoader());
+    private void purge(int retain) {
+        try (DataDirectory data = directory.start()) {
             data.purge(retain);
         }
     }
 
     @Test
     void purgeKeepsTheNewestSnapshotsAndTheirLogs() throws IOException {
-        MemoryDirectory directory = fiveSnapshots();
+        writeFiveSnapshots();
         directory.cleanUp(3);
         assertThat(directory.logsAndSnapshots())
                 .containsExactly(
@@ -233,14 +225,13 @@ class HistoryChangesTest {
     /// A lagging learner gets its missed txns only if they are smaller than a snapshot.
     @Test
     void purgeKeepsOlderLinkedLogsUpToTheSizeOfASnapshot() {
-        MemoryDirectory directory = fiveSnapshots();
-        try (DataDirectory data = directory.open()) {
-            data.load(new TestTreeLoader());
+        writeFiveSnapshots();
+        try (DataDirectory data = directory.start()) {
             data.log().append(Txns.create(Zxid.of(1, 11), "/long", "x".repeat(2000)));
             data.log().flush();
         }
         directory.snapshot();
-        purge(directory, 1);
+        purge(1);
         assertThat(directory.logsAndSnapshots())
                 .as("the first file does not record the previous zxid")
                 .containsExactly(
@@ -254,9 +245,9 @@ class HistoryChangesTest {
 
     @Test
     void aDamagedSnapshotDoesNotCount() {
-        MemoryDirectory directory = fiveSnapshots();
+        writeFiveSnapshots();
         directory.damage("snapshot.100000008");
-        purge(directory, 2);
+        purge(2);
         assertThat(directory.logsAndSnapshots()).contains("snapshot.100000006", "snapshot.10000000a", "log.100000005");
         directory.damage("snapshot.10000000a");
         assertThat(directory.load().lastLogged()).isEqualTo(Zxid.of(1, 10));
@@ -264,17 +255,15 @@ class HistoryChangesTest {
 
     @Test
     void purgeKeepsAllSnapshotsIfThereAreTooFew() {
-        MemoryDirectory directory = MemoryDirectory.fresh();
         directory.append(1, 1, 3);
-        purge(directory, 3);
+        purge(3);
         assertThat(directory.logsAndSnapshots()).containsExactly("log.100000001", "snapshot.0");
     }
 
     @Test
     void withoutAReadableSnapshotNothingIsPurged() {
-        MemoryDirectory directory = fiveSnapshots();
-        try (DataDirectory data = directory.open()) {
-            data.load(new TestTreeLoader());
+        writeFiveSnapshots();
+        try (DataDirectory data = directory.start()) {
             List<String> before = directory.logsAndSnapshots();
             before.stream().filter(name -> name.startsWith("snapshot")).forEach(directory::damage);
             data.purge(3);

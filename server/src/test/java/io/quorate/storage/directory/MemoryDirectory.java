@@ -1,9 +1,11 @@
 package io.quorate.storage.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.LoggedTxn;
+import io.quorate.storage.StorageFailure;
 import io.quorate.storage.log.LogFile;
 import io.quorate.storage.log.LogReader;
 import io.quorate.storage.memory.FaultyDisk;
@@ -14,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.assertj.core.api.ThrowableAssertAlternative;
 
 /// A data directory on an in-memory disk, which tests open, close and tamper with.
 final class MemoryDirectory {
@@ -39,16 +42,20 @@ final class MemoryDirectory {
         return DataDirectory.open(disk, ROOT, ROOT, settings);
     }
 
+    /// Opens the directory and runs recovery.
+    DataDirectory start() {
+        return TestTrees.recovered(open());
+    }
+
     RecoveredState<Tree> load() {
         try (DataDirectory data = open()) {
-            return data.load(new TestTreeLoader());
+            return TestTrees.recover(data);
         }
     }
 
     /// Appends one small txn per counter, in a new log file.
     void append(long epoch, long from, long to) {
-        try (DataDirectory data = open()) {
-            data.load(new TestTreeLoader());
+        try (DataDirectory data = start()) {
             for (long counter = from; counter <= to; counter++) {
                 data.log().append(Txns.at(epoch, counter));
             }
@@ -59,7 +66,7 @@ final class MemoryDirectory {
     /// Writes a snapshot of the current state.
     void snapshot() {
         try (DataDirectory data = open()) {
-            data.writeSnapshot(data.load(new TestTreeLoader()).state());
+            data.writeSnapshot(TestTrees.recover(data).state());
         }
     }
 
@@ -70,15 +77,23 @@ final class MemoryDirectory {
         assertThat(purge.execute()).isNotEmpty();
     }
 
+    /// Asserts that recovery fails.
+    ThrowableAssertAlternative<StorageFailure> assertRefused() {
+        return assertThatExceptionOfType(StorageFailure.class).isThrownBy(this::load);
+    }
+
     void truncate(Zxid zxid) throws MissingZxidException {
-        try (DataDirectory data = open()) {
-            data.load(new TestTreeLoader());
+        try (DataDirectory data = start()) {
             data.truncate(zxid);
         }
     }
 
     void write(String name, String content) {
-        disk.put(FILES.resolve(name), content.getBytes(StandardCharsets.UTF_8));
+        write(name, content.getBytes(StandardCharsets.UTF_8));
+    }
+
+    void write(String name, byte[] content) {
+        disk.put(FILES.resolve(name), content);
     }
 
     void delete(String name) {
@@ -109,7 +124,7 @@ final class MemoryDirectory {
     void damage(String name) {
         byte[] content = content(name);
         content[content.length / 2] ^= 0x10;
-        disk.put(FILES.resolve(name), content);
+        write(name, content);
     }
 
     byte[] content(String name) {

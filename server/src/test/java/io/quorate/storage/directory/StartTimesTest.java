@@ -16,8 +16,7 @@ class StartTimesTest {
     private final MemoryDirectory directory = new MemoryDirectory();
 
     private long begin(long wallMillis) {
-        try (DataDirectory data = directory.open()) {
-            data.load(new TestTreeLoader());
+        try (DataDirectory data = directory.start()) {
             return data.recordStart(wallMillis);
         }
     }
@@ -70,8 +69,7 @@ class StartTimesTest {
     @Test
     void theStartFailsIfItsTimeCannotBeWritten() {
         begin(NOON);
-        try (DataDirectory data = directory.open()) {
-            data.load(new TestTreeLoader());
+        try (DataDirectory data = directory.start()) {
             directory.disk.capacity(0);
             assertThatExceptionOfType(StorageFailure.class)
                     .isThrownBy(() -> data.recordStart(NOON))

@@ -22,9 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Recovery from a torn or damaged end of the log. Each test modifies the bytes of a valid log, and loads them
 /// from an in-memory disk.
 class TornLogTest {
-    private static final Path DIRECTORY = Path.of("/data");
     private static final Path LOG = Path.of("/data/version-2/log.100000001");
-    private static final StorageSettings UNPADDED = new StorageSettings(0, 0, true, 500, 1 << 20, true, true, false);
 
     private final List<LoggedTxn> history = LongStream.rangeClosed(1, 5)
             .mapToObj(counter -> Txns.at(1, counter))
@@ -49,32 +47,27 @@ class TornLogTest {
 
     @Test
     void aDroppedRecordDoesNotReappear() {
-        FaultyDisk disk = diskWith(Arrays.copyOf(good, good.length - 1));
-        try (DataDirectory data = open(disk)) {
-            data.load(new TestTreeLoader());
+        MemoryDirectory directory = directoryWith(Arrays.copyOf(good, good.length - 1));
+        try (DataDirectory data = directory.start()) {
             LoggedTxn other = Txns.create(Zxid.of(1, 5), "/another", "one");
             data.log().append(other);
             data.log().flush();
         }
-        try (DataDirectory data = open(disk)) {
-            RecoveredState<Tree> loaded = data.load(new TestTreeLoader());
-            assertThat(loaded.lastLogged()).isEqualTo(Zxid.of(1, 5));
-            assertThat(loaded.state().find("/another")).isNotNull();
-            assertThat(loaded.state().find("/t0x100000005")).isNull();
-        }
+        RecoveredState<Tree> loaded = directory.load();
+        assertThat(loaded.lastLogged()).isEqualTo(Zxid.of(1, 5));
+        assertThat(loaded.state().find("/another")).isNotNull();
+        assertThat(loaded.state().find("/t0x100000005")).isNull();
     }
 
     @Test
     void aFileWithAnIncompleteHeaderIsRemoved() {
         for (int cut = 0; cut <= LogFile.HEADER_BYTES; cut++) {
             for (int size : new int[] {cut, 5000}) {
-                FaultyDisk disk = diskWith(good);
-                Path next = LOG.resolveSibling("log.100000006");
-                disk.put(next, Arrays.copyOf(Arrays.copyOf(good, cut), size));
-                try (DataDirectory data = open(disk)) {
-                    assertThat(data.load(new TestTreeLoader()).lastLogged()).isEqualTo(Zxid.of(1, 5));
-                }
-                assertThat(disk.exists(next)).isFalse();
+                MemoryDirectory directory = directoryWith(good);
+                String next = "log.100000006";
+                directory.write(next, Arrays.copyOf(Arrays.copyOf(good, cut), size));
+                assertThat(directory.load().lastLogged()).isEqualTo(Zxid.of(1, 5));
+                assertThat(directory.has(next)).isFalse();
             }
         }
     }
@@ -83,8 +76,8 @@ class TornLogTest {
     void aWrongMagicNumberRefusesTheStart() {
         byte[] foreign = good.clone();
         foreign[0] = 'X';
-        assertThatExceptionOfType(StorageFailure.class)
-                .isThrownBy(() -> load(foreign))
+        directoryWith(foreign)
+                .assertRefused()
                 .withMessageContaining(LOG.toString())
                 .withMessageContaining("0x584b4c47, expected 0x5a4b4c47")
                 .withMessageContaining("at byte 0");
@@ -95,8 +88,8 @@ class TornLogTest {
         byte[] changed = good.clone();
         int second = logOf(history.subList(0, 1)).length;
         changed[second + 40] ^= 1;
-        assertThatExceptionOfType(StorageFailure.class)
-                .isThrownBy(() -> load(changed))
+        directoryWith(changed)
+                .assertRefused()
                 .withMessageContaining(LOG.toString())
                 .withMessageContaining("checksum")
                 .withMessageContaining("at byte " + second);
@@ -105,11 +98,7 @@ class TornLogTest {
     @Test
     void noChangedBitMakesATxnDisappear() {
         for (int bit = LogFile.HEADER_BYTES * 8; bit < good.length * 8; bit++) {
-            byte[] changed = Arrays.copyOf(good, bit % 3 == 0 ? 50_000 : good.length);
-            changed[bit / 8] ^= (byte) (1 << bit % 8);
-            assertThatExceptionOfType(StorageFailure.class)
-                    .as("bit %d of byte %d", bit % 8, bit / 8)
-                    .isThrownBy(() -> load(changed));
+            assertRefused(good, bit % 3 == 0 ? 50_000 : good.length, bit);
         }
     }
 
@@ -122,7 +111,7 @@ class TornLogTest {
         LoggedTxn first = Txns.create(Zxid.of(1, 1), "/first", "x".repeat(1024 - bytesBefore - head));
         byte[] log = logOf(List.of(first, Txns.at(1, 2), Txns.at(1, 3)));
         for (int bit = (1024 - bytesBefore) * 8; bit < log.length * 8; bit++) {
-            assertRefused(log, bit);
+            assertRefused(log, 20_000, bit);
         }
     }
 
@@ -133,12 +122,12 @@ class TornLogTest {
         byte[] log = logOf(List.of(Txns.at(1, 1), zeros, Txns.at(1, 3), Txns.at(1, 4)));
         int begin = logOf(List.of(Txns.at(1, 1))).length;
         for (int bit = begin * 8; bit < (begin + 2200) * 8; bit += 3) {
-            assertRefused(log, bit);
+            assertRefused(log, 20_000, bit);
         }
     }
 
-    private static void assertRefused(byte[] log, int changedBit) {
-        byte[] changed = Arrays.copyOf(log, 20_000);
+    private static void assertRefused(byte[] log, int paddedBytes, int changedBit) {
+        byte[] changed = Arrays.copyOf(log, paddedBytes);
         changed[changedBit / 8] ^= (byte) (1 << changedBit % 8);
         assertThatExceptionOfType(StorageFailure.class)
                 .as("bit %d of byte %d", changedBit % 8, changedBit / 8)
@@ -170,30 +159,24 @@ class TornLogTest {
         LoggedTxn biggest = Txns.create(Zxid.of(1, 4), "/biggest", "z".repeat(1_000_000));
         byte[] log = logOf(List.of(Txns.at(1, 1), big, bigger, biggest));
         Arrays.fill(log, 1024, 1536, (byte) 0);
-        assertThatExceptionOfType(StorageFailure.class)
-                .isThrownBy(() -> load(log))
-                .withMessageContaining("at byte ");
+        directoryWith(log).assertRefused().withMessageContaining("at byte ");
     }
 
     @Test
     void apachesTornFileIsFollowedByOneThatRepeatsTheTxn() {
-        FaultyDisk disk = diskWith(Arrays.copyOf(Arrays.copyOf(good, good.length - 3), 9000));
-        disk.put(LOG.resolveSibling("log.100000005"), logOf(List.of(history.get(4), Txns.at(1, 6))));
-        try (DataDirectory data = open(disk)) {
-            assertThat(data.load(new TestTreeLoader()).lastLogged()).isEqualTo(Zxid.of(1, 6));
-        }
+        MemoryDirectory directory = directoryWith(Arrays.copyOf(Arrays.copyOf(good, good.length - 3), 9000));
+        directory.write("log.100000005", logOf(List.of(history.get(4), Txns.at(1, 6))));
+        assertThat(directory.load().lastLogged()).isEqualTo(Zxid.of(1, 6));
     }
 
     @Test
     void aTornFileInTheMiddleRefusesTheStartIfATxnMayBeMissing() {
-        FaultyDisk disk = diskWith(Arrays.copyOf(Arrays.copyOf(good, good.length - 3), 9000));
-        disk.put(LOG.resolveSibling("log.200000001"), logOf(List.of(Txns.at(2, 1))));
-        try (DataDirectory data = open(disk)) {
-            assertThatExceptionOfType(StorageFailure.class)
-                    .isThrownBy(() -> data.load(new TestTreeLoader()))
-                    .withMessageContaining(LOG + " has a record that was cut off at byte " + lastRecord)
-                    .withMessageContaining("a txn may be missing");
-        }
+        MemoryDirectory directory = directoryWith(Arrays.copyOf(Arrays.copyOf(good, good.length - 3), 9000));
+        directory.write("log.200000001", logOf(List.of(Txns.at(2, 1))));
+        directory
+                .assertRefused()
+                .withMessageContaining(LOG + " has a record that was cut off at byte " + lastRecord)
+                .withMessageContaining("a txn may be missing");
     }
 
     private static int missingFrom(byte[] a, byte[] b) {
@@ -201,26 +184,16 @@ class TornLogTest {
     }
 
     private static Zxid load(byte[] log) {
-        try (DataDirectory data = open(diskWith(log))) {
-            RecoveredState<Tree> loaded = data.load(new TestTreeLoader());
-            assertThat(loaded.state().zxid()).isEqualTo(loaded.lastLogged());
-            return loaded.lastLogged();
-        }
+        RecoveredState<Tree> loaded = directoryWith(log).load();
+        assertThat(loaded.state().zxid()).isEqualTo(loaded.lastLogged());
+        return loaded.lastLogged();
     }
 
-    private static DataDirectory open(FaultyDisk disk) {
-        return DataDirectory.open(disk, DIRECTORY, DIRECTORY, UNPADDED);
-    }
-
-    /// A disk with a fresh snapshot and this log.
-    private static FaultyDisk diskWith(byte[] log) {
-        FaultyDisk disk = new FaultyDisk();
-        try (DataDirectory data = open(disk)) {
-            data.load(new TestTreeLoader());
-        }
-        disk.put(LOG.resolveSibling("acceptedEpoch"), new byte[] {'9'});
-        disk.put(LOG, log);
-        return disk;
+    /// A directory with a fresh snapshot and this log.
+    private static MemoryDirectory directoryWith(byte[] log) {
+        MemoryDirectory directory = MemoryDirectory.fresh();
+        directory.disk.put(LOG, log);
+        return directory;
     }
 
     /// The bytes of a log file with these txns.
@@ -232,7 +205,7 @@ class TornLogTest {
         } catch (IOException failure) {
             throw new AssertionError(failure);
         }
-        TxnLog log = new TxnLog(disk, directory, UNPADDED);
+        TxnLog log = new TxnLog(disk, directory, MemoryDirectory.settings(true, false));
         Zxid first = txns.getFirst().zxid();
         log.continueAfter(first.counter() == 1 ? Zxid.ZERO : new Zxid(first.value() - 1));
         txns.forEach(log::append);

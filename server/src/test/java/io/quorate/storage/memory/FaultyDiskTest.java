@@ -2,19 +2,19 @@ package io.quorate.storage.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.junit.jupiter.api.Assertions.assertTimeout;
 
+import com.sun.management.ThreadMXBean;
 import io.quorate.storage.Disk.Output;
 import io.quorate.storage.memory.FaultyDisk.PowerLost;
 import io.quorate.storage.memory.FaultyDisk.ProcessKilled;
 import io.quorate.storage.memory.FaultyDisk.Unsynced;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -105,16 +105,17 @@ class FaultyDiskTest {
     }
 
     @Test
-    void appendingDoesNotCopyTheFile() {
-        assertTimeout(Duration.ofSeconds(10), () -> {
-            byte[] record = new byte[100];
-            Output output = disk.create(FILE);
-            // 10 MB, synced a hundred thousand times: hours if any of it were copied each time.
-            for (int i = 0; i < 100_000; i++) {
-                output.write(record, 0, record.length);
-                output.sync();
-            }
-        });
+    void appendingDoesNotCopyTheFile() throws IOException {
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+        byte[] record = new byte[100];
+        Output output = disk.create(FILE);
+        // 10 MB, synced a hundred thousand times: copying the file each time would allocate 500 GB.
+        for (int i = 0; i < 100_000; i++) {
+            output.write(record, 0, record.length);
+            output.sync();
+        }
+        assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(5L << 30);
     }
 
     // ---- power

@@ -3,6 +3,7 @@ package io.quorate.transport.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.quorate.model.ErrorCode;
 import io.quorate.model.OpCode;
@@ -60,9 +61,7 @@ final class FrameWriterTest {
             }
         }
         for (int i = 0; i < 2; i++) {
-            byte[] written = new byte[out[i].readableBytes()];
-            out[i].readBytes(written);
-            assertThat(written).isEqualTo(whole(messages[i]));
+            assertThat(ByteBufUtil.getBytes(out[i])).isEqualTo(whole(messages[i]));
         }
     }
 

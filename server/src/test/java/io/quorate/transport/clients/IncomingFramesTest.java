@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.UnpooledByteBufAllocator;
+import io.quorate.transport.RawClient;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -25,15 +26,6 @@ final class IncomingFramesTest {
         return allocator.heapBuffer(capacity).writeBytes(bytes, from, length);
     }
 
-    private static byte[] framed(byte[] body) {
-        byte[] frame = new byte[4 + body.length];
-        for (int i = 0; i < 4; i++) {
-            frame[i] = (byte) (body.length >>> (24 - 8 * i));
-        }
-        System.arraycopy(body, 0, frame, 4, body.length);
-        return frame;
-    }
-
     private void takeAll(List<byte[]> frames) {
         while (incoming.hasLength() && incoming.isComplete(incoming.length())) {
             frames.add(incoming.take(incoming.length()));
@@ -43,7 +35,7 @@ final class IncomingFramesTest {
     /// 64 MB of frames, where each read ends in a partial frame.
     @Test
     void consumedBuffersAreReleasedDespitePartialFrames() {
-        byte[] frame = framed(new byte[10_000]);
+        byte[] frame = RawClient.framed(new byte[10_000]);
         byte[] stream = new byte[READ_BYTES];
         List<byte[]> frames = new ArrayList<>();
         long sent = 0;
@@ -72,7 +64,7 @@ final class IncomingFramesTest {
             byte[] body = new byte[random.nextInt(40)];
             random.nextBytes(body);
             sent.add(body);
-            byte[] frame = framed(body);
+            byte[] frame = RawClient.framed(body);
             for (int from = 0; from < frame.length; ) {
                 int length = 1 + random.nextInt(frame.length - from);
                 incoming.add(read(frame, from, length, length + random.nextInt(20)));
@@ -90,7 +82,7 @@ final class IncomingFramesTest {
     /// Each byte arrives in its own buffer with spare capacity, as it may from the network.
     @Test
     void aFrameThatComesByteByByteTakesNotMuchMoreThanItsBytes() {
-        byte[] frame = framed(new byte[100_000]);
+        byte[] frame = RawClient.framed(new byte[100_000]);
         for (int i = 0; i < frame.length - 1; i++) {
             incoming.add(read(frame, i, 1, 64));
         }

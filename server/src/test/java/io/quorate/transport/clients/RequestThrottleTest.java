@@ -16,29 +16,17 @@ class RequestThrottleTest {
 
     @Test
     void smallRequestsAreLimitedOnlyByCount() {
-        RequestThrottle requestThrottle = requestThrottle(settings, 200);
-        addInFlight(TransportSettings.DEFAULT_OUTSTANDING);
-        assertThat(requestThrottle.isBusy()).isFalse();
-        addInFlight(1);
-        assertThat(requestThrottle.isBusy()).isTrue();
+        assertLimit(requestThrottle(settings, 200), TransportSettings.DEFAULT_OUTSTANDING, 1);
     }
 
     @Test
     void largeRepliesLowerTheLimit() {
-        RequestThrottle requestThrottle = requestThrottle(settings, 16 << 10);
-        addInFlight(2000);
-        assertThat(requestThrottle.isBusy()).isFalse();
-        addInFlight(200);
-        assertThat(requestThrottle.isBusy()).isTrue();
+        assertLimit(requestThrottle(settings, 16 << 10), 2000, 200);
     }
 
     @Test
     void aThousandMayAlwaysBeInFlight() {
-        RequestThrottle requestThrottle = requestThrottle(settings, 1 << 20);
-        addInFlight(1000);
-        assertThat(requestThrottle.isBusy()).isFalse();
-        addInFlight(1);
-        assertThat(requestThrottle.isBusy()).isTrue();
+        assertLimit(requestThrottle(settings, 1 << 20), 1000, 1);
     }
 
     /// No reply has shown yet how large these requests are.
@@ -49,7 +37,7 @@ class RequestThrottleTest {
         int requests = 0;
         while (!requestThrottle.isBusy()) {
             connection.begin(60_000, OpCode.SET_DATA);
-            addInFlight(1);
+            inFlight.incrementAndGet();
             requests++;
         }
         assertThat(requests * 60_000L).isLessThan(OUTPUT_BYTES);
@@ -60,11 +48,7 @@ class RequestThrottleTest {
 
     @Test
     void aLowerConfiguredLimitApplies() {
-        RequestThrottle requestThrottle = requestThrottle(settings.withOutstandingLimits(1000, 10), 200);
-        addInFlight(10);
-        assertThat(requestThrottle.isBusy()).isFalse();
-        addInFlight(1);
-        assertThat(requestThrottle.isBusy()).isTrue();
+        assertLimit(requestThrottle(settings.withOutstandingLimits(1000, 10), 200), 10, 1);
     }
 
     private RequestThrottle requestThrottle(TransportSettings limits, long averageBytes) {
@@ -75,7 +59,11 @@ class RequestThrottleTest {
         return requestThrottle;
     }
 
-    private void addInFlight(int requests) {
-        inFlight.addAndGet(requests);
+    /// Asserts that `allowed` requests may be in flight, and that `excess` more make the server busy.
+    private void assertLimit(RequestThrottle requestThrottle, int allowed, int excess) {
+        inFlight.set(allowed);
+        assertThat(requestThrottle.isBusy()).isFalse();
+        inFlight.addAndGet(excess);
+        assertThat(requestThrottle.isBusy()).isTrue();
     }
 }

@@ -2,29 +2,15 @@ package io.quorate.transport.clients.statistics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
+import io.quorate.CapturedLog;
 import io.quorate.auth.AuthSettings;
 import io.quorate.auth.Authentication;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 final class CloseLogTest {
     private static String logged(String detail) {
-        Logger logger = (Logger) LoggerFactory.getLogger(CloseLog.class);
-        ListAppender<ILoggingEvent> lines = new ListAppender<>();
-        lines.start();
-        logger.addAppender(lines);
-        logger.setLevel(Level.INFO);
-        try {
-            new CloseLog().count(CloseReason.AUTH_FAILED, "10.0.0.1", detail);
-        } finally {
-            logger.setLevel(null);
-            logger.detachAppender(lines);
-        }
-        return lines.list.getFirst().getFormattedMessage();
+        return CapturedLog.of(CloseLog.class, () -> new CloseLog().count(CloseReason.AUTH_FAILED, "10.0.0.1", detail))
+                .getFirst();
     }
 
     @Test

@@ -1,4 +1,0 @@
-@NullMarked
-package io.quorate.admin;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.quorate.runtime.configuration;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.quorate.runtime.tracing;
-
-import org.jspecify.annotations.NullMarked;

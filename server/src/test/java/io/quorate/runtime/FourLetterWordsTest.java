@@ -5,18 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.admin.words.FourLetterAnswers;
-import io.quorate.runtime.configuration.ConfigReader;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.Socket;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Properties;
 import org.apache.zookeeper.ZooKeeper;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,27 +27,12 @@ final class FourLetterWordsTest {
     @TempDir
     Path directory;
 
-    private final Properties system = new Properties();
-    private final List<Server> servers = new ArrayList<>();
-    private final List<Integer> exitCodes = new ArrayList<>();
-
-    @AfterEach
-    void stop() {
-        servers.forEach(Server::close);
-        assertThat(exitCodes).isEmpty();
-    }
+    @AutoClose
+    private final InProcessServers servers = new InProcessServers();
 
     private int start(String settings) throws Exception {
-        Path file = Files.writeString(
-                directory.resolve("zoo.cfg"),
-                settings + "\nclientPort=0\npreAllocSize=64\nadmin.enableServer=false\ndataDir="
-                        + directory.resolve("data") + "\n");
-        Server server = Server.start(ConfigReader.read(List.of(file.toString()), system), exitCodes::add);
-        servers.add(server);
-        while (!server.status().serving()) {
-            Thread.onSpinWait();
-        }
-        return server.clientPort();
+        return servers.startServing(directory, "admin.enableServer=false\n" + settings)
+                .clientPort();
     }
 
     private static String ask(InetAddress host, int port, String word) throws IOException {
@@ -64,7 +45,7 @@ final class FourLetterWordsTest {
 
     @Test
     void aListWithBlanksAndMistakesAllowsItsWordsAndNoOthers() throws Exception {
-        system.setProperty("zookeeper.4lw.commands.whitelist", "one two,,, ?! , stat, ruok ,  ");
+        servers.system.setProperty("zookeeper.4lw.commands.whitelist", "one two,,, ?! , stat, ruok ,  ");
         int port = start("");
         for (String word : FourLetterAnswers.KNOWN) {
             if (word.length() == 4) {
@@ -93,7 +74,7 @@ final class FourLetterWordsTest {
 
     @Test
     void ensembleNamesMayHaveBlanksAroundThem() throws Exception {
-        system.setProperty("zookeeper.ensembleAuthName", " red,green, blue ");
+        servers.system.setProperty("zookeeper.ensembleAuthName", " red,green, blue ");
         int port = start("authProvider.1=org.apache.zookeeper.server.auth.EnsembleAuthenticationProvider");
         for (String name : List.of("red", "green", "blue")) {
             ZooKeeper client = new ZooKeeper("127.0.0.1:" + port, 30_000, _ -> {});

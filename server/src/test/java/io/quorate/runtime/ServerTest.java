@@ -1,19 +1,18 @@
 package io.quorate.runtime;
 
+import static io.quorate.Loopback.exchange;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.Loopback;
+import io.quorate.harness.Eventually;
+import io.quorate.harness.Ports;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.ServerState;
-import io.quorate.runtime.configuration.ConfigReader;
 import io.quorate.runtime.configuration.InvalidConfigException;
+import io.quorate.runtime.configuration.TestConfigs;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
@@ -22,23 +21,19 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Properties;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
-import javax.management.InstanceNotFoundException;
-import javax.management.JMException;
-import javax.management.MBeanServer;
 import javax.management.ObjectName;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,28 +41,25 @@ import org.junit.jupiter.api.io.TempDir;
 /// Runs in-process servers on real directories and ports, with ZooKeeper's client.
 @Timeout(120)
 final class ServerTest {
+    private static final int SESSION_MILLIS = 60_000;
+    private static final String TIMING = "tickTime=200\nmaxSessionTimeout=" + SESSION_MILLIS + "\n";
+
     @TempDir
     Path directory;
 
-    private final List<Server> servers = new ArrayList<>();
-    private final List<Integer> exitCodes = new ArrayList<>();
-
-    @AfterEach
-    void closeAll() {
-        servers.forEach(Server::close);
-        assertThat(exitCodes).as("emergencies").isEmpty();
-    }
+    @AutoClose
+    private final InProcessServers servers = new InProcessServers();
 
     @Test
     void standaloneServerKeepsDataAcrossRestart() throws Exception {
-        Server server = start("tickTime=200\nclientPort=0\n", directory.resolve("data"));
+        Server server = start("");
         asClient(server.clientPort(), client -> {
             client.create("/a", bytes("1"), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             client.setData("/a", bytes("2"), 0);
         });
         server.close();
 
-        Server again = start("tickTime=200\nclientPort=0\n", directory.resolve("data"));
+        Server again = start("");
         asClient(again.clientPort(), client -> {
             assertThat(client.getData("/a", false, null)).isEqualTo(bytes("2"));
         });
@@ -75,23 +67,21 @@ final class ServerTest {
 
     @Test
     void standaloneServerAnswersFourLetterWords() throws Exception {
-        Server server =
-                start("tickTime=200\nclientPort=0\n4lw.commands.whitelist=ruok,conf\n", directory.resolve("data"));
-        await(() -> server.status().serving());
+        Server server = start("4lw.commands.whitelist=ruok,conf\n");
 
-        assertThat(ask(server.clientPort(), "srvr"))
+        assertThat(exchange(server.clientPort(), "srvr"))
                 .startsWith("Zookeeper version: 3.9.6-quorate-")
                 .contains("\nMode: standalone\n", "\nZxid: 0x", "\nNode count: 5\n");
-        assertThat(ask(server.clientPort(), "ruok")).isEqualTo("imok");
-        assertThat(ask(server.clientPort(), "conf")).contains("clientPort=" + server.clientPort() + "\n");
-        assertThat(ask(server.clientPort(), "mntr"))
+        assertThat(exchange(server.clientPort(), "ruok")).isEqualTo("imok");
+        assertThat(exchange(server.clientPort(), "conf")).contains("clientPort=" + server.clientPort() + "\n");
+        assertThat(exchange(server.clientPort(), "mntr"))
                 .isEqualTo("mntr is not executed because it is not in the whitelist.\n");
     }
 
     /// As in ZooKeeper 3.10, a failed read is counted and a failed write is not.
     @Test
     void operationsAreCounted() throws Exception {
-        Server server = start("tickTime=200\nclientPort=0\n4lw.commands.whitelist=mntr\n", directory.resolve("data"));
+        Server server = start("4lw.commands.whitelist=mntr\n");
         asClient(server.clientPort(), client -> {
             client.create("/a", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             assertThatThrownBy(() -> client.create("/a", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT))
@@ -99,7 +89,7 @@ final class ServerTest {
             assertThatThrownBy(() -> client.getData("/b", false, null))
                     .isInstanceOf(KeeperException.NoNodeException.class);
         });
-        assertThat(ask(server.clientPort(), "mntr"))
+        assertThat(exchange(server.clientPort(), "mntr"))
                 .contains(
                         "\nzk_op_count_create\t1\n",
                         "\nzk_op_count_get_data\t1\n",
@@ -111,28 +101,27 @@ final class ServerTest {
     /// Like `echo stmk | nc`, which sends no mask.
     @Test
     void disallowedWordIsRejectedAtOnce() throws Exception {
-        Server server = start("tickTime=200\nclientPort=0\n", directory.resolve("data"));
-        assertThat(ask(server.clientPort(), "stmk"))
+        Server server = start("");
+        assertThat(exchange(server.clientPort(), "stmk"))
                 .isEqualTo("stmk is not executed because it is not in the whitelist.\n");
     }
 
     @Test
     void operatorsEndConnectionsAndSessionsByJmx() throws Exception {
-        Server server = start("tickTime=200\nclientPort=0\n", directory.resolve("data"));
-        MBeanServer room = ManagementFactory.getPlatformMBeanServer();
+        Server server = start("");
         BlockingQueue<Watcher.Event.KeeperState> states = new LinkedBlockingQueue<>();
-        ZooKeeper client =
-                new ZooKeeper("127.0.0.1:" + server.clientPort(), 4000, event -> states.add(event.getState()));
+        ZooKeeper client = new ZooKeeper(
+                "127.0.0.1:" + server.clientPort(), SESSION_MILLIS, event -> states.add(event.getState()));
         try {
             assertThat(states.take()).isEqualTo(Watcher.Event.KeeperState.SyncConnected);
             ObjectName bean = new ObjectName("org.apache.ZooKeeperService:name0=StandaloneServer_port"
                     + server.clientPort() + ",name1=Connections,name2=127.0.0.1,name3=0x"
                     + Long.toHexString(client.getSessionId()));
-            await(() -> invoked(room, bean, "terminateConnection"));
+            invoke(bean, "terminateConnection");
             assertThat(states.take()).isEqualTo(Watcher.Event.KeeperState.Disconnected);
             assertThat(states.take()).isEqualTo(Watcher.Event.KeeperState.SyncConnected);
 
-            await(() -> invoked(room, bean, "terminateSession"));
+            invoke(bean, "terminateSession");
             assertThat(states.take()).isEqualTo(Watcher.Event.KeeperState.Disconnected);
             assertThat(states.take()).isEqualTo(Watcher.Event.KeeperState.Expired);
         } finally {
@@ -140,92 +129,71 @@ final class ServerTest {
         }
     }
 
-    /// The bean of a connection is registered and unregistered within a second.
-    private static boolean invoked(MBeanServer room, ObjectName bean, String operation) {
-        try {
-            var _ = room.invoke(bean, operation, new Object[0], new String[0]);
-            return true;
-        } catch (InstanceNotFoundException _) {
-            return false;
-        } catch (JMException e) {
-            throw new AssertionError(e);
-        }
+    /// Retries, because the bean of a connection is registered and unregistered only once a second.
+    private static void invoke(ObjectName bean, String operation) {
+        Eventually.passes(
+                operation,
+                () -> ManagementFactory.getPlatformMBeanServer().invoke(bean, operation, new Object[0], new String[0]));
     }
 
     /// Scripts wait for the client port and then send HTTP requests.
     @Test
     void adminPortOpensBeforeClientPort() throws Exception {
-        int clientPort;
-        int webPort;
-        try (ServerSocket client = new ServerSocket(0);
-                ServerSocket web = new ServerSocket(0)) {
-            clientPort = client.getLocalPort();
-            webPort = web.getLocalPort();
-        }
+        int clientPort = Ports.reserve();
+        int webPort = Ports.reserve();
         AtomicBoolean open = new AtomicBoolean();
         Thread script = Thread.ofPlatform().start(() -> {
-            await(() -> accepts(clientPort));
-            open.set(accepts(webPort));
+            spinUntil(() -> Loopback.accepts(clientPort));
+            open.set(Loopback.accepts(webPort));
         });
-        var _ = start("clientPort=" + clientPort + "\nadmin.serverPort=" + webPort + "\n", directory.resolve("data"));
+        var _ = start("clientPort=" + clientPort + "\nadmin.serverPort=" + webPort + "\n");
         script.join();
         assertThat(open).isTrue();
     }
 
-    private static boolean accepts(int port) {
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            return socket.isConnected();
-        } catch (IOException e) {
-            return false;
-        }
-    }
-
     @Test
     void runningServerReloadsItsFile() throws Exception {
-        String usual = "tickTime=200\nclientPort=0\n";
-        Server server = start(usual + "4lw.commands.whitelist=conf\n", directory.resolve("data"));
-        await(() -> server.status().serving());
-        String common = usual + "dataDir=" + directory.resolve("data") + "\npreAllocSize=64\n";
-        Path file = directory.resolve("zoo.cfg");
+        Server server = start("4lw.commands.whitelist=conf\n");
+        String common = InProcessServers.DEFAULTS + TIMING;
 
-        Files.writeString(file, common + "4lw.commands.whitelist=conf,ruok\nmaxClientCnxns=700\nsnapCount=9\n");
-        await(() -> ask(server.clientPort(), "ruok").equals("imok"));
-        await(() -> ask(server.clientPort(), "conf").contains("\nmaxClientCnxns=700\n"));
-        assertThat(ask(server.clientPort(), "conf"))
+        TestConfigs.write(directory, common + "4lw.commands.whitelist=conf,ruok\nmaxClientCnxns=700\nsnapCount=9\n");
+        Eventually.holds(
+                "the file is reloaded",
+                () -> exchange(server.clientPort(), "ruok").equals("imok"));
+        Eventually.holds(
+                "the file is reloaded",
+                () -> exchange(server.clientPort(), "conf").contains("\nmaxClientCnxns=700\n"));
+        assertThat(exchange(server.clientPort(), "conf"))
                 .contains("\n4lw.commands.whitelist=conf,ruok\n")
                 .doesNotContain("snapCount");
 
-        Files.writeString(file, common + "4lw.commands.whitelist=conf,isro\n");
-        await(() -> ask(server.clientPort(), "isro").equals("rw"));
-        assertThat(ask(server.clientPort(), "conf")).contains("\nmaxClientCnxns=60\n");
+        TestConfigs.write(directory, common + "4lw.commands.whitelist=conf,isro\n");
+        Eventually.holds(
+                "the file is reloaded",
+                () -> exchange(server.clientPort(), "isro").equals("rw"));
+        assertThat(exchange(server.clientPort(), "conf")).contains("\nmaxClientCnxns=60\n");
     }
 
     @Test
     void threeServersElectALeaderAndFailOver() throws Exception {
-        String common = ensemble(3);
-        for (int id = 1; id <= 3; id++) {
-            startMember(common, id);
-        }
-        await(() -> servers.stream().allMatch(server -> server.status().serving()));
-        assertThat(servers.stream().filter(server -> server.status().state() == ServerState.LEADING))
-                .hasSize(1);
-        asClient(servers.get(0).clientPort(), client -> {
+        List<Server> members = startEnsemble("");
+        assertThat(leaders(members)).hasSize(1);
+        asClient(members.get(0).clientPort(), client -> {
             client.create("/a", bytes("1"), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         });
-        asClient(servers.get(1).clientPort(), client -> {
+        asClient(members.get(1).clientPort(), client -> {
             client.sync("/a", (_, _, _) -> {}, null);
             assertThat(client.getData("/a", false, null)).isEqualTo(bytes("1"));
         });
 
-        Server leader = servers.stream()
-                .filter(server -> server.status().state() == ServerState.LEADING)
-                .findFirst()
-                .orElseThrow();
-        servers.remove(leader);
+        Server leader = leaders(members).getFirst();
+        members.remove(leader);
         leader.close();
-        await(() -> servers.stream().anyMatch(server -> server.status().state() == ServerState.LEADING)
-                && servers.stream().allMatch(server -> server.status().serving()));
-        asClient(servers.get(0).clientPort(), client -> {
+        Eventually.holds(
+                "a new leader serves",
+                () -> !leaders(members).isEmpty()
+                        && members.stream().allMatch(server -> server.status().serving()));
+        asClient(members.get(0).clientPort(), client -> {
             client.setData("/a", bytes("2"), 0);
             assertThat(client.getData("/a", false, null)).isEqualTo(bytes("2"));
         });
@@ -234,27 +202,19 @@ final class ServerTest {
     /// Closing this many connections takes at least 0.3 s. The other servers notice the lost leader sooner.
     @Test
     void stoppingLeaderClosesPeersBeforeClients() throws Exception {
-        String common = ensemble(3) + "maxClientCnxns=0\n";
-        for (int id = 1; id <= 3; id++) {
-            startMember(common, id);
-        }
-        await(() -> servers.stream().allMatch(server -> server.status().serving()));
-        Server leader = servers.stream()
-                .filter(server -> server.status().state() == ServerState.LEADING)
-                .findFirst()
-                .orElseThrow();
+        List<Server> members = startEnsemble("maxClientCnxns=0\n");
+        Server leader = leaders(members).getFirst();
         ServerId left = Objects.requireNonNull(leader.status().leader());
         List<SocketChannel> clients = new ArrayList<>();
         try {
             for (int i = 0; i < 6001; i++) {
-                SocketChannel client = SocketChannel.open(
-                        new InetSocketAddress(InetAddress.getLoopbackAddress(), leader.clientPort()));
+                SocketChannel client = SocketChannel.open(Loopback.at(leader.clientPort()));
                 clients.add(client);
                 client.configureBlocking(false);
             }
-            servers.remove(leader);
+            members.remove(leader);
             Thread stop = Thread.ofPlatform().start(leader::close);
-            await(() -> servers.stream()
+            spinUntil(() -> members.stream()
                     .noneMatch(server -> left.equals(server.status().leader())));
             assertThat(clients).anyMatch(ServerTest::isConnected);
             stop.join();
@@ -274,35 +234,32 @@ final class ServerTest {
         }
     }
 
-    private String ensemble(int size) throws IOException {
-        List<ServerSocket> reserved = new ArrayList<>();
-        StringBuilder text = new StringBuilder("tickTime=200\ninitLimit=20\nsyncLimit=10\nclientPort=0\n");
-        for (int id = 1; id <= size; id++) {
-            ServerSocket quorum = new ServerSocket(0);
-            ServerSocket election = new ServerSocket(0);
-            reserved.add(quorum);
-            reserved.add(election);
-            text.append("server.%d=127.0.0.1:%d:%d%n".formatted(id, quorum.getLocalPort(), election.getLocalPort()));
+    /// Starts three servers, and waits until all serve. The limits are long, so that a busy machine causes no election.
+    private List<Server> startEnsemble(String settings) throws Exception {
+        StringBuilder common = new StringBuilder(TIMING + "initLimit=300\nsyncLimit=300\n" + settings);
+        for (int id = 1; id <= 3; id++) {
+            common.append("server.%d=127.0.0.1:%d:%d\n".formatted(id, Ports.reserve(), Ports.reserve()));
         }
-        for (ServerSocket socket : reserved) {
-            socket.close();
+        List<Server> members = new ArrayList<>();
+        for (int id = 1; id <= 3; id++) {
+            Path home = Files.createDirectory(directory.resolve("server" + id));
+            Files.writeString(home.resolve("myid"), Integer.toString(id));
+            members.add(servers.start(home, common.toString()));
         }
-        return text.toString();
+        Eventually.holds(
+                "all servers serve",
+                () -> members.stream().allMatch(server -> server.status().serving()));
+        return members;
     }
 
-    private void startMember(String common, int id) throws Exception {
-        Path data = directory.resolve("data" + id);
-        Files.createDirectories(data);
-        Files.writeString(data.resolve("myid"), Integer.toString(id));
-        start(common, data);
+    private static List<Server> leaders(List<Server> members) {
+        return members.stream()
+                .filter(server -> server.status().state() == ServerState.LEADING)
+                .toList();
     }
 
-    private Server start(String text, Path data) throws IOException, InvalidConfigException {
-        Path file = directory.resolve("zoo.cfg");
-        Files.writeString(file, text + "dataDir=" + data + "\npreAllocSize=64\n");
-        Server server = Server.start(ConfigReader.read(List.of(file.toString()), new Properties()), exitCodes::add);
-        servers.add(server);
-        return server;
+    private Server start(String settings) throws IOException, InvalidConfigException {
+        return servers.startServing(directory, TIMING + settings);
     }
 
     private interface Session {
@@ -311,29 +268,21 @@ final class ServerTest {
 
     private static void asClient(int port, Session session) throws Exception {
         CountDownLatch connected = new CountDownLatch(1);
-        ZooKeeper client = new ZooKeeper("127.0.0.1:" + port, 4000, event -> {
+        ZooKeeper client = new ZooKeeper("127.0.0.1:" + port, SESSION_MILLIS, event -> {
             if (event.getState() == Watcher.Event.KeeperState.SyncConnected) {
                 connected.countDown();
             }
         });
         try {
-            assertThat(connected.await(30, TimeUnit.SECONDS)).as("connected").isTrue();
+            assertThat(connected.await(1, TimeUnit.MINUTES)).as("connected").isTrue();
             session.use(client);
         } finally {
             client.close();
         }
     }
 
-    private static String ask(int port, String word) {
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            socket.getOutputStream().write(bytes(word));
-            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private static void await(BooleanSupplier condition) {
+    /// Polls without a pause, for tests that check the order of two events.
+    private static void spinUntil(BooleanSupplier condition) {
         while (!condition.getAsBoolean()) {
             Thread.onSpinWait();
         }

@@ -2,6 +2,7 @@ package io.quorate.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.harness.Eventually;
 import io.quorate.model.ErrorCode;
 import io.quorate.model.EventType;
 import io.quorate.model.OpCode;
@@ -16,111 +17,89 @@ import io.quorate.protocol.client.ServerMessage;
 import io.quorate.replica.ConnectionId;
 import io.quorate.replica.DisconnectReason;
 import io.quorate.replica.Event;
-import io.quorate.transport.clients.ClientListener;
 import io.quorate.transport.clients.ConnectionThrottle;
 import io.quorate.transport.clients.TransportSettings;
 import io.quorate.transport.clients.statistics.CloseReason;
 import io.quorate.transport.clients.statistics.ConnectionTable;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /// The test plays the replica: it receives events and sends messages.
-final class ClientConversationTest {
-    private static final Request PING = new Request.Bare(OpCode.PING);
+final class ClientConversationTest extends ClientPortFixture {
     private static final Stat STAT = new Stat(1, 1, 0, 0, 0, 0, 0, 0, 0, 0, 1);
-
-    private final Mailbox mailbox = new Mailbox();
-    private final SocketLoops loops = new SocketLoops(1);
-    private ClientListener listener = new ClientListener(loops, TransportSettings.defaults(), mailbox, (_, _) -> null);
-    private int port;
-
-    @AfterEach
-    void close() {
-        listener.close();
-        loops.close();
-    }
 
     @Test
     void messagesArriveInOrder() throws Exception {
         start(TransportSettings.defaults());
-        try (RawClient client = new RawClient(port)) {
-            ConnectionId connection = open(client);
-            listener.send(connection, new ServerMessage.Notification(EventType.DELETED, "/a", new Zxid(5)));
-            listener.send(connection, pong(1));
-            listener.send(connection, pong(2));
-            listener.flush();
-            listener.send(connection, pong(3));
-            listener.flush();
-            assertThat(ClientCodec.readReply(client.readFrame()).xid()).isEqualTo(-1);
-            assertThat(ClientCodec.readReply(client.readFrame()).xid()).isEqualTo(1);
-            assertThat(ClientCodec.readReply(client.readFrame()).xid()).isEqualTo(2);
-            assertThat(ClientCodec.readReply(client.readFrame()).xid()).isEqualTo(3);
-        }
+        RawClient client = connect();
+        ConnectionId connection = open(client);
+        listener.send(connection, new ServerMessage.Notification(EventType.DELETED, "/a", new Zxid(5)));
+        listener.send(connection, pong(1));
+        listener.send(connection, pong(2));
+        listener.flush();
+        listener.send(connection, pong(3));
+        listener.flush();
+        assertThat(ClientCodec.readReply(client.readFrame()).xid()).isEqualTo(-1);
+        assertThat(ClientCodec.readReply(client.readFrame()).xid()).isEqualTo(1);
+        assertThat(ClientCodec.readReply(client.readFrame()).xid()).isEqualTo(2);
+        assertThat(ClientCodec.readReply(client.readFrame()).xid()).isEqualTo(3);
     }
 
     @Test
     void oneNotificationReachesAllItsWatchers() throws Exception {
         start(TransportSettings.defaults());
-        try (RawClient first = new RawClient(port);
-                RawClient second = new RawClient(port)) {
-            var notification = new ServerMessage.Notification(EventType.DATA_CHANGED, "/watched", new Zxid(9));
-            listener.send(open(first), notification);
-            ConnectionId other = open(second);
-            listener.send(other, notification);
-            listener.send(other, pong(1));
-            listener.flush();
-            byte[] received = first.readFrame();
-            assertThat(second.readFrame()).isEqualTo(received);
-            ClientCodec.ReplyFrame frame = ClientCodec.readReply(received);
-            assertThat(ClientCodec.readNotification(frame.zxid(), frame.body())).isEqualTo(notification);
-            assertThat(ClientCodec.readReply(second.readFrame()).xid()).isEqualTo(1);
-        }
+        RawClient first = connect();
+        RawClient second = connect();
+        var notification = new ServerMessage.Notification(EventType.DATA_CHANGED, "/watched", new Zxid(9));
+        listener.send(open(first), notification);
+        ConnectionId other = open(second);
+        listener.send(other, notification);
+        listener.send(other, pong(1));
+        listener.flush();
+        byte[] received = first.readFrame();
+        assertThat(second.readFrame()).isEqualTo(received);
+        ClientCodec.ReplyFrame frame = ClientCodec.readReply(received);
+        assertThat(ClientCodec.readNotification(frame.zxid(), frame.body())).isEqualTo(notification);
+        assertThat(ClientCodec.readReply(second.readFrame()).xid()).isEqualTo(1);
     }
 
     @Test
     void closeDeliversAllEarlierMessages() throws Exception {
         start(TransportSettings.defaults());
-        try (RawClient client = new RawClient(port)) {
-            ConnectionId connection = open(client);
-            // The client keeps sending, so the server has unread input when it closes.
-            client.send(RawClient.request(1, PING));
-            mailbox.next(Event.ClientRequest.class);
-            byte[] large = new byte[3 << 20];
-            listener.send(connection, data(1, large));
-            listener.closeConnection(connection, DisconnectReason.CLOSED_BY_CLIENT, "");
-            listener.send(connection, pong(2));
-            client.send(RawClient.request(2, PING));
-            listener.flush();
+        RawClient client = connect();
+        ConnectionId connection = open(client);
+        // The client keeps sending, so the server has unread input when it closes.
+        client.send(RawClient.request(1, PING));
+        mailbox.next(Event.ClientRequest.class);
+        byte[] large = new byte[3 << 20];
+        listener.send(connection, data(1, large));
+        listener.closeConnection(connection, DisconnectReason.CLOSED_BY_CLIENT, "");
+        listener.send(connection, pong(2));
+        client.send(RawClient.request(2, PING));
+        listener.flush();
 
-            assertThat(client.readFrame()).hasSizeGreaterThan(large.length);
-            assertThat(client.isClosedSilently()).isTrue();
-            client.disconnect();
-            assertThat(mailbox.nextOf(Event.ClientDisconnected.class).connection())
-                    .isEqualTo(connection);
-        }
+        assertThat(client.readFrame()).hasSizeGreaterThan(large.length);
+        assertThat(client.isClosedSilently()).isTrue();
+        client.disconnect();
+        assertThat(mailbox.nextOf(Event.ClientDisconnected.class).connection()).isEqualTo(connection);
     }
 
     @Test
     void aRejectedSessionGetsItsReplyBeforeTheClose() throws Exception {
         start(TransportSettings.defaults());
-        try (RawClient client = new RawClient(port)) {
-            client.send(RawClient.concat(RawClient.handshake(), RawClient.request(1, PING)));
-            ConnectionId connection = mailbox.next(Event.ClientHandshake.class).connection();
-            listener.send(connection, new ServerMessage.Handshake(ConnectResponse.rejected(true, false)));
-            listener.closeConnection(connection, DisconnectReason.CLOSED_BY_CLIENT, "");
-            listener.flush();
-            assertThat(ClientCodec.readConnectResponse(client.readFrame()).timeoutMillis())
-                    .isZero();
-            assertThat(client.isClosedSilently()).isTrue();
-            client.disconnect();
-            // The request after the handshake was not dispatched.
-            mailbox.next(Event.ClientDisconnected.class);
-        }
+        RawClient client = connect();
+        client.send(RawClient.concat(RawClient.handshake(), RawClient.request(1, PING)));
+        ConnectionId connection = mailbox.next(Event.ClientHandshake.class).connection();
+        listener.send(connection, new ServerMessage.Handshake(ConnectResponse.rejected(true, false)));
+        listener.closeConnection(connection, DisconnectReason.CLOSED_BY_CLIENT, "");
+        listener.flush();
+        assertThat(ClientCodec.readConnectResponse(client.readFrame()).timeoutMillis())
+                .isZero();
+        assertThat(client.isClosedSilently()).isTrue();
+        client.disconnect();
+        // The request after the handshake was not dispatched.
+        mailbox.next(Event.ClientDisconnected.class);
     }
 
     @Test
@@ -141,16 +120,14 @@ final class ClientConversationTest {
     @Test
     void closingTheListenerReportsEveryConnection() throws Exception {
         start(TransportSettings.defaults());
-        try (RawClient client = new RawClient(port);
-                RawClient silent = new RawClient(port)) {
-            ConnectionId connection = open(client);
-            listener.close();
-            assertThat(client.isClosedSilently()).isTrue();
-            assertThat(silent.isClosedSilently()).isTrue();
-            assertThat(mailbox.next(Event.ClientDisconnected.class).connection())
-                    .isEqualTo(connection);
-            assertThat(mailbox.nextIfAny()).isNull();
-        }
+        RawClient client = connect();
+        RawClient silent = connect();
+        ConnectionId connection = open(client);
+        listener.close();
+        assertThat(client.isClosedSilently()).isTrue();
+        assertThat(silent.isClosedSilently()).isTrue();
+        assertThat(mailbox.next(Event.ClientDisconnected.class).connection()).isEqualTo(connection);
+        assertThat(mailbox.nextIfAny()).isNull();
     }
 
     // ---- limits
@@ -158,30 +135,28 @@ final class ClientConversationTest {
     @Test
     void connectionsPerAddressAreLimited() throws Exception {
         start(TransportSettings.defaults().withConnectionLimits(2, 0));
-        try (RawClient first = new RawClient(port);
-                RawClient second = new RawClient(port)) {
-            open(first);
-            open(second);
-            try (RawClient third = new RawClient(port)) {
-                assertThat(third.isClosedSilently()).isTrue();
-            }
-            assertThat(listener.table().closed()).containsEntry(CloseReason.TOO_MANY_FROM_ADDRESS, 1L);
-            first.disconnect();
-            mailbox.next(Event.ClientDisconnected.class);
-            try (RawClient fourth = new RawClient(port)) {
-                open(fourth);
-            }
+        RawClient first = connect();
+        RawClient second = connect();
+        open(first);
+        open(second);
+        try (RawClient third = new RawClient(port)) {
+            assertThat(third.isClosedSilently()).isTrue();
+        }
+        assertThat(listener.table().closed()).containsEntry(CloseReason.TOO_MANY_FROM_ADDRESS, 1L);
+        first.disconnect();
+        mailbox.next(Event.ClientDisconnected.class);
+        try (RawClient fourth = new RawClient(port)) {
+            open(fourth);
         }
     }
 
     @Test
     void totalConnectionsAreLimited() throws Exception {
         start(TransportSettings.defaults().withConnectionLimits(0, 1));
-        try (RawClient first = new RawClient(port)) {
-            open(first);
-            try (RawClient second = new RawClient(port)) {
-                assertThat(second.isClosedSilently()).isTrue();
-            }
+        RawClient first = connect();
+        open(first);
+        try (RawClient second = new RawClient(port)) {
+            assertThat(second.isClosedSilently()).isTrue();
         }
     }
 
@@ -198,44 +173,42 @@ final class ClientConversationTest {
     @Test
     void requestsBeyondTheLimitWaitUntilHalfAreAnswered() throws Exception {
         start(TransportSettings.defaults().withOutstandingLimits(4, 1000));
-        try (RawClient client = new RawClient(port);
-                RawClient other = new RawClient(port)) {
-            ConnectionId connection = open(client);
-            byte[] requests = new byte[0];
-            for (int xid = 1; xid <= 6; xid++) {
-                requests = RawClient.concat(requests, RawClient.request(xid, PING));
-            }
-            client.send(requests);
-            for (int xid = 1; xid <= 4; xid++) {
-                assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(xid);
-            }
-            open(other);
-            send(connection, pong(1));
-            assertThat(client.readFrame()).isNotEmpty();
-            assertThat(mailbox.nextIfAny()).isNull();
-            send(connection, pong(2));
-            assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(5);
-            assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(6);
+        RawClient client = connect();
+        RawClient other = connect();
+        ConnectionId connection = open(client);
+        byte[] requests = new byte[0];
+        for (int xid = 1; xid <= 6; xid++) {
+            requests = RawClient.concat(requests, RawClient.request(xid, PING));
         }
+        client.send(requests);
+        for (int xid = 1; xid <= 4; xid++) {
+            assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(xid);
+        }
+        open(other);
+        send(connection, pong(1));
+        assertThat(client.readFrame()).isNotEmpty();
+        assertThat(mailbox.nextIfAny()).isNull();
+        send(connection, pong(2));
+        assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(5);
+        assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(6);
     }
 
     @Test
     void whenTheServerIsFullEachConnectionStillHasOneRequest() throws Exception {
         start(TransportSettings.defaults().withOutstandingLimits(1000, 1));
-        try (RawClient greedy = new RawClient(port);
-                RawClient modest = new RawClient(port)) {
-            ConnectionId connection = open(greedy);
-            open(modest);
-            greedy.send(RawClient.concat(
-                    RawClient.request(1, PING), RawClient.request(2, PING), RawClient.request(3, PING)));
-            assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(1);
-            assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(2);
-            modest.send(RawClient.request(1, PING));
-            assertThat(mailbox.next(Event.ClientRequest.class).connection()).isNotEqualTo(connection);
-            send(connection, pong(1));
-            send(connection, pong(2));
-            assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(3);
-        }
+        RawClient greedy = connect();
+        RawClient modest = connect();
+        ConnectionId connection = open(greedy);
+        open(modest);
+        greedy.send(
+                RawClient.concat(RawClient.request(1, PING), RawClient.request(2, PING), RawClient.request(3, PING)));
+        assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(1);
+        assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(2);
+        modest.send(RawClient.request(1, PING));
+        assertThat(mailbox.next(Event.ClientRequest.class).connection()).isNotEqualTo(connection);
+        send(connection, pong(1));
+        send(connection, pong(2));
+        assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(3);
     }
 
     @Test
@@ -258,83 +231,68 @@ final class ClientConversationTest {
     @Test
     void throttledConnectionsResumeWhenCapacityIsFree() throws Exception {
         start(TransportSettings.defaults().withThrottle(2, 0));
-        try (RawClient first = new RawClient(port);
-                RawClient second = new RawClient(port);
-                RawClient third = new RawClient(port)) {
-            ConnectionId one = open(first);
-            ConnectionId two = open(second);
-            open(third);
-            first.send(RawClient.request(1, PING));
-            mailbox.next(Event.ClientRequest.class);
-            second.send(RawClient.request(2, PING));
-            mailbox.next(Event.ClientRequest.class);
-            third.send(RawClient.request(3, PING));
-            while (listener.table().limits().waits() == 0) {
-                Thread.onSpinWait();
-            }
-            assertThat(mailbox.nextIfAny()).isNull();
-            send(one, pong(1));
-            assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(3);
-            // A disconnect also frees capacity.
-            first.send(RawClient.request(4, PING));
-            while (listener.table().limits().waits() == 1) {
-                Thread.onSpinWait();
-            }
-            second.disconnect();
-            assertThat(mailbox.nextOf(Event.ClientDisconnected.class).connection())
-                    .isEqualTo(two);
-            assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(4);
-        }
+        RawClient first = connect();
+        RawClient second = connect();
+        RawClient third = connect();
+        ConnectionId one = open(first);
+        ConnectionId two = open(second);
+        open(third);
+        first.send(RawClient.request(1, PING));
+        mailbox.next(Event.ClientRequest.class);
+        second.send(RawClient.request(2, PING));
+        mailbox.next(Event.ClientRequest.class);
+        third.send(RawClient.request(3, PING));
+        awaitWaits(1);
+        assertThat(mailbox.nextIfAny()).isNull();
+        send(one, pong(1));
+        assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(3);
+        // A disconnect also frees capacity.
+        first.send(RawClient.request(4, PING));
+        awaitWaits(2);
+        second.disconnect();
+        assertThat(mailbox.nextOf(Event.ClientDisconnected.class).connection()).isEqualTo(two);
+        assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(4);
     }
 
     @Test
     void requestsThatWaitTooLongAreThrottledExceptPings() throws Exception {
         start(TransportSettings.defaults().withThrottle(1, 1));
-        try (RawClient first = new RawClient(port);
-                RawClient second = new RawClient(port);
-                RawClient third = new RawClient(port)) {
-            ConnectionId one = open(first);
-            ConnectionId two = open(second);
-            open(third);
-            first.send(RawClient.request(1, PING));
-            mailbox.next(Event.ClientRequest.class);
-            second.send(RawClient.request(2, new Request.Watchable(OpCode.EXISTS, "/a", false)));
-            while (listener.table().limits().waits() == 0) {
-                Thread.onSpinWait();
-            }
-            third.send(RawClient.request(3, PING));
-            while (listener.table().limits().waits() == 1) {
-                Thread.onSpinWait();
-            }
-            assertThat(mailbox.nextIfAny(20)).isNull();
-            send(one, pong(1));
-            assertThat(mailbox.next(Event.ClientRequest.class).request())
-                    .isEqualTo(new Request.Throttled(OpCode.EXISTS));
-            send(two, pong(2));
-            assertThat(mailbox.next(Event.ClientRequest.class).request()).isEqualTo(PING);
-            assertThat(listener.table().limits().refusedRequests()).isEqualTo(1);
-        }
+        RawClient first = connect();
+        RawClient second = connect();
+        RawClient third = connect();
+        ConnectionId one = open(first);
+        ConnectionId two = open(second);
+        open(third);
+        first.send(RawClient.request(1, PING));
+        mailbox.next(Event.ClientRequest.class);
+        second.send(RawClient.request(2, new Request.Watchable(OpCode.EXISTS, "/a", false)));
+        awaitWaits(1);
+        third.send(RawClient.request(3, PING));
+        awaitWaits(2);
+        assertThat(mailbox.nextIfAny(20)).isNull();
+        send(one, pong(1));
+        assertThat(mailbox.next(Event.ClientRequest.class).request()).isEqualTo(new Request.Throttled(OpCode.EXISTS));
+        send(two, pong(2));
+        assertThat(mailbox.next(Event.ClientRequest.class).request()).isEqualTo(PING);
+        assertThat(listener.table().limits().refusedRequests()).isEqualTo(1);
     }
 
     @Test
     void largeRequestsWaitUntilThereIsRoomForThem() throws Exception {
         start(TransportSettings.defaults().with(new TransportSettings.Memory(1 << 20, 1 << 20, 300_000)));
-        try (RawClient first = new RawClient(port);
-                RawClient second = new RawClient(port)) {
-            ConnectionId one = open(first);
-            open(second);
-            Request large = new Request.SetData("/a", new byte[200_000], -1);
-            first.send(RawClient.request(1, large));
-            mailbox.next(Event.ClientRequest.class);
-            second.send(Arrays.copyOf(RawClient.request(2, large), 1000));
-            while (listener.table().limits().waits() == 0) {
-                Thread.onSpinWait();
-            }
-            second.send(Arrays.copyOfRange(RawClient.request(2, large), 1000, 200_030));
-            assertThat(mailbox.nextIfAny(20)).isNull();
-            send(one, pong(1));
-            assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(2);
-        }
+        RawClient first = connect();
+        RawClient second = connect();
+        ConnectionId one = open(first);
+        open(second);
+        Request large = new Request.SetData("/a", new byte[200_000], -1);
+        first.send(RawClient.request(1, large));
+        mailbox.next(Event.ClientRequest.class);
+        second.send(Arrays.copyOf(RawClient.request(2, large), 1000));
+        awaitWaits(1);
+        second.send(Arrays.copyOfRange(RawClient.request(2, large), 1000, 200_030));
+        assertThat(mailbox.nextIfAny(20)).isNull();
+        send(one, pong(1));
+        assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(2);
     }
 
     @Test
@@ -349,35 +307,33 @@ final class ClientConversationTest {
             mailbox.next(Event.ClientRequest.class);
         }
         mailbox.nextOf(Event.ClientDisconnected.class);
-        try (RawClient second = new RawClient(port)) {
-            open(second);
-            second.send(large);
-            assertThat(mailbox.nextIfAny(200)).isNull();
-            taken.complete(true);
-            mailbox.next(Event.ClientRequest.class);
-        }
+        RawClient second = connect();
+        open(second);
+        second.send(large);
+        assertThat(mailbox.nextIfAny(200)).isNull();
+        taken.complete(true);
+        mailbox.next(Event.ClientRequest.class);
     }
 
     @Test
     void largeRequestsBeyondTheOperatorsLimitAreClosed() throws Exception {
         start(TransportSettings.defaults().with(new TransportSettings.Large(1000, 3000)));
-        try (RawClient first = new RawClient(port);
-                RawClient second = new RawClient(port)) {
-            ConnectionId one = open(first);
-            open(second);
-            first.send(RawClient.request(1, new Request.SetData("/a", new byte[2000], -1)));
-            mailbox.next(Event.ClientRequest.class);
-            second.send(RawClient.request(2, new Request.SetData("/a", new byte[500], -1)));
-            assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(2);
-            second.send(RawClient.request(3, new Request.SetData("/a", new byte[2000], -1)));
-            assertThat(second.isClosedSilently()).isTrue();
-            assertThat(listener.table().closed()).containsEntry(CloseReason.TOO_LARGE_REQUESTS, 1L);
-            mailbox.nextOf(Event.ClientDisconnected.class);
-            send(one, pong(1));
-            first.readFrame();
-            first.send(RawClient.request(4, new Request.SetData("/a", new byte[2000], -1)));
-            assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(4);
-        }
+        RawClient first = connect();
+        RawClient second = connect();
+        ConnectionId one = open(first);
+        open(second);
+        first.send(RawClient.request(1, new Request.SetData("/a", new byte[2000], -1)));
+        mailbox.next(Event.ClientRequest.class);
+        second.send(RawClient.request(2, new Request.SetData("/a", new byte[500], -1)));
+        assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(2);
+        second.send(RawClient.request(3, new Request.SetData("/a", new byte[2000], -1)));
+        assertThat(second.isClosedSilently()).isTrue();
+        assertThat(listener.table().closed()).containsEntry(CloseReason.TOO_LARGE_REQUESTS, 1L);
+        mailbox.nextOf(Event.ClientDisconnected.class);
+        send(one, pong(1));
+        first.readFrame();
+        first.send(RawClient.request(4, new Request.SetData("/a", new byte[2000], -1)));
+        assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(4);
     }
 
     @Test
@@ -385,15 +341,14 @@ final class ClientConversationTest {
         start(TransportSettings.defaults()
                 .with(new ConnectionThrottle.Settings(
                         1, Integer.MAX_VALUE, 1, ConnectionThrottle.Blue.OFF, ConnectionThrottle.Weights.EQUAL)));
-        try (RawClient first = new RawClient(port);
-                RawClient second = new RawClient(port)) {
-            open(first);
-            second.send(RawClient.handshake());
-            assertThat(second.isClosedSilently()).isTrue();
-            assertThat(mailbox.nextIfAny()).isNull();
-            assertThat(listener.table().closed()).containsEntry(CloseReason.TOO_MANY_HANDSHAKES, 1L);
-            assertThat(listener.table().limits().handshakes()).isEqualTo(2);
-        }
+        RawClient first = connect();
+        RawClient second = connect();
+        open(first);
+        second.send(RawClient.handshake());
+        assertThat(second.isClosedSilently()).isTrue();
+        assertThat(mailbox.nextIfAny()).isNull();
+        assertThat(listener.table().closed()).containsEntry(CloseReason.TOO_MANY_HANDSHAKES, 1L);
+        assertThat(listener.table().limits().handshakes()).isEqualTo(2);
     }
 
     @Test
@@ -420,18 +375,17 @@ final class ClientConversationTest {
     @Test
     void largerRepliesAllowFewerRequestsInFlight() throws Exception {
         start(TransportSettings.defaults());
-        try (RawClient client = new RawClient(port)) {
-            ConnectionId connection = open(client);
-            client.send(RawClient.request(1, PING));
-            mailbox.next(Event.ClientRequest.class);
-            send(connection, data(1, new byte[5 << 20]));
-            client.readFrame();
-            client.send(RawClient.concat(RawClient.request(2, PING), RawClient.request(3, PING)));
-            assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(2);
-            assertThat(mailbox.nextIfAny(20)).isNull();
-            send(connection, pong(2));
-            assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(3);
-        }
+        RawClient client = connect();
+        ConnectionId connection = open(client);
+        client.send(RawClient.request(1, PING));
+        mailbox.next(Event.ClientRequest.class);
+        send(connection, data(1, new byte[5 << 20]));
+        client.readFrame();
+        client.send(RawClient.concat(RawClient.request(2, PING), RawClient.request(3, PING)));
+        assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(2);
+        assertThat(mailbox.nextIfAny(20)).isNull();
+        send(connection, pong(2));
+        assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(3);
     }
 
     // ---- statistics
@@ -439,67 +393,45 @@ final class ClientConversationTest {
     @Test
     void tableShowsTheTraffic() throws Exception {
         start(TransportSettings.defaults());
-        try (RawClient client = new RawClient(port)) {
-            ConnectionId connection = open(client);
-            client.send(RawClient.request(11, PING));
-            mailbox.next(Event.ClientRequest.class);
-            client.send(RawClient.request(12, new Request.Watchable(OpCode.EXISTS, "/a", false)));
-            mailbox.next(Event.ClientRequest.class);
-            send(connection, pong(11));
-            client.readFrame();
-
-            ConnectionTable table = listener.table();
-            ConnectionTable.Row row = table.rows().getFirst();
-            assertThat(row.connection()).isEqualTo(connection);
-            assertThat(row.session()).isEqualTo(new SessionId(0x100));
-            assertThat(row.timeoutMillis()).isEqualTo(30_000);
-            assertThat(row.received()).isEqualTo(3);
-            assertThat(row.sent()).isEqualTo(2);
-            assertThat(row.outstanding()).isEqualTo(1);
-            assertThat(row.last().op()).isEqualTo(OpCode.EXISTS);
-            assertThat(row.last().xid()).isEqualTo(12);
-            assertThat(row.last().zxid()).isEqualTo(new Zxid(1));
-            assertThat(row.latency().count()).isEqualTo(2);
-            assertThat(table.totals())
-                    .extracting(
-                            ConnectionTable.Totals::received,
-                            ConnectionTable.Totals::sent,
-                            ConnectionTable.Totals::outstanding,
-                            ConnectionTable.Totals::connections)
-                    .containsExactly(3L, 2L, 1, 1);
-
-            listener.resetTotals();
-            listener.resetConnections();
-            assertThat(listener.table().totals().received()).isZero();
-            assertThat(listener.table().rows().getFirst().received()).isZero();
-            assertThat(listener.table().rows().getFirst().outstanding()).isEqualTo(1);
-        }
-    }
-
-    private void start(TransportSettings settings) {
-        listener.close();
-        listener = new ClientListener(loops, settings, mailbox, (_, _) -> null);
-        port = listener.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-    }
-
-    private ConnectionId open(RawClient client) throws IOException, InterruptedException {
-        client.send(RawClient.handshake());
-        ConnectionId connection = mailbox.next(Event.ClientHandshake.class).connection();
-        send(
-                connection,
-                new ServerMessage.Handshake(
-                        new ConnectResponse(30_000, new SessionId(0x100), new byte[16], true, false)));
+        RawClient client = connect();
+        ConnectionId connection = open(client);
+        client.send(RawClient.request(11, PING));
+        mailbox.next(Event.ClientRequest.class);
+        client.send(RawClient.request(12, new Request.Watchable(OpCode.EXISTS, "/a", false)));
+        mailbox.next(Event.ClientRequest.class);
+        send(connection, pong(11));
         client.readFrame();
-        return connection;
+
+        ConnectionTable table = listener.table();
+        ConnectionTable.Row row = table.rows().getFirst();
+        assertThat(row.connection()).isEqualTo(connection);
+        assertThat(row.session()).isEqualTo(new SessionId(0x100));
+        assertThat(row.timeoutMillis()).isEqualTo(30_000);
+        assertThat(row.received()).isEqualTo(3);
+        assertThat(row.sent()).isEqualTo(2);
+        assertThat(row.outstanding()).isEqualTo(1);
+        assertThat(row.last().op()).isEqualTo(OpCode.EXISTS);
+        assertThat(row.last().xid()).isEqualTo(12);
+        assertThat(row.last().zxid()).isEqualTo(new Zxid(1));
+        assertThat(row.latency().count()).isEqualTo(2);
+        assertThat(table.totals())
+                .extracting(
+                        ConnectionTable.Totals::received,
+                        ConnectionTable.Totals::sent,
+                        ConnectionTable.Totals::outstanding,
+                        ConnectionTable.Totals::connections)
+                .containsExactly(3L, 2L, 1, 1);
+
+        listener.resetTotals();
+        listener.resetConnections();
+        assertThat(listener.table().totals().received()).isZero();
+        assertThat(listener.table().rows().getFirst().received()).isZero();
+        assertThat(listener.table().rows().getFirst().outstanding()).isEqualTo(1);
     }
 
-    private void send(ConnectionId connection, ServerMessage message) {
-        listener.send(connection, message);
-        listener.flush();
-    }
-
-    private static ServerMessage pong(int xid) {
-        return new ServerMessage.Reply(xid, new Zxid(1), ErrorCode.OK, new Response.Empty());
+    private void awaitWaits(int count) {
+        Eventually.holds(
+                "requests have to wait", () -> listener.table().limits().waits() >= count);
     }
 
     private static ServerMessage data(int xid, byte[] data) {

@@ -3,58 +3,37 @@ package io.quorate.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.Loopback;
 import io.quorate.model.OpCode;
-import io.quorate.model.SessionId;
-import io.quorate.protocol.client.ConnectResponse;
 import io.quorate.protocol.client.Request;
-import io.quorate.protocol.client.ServerMessage;
 import io.quorate.replica.ConnectionId;
 import io.quorate.replica.Event;
-import io.quorate.transport.clients.ClientListener;
 import io.quorate.transport.clients.FourLetterWords;
 import io.quorate.transport.clients.TransportSettings;
 import io.quorate.transport.clients.statistics.CloseReason;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Arrays;
 import org.apache.zookeeper.proto.GetDataRequest;
 import org.apache.zookeeper.proto.RequestHeader;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Sockets send valid and invalid bytes, and the inbox shows what was decoded.
-final class ClientFramingTest {
+final class ClientFramingTest extends ClientPortFixture {
     private static final int MAX_FRAME_BYTES = 4096;
-    private static final Request PING = new Request.Bare(OpCode.PING);
-
-    private final Mailbox mailbox = new Mailbox();
-    private final SocketLoops loops = new SocketLoops(1);
-    private final ClientListener listener = new ClientListener(
-            loops,
-            TransportSettings.defaults().withMaxFrameBytes(MAX_FRAME_BYTES),
-            mailbox,
-            (word, table) -> switch (word) {
-                case "ruok" -> "imok";
-                case "stmk 306" -> "306";
-                case "srvr" -> "Connections: " + table.rows().size() + "\n";
-                case FourLetterWords.TELNET_CLOSE -> "bye";
-                default -> null;
-            });
-    private int port;
 
     @BeforeEach
-    void start() {
-        port = listener.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-    }
-
-    @AfterEach
-    void close() {
-        listener.close();
-        loops.close();
+    void startListener() {
+        start(TransportSettings.defaults().withMaxFrameBytes(MAX_FRAME_BYTES), mailbox, (word, table) -> switch (word) {
+            case "ruok" -> "imok";
+            case "stmk 306" -> "306";
+            case "srvr" -> "Connections: " + table.rows().size() + "\n";
+            case FourLetterWords.TELNET_CLOSE -> "bye";
+            default -> null;
+        });
     }
 
     @Test
@@ -74,37 +53,35 @@ final class ClientFramingTest {
 
     @Test
     void requestsMayArriveByteByByte() throws Exception {
-        try (RawClient client = new RawClient(port)) {
-            open(client);
-            byte[] requests = RawClient.concat(
-                    RawClient.framed(new RequestHeader(1, 4), new GetDataRequest("/a", true)),
-                    RawClient.framed(new RequestHeader(2, 4), new GetDataRequest("/b", false)));
-            for (byte one : requests) {
-                client.send(new byte[] {one});
-            }
-            assertThat(mailbox.next(Event.ClientRequest.class).request())
-                    .isEqualTo(new Request.Watchable(OpCode.GET_DATA, "/a", true));
-            Event.ClientRequest second = mailbox.next(Event.ClientRequest.class);
-            assertThat(second.request()).isEqualTo(new Request.Watchable(OpCode.GET_DATA, "/b", false));
-            assertThat(second.xid()).isEqualTo(2);
+        RawClient client = connect();
+        open(client);
+        byte[] requests = RawClient.concat(
+                RawClient.framed(new RequestHeader(1, 4), new GetDataRequest("/a", true)),
+                RawClient.framed(new RequestHeader(2, 4), new GetDataRequest("/b", false)));
+        for (byte one : requests) {
+            client.send(new byte[] {one});
         }
+        assertThat(mailbox.next(Event.ClientRequest.class).request())
+                .isEqualTo(new Request.Watchable(OpCode.GET_DATA, "/a", true));
+        Event.ClientRequest second = mailbox.next(Event.ClientRequest.class);
+        assertThat(second.request()).isEqualTo(new Request.Watchable(OpCode.GET_DATA, "/b", false));
+        assertThat(second.xid()).isEqualTo(2);
     }
 
     @Test
     void requestsAfterTheHandshakeWaitForItsReply() throws Exception {
-        try (RawClient eager = new RawClient(port);
-                RawClient other = new RawClient(port)) {
-            eager.send(RawClient.concat(RawClient.handshake(), RawClient.request(1, PING), RawClient.request(2, PING)));
-            ConnectionId connection = mailbox.next(Event.ClientHandshake.class).connection();
-            // Once the other client's handshake arrives, all input of the eager client has been
-            // processed.
-            other.send(RawClient.handshake());
-            mailbox.next(Event.ClientHandshake.class);
+        RawClient eager = connect();
+        RawClient other = connect();
+        eager.send(RawClient.concat(RawClient.handshake(), RawClient.request(1, PING), RawClient.request(2, PING)));
+        ConnectionId connection = mailbox.next(Event.ClientHandshake.class).connection();
+        // Once the other client's handshake arrives, all input of the eager client has been
+        // processed.
+        other.send(RawClient.handshake());
+        mailbox.next(Event.ClientHandshake.class);
 
-            admit(connection);
-            assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(1);
-            assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(2);
-        }
+        send(connection, SESSION);
+        assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(1);
+        assertThat(mailbox.next(Event.ClientRequest.class).xid()).isEqualTo(2);
     }
 
     @ParameterizedTest
@@ -134,18 +111,17 @@ final class ClientFramingTest {
 
     @Test
     void frameOfTheMaximumLengthIsDispatched() throws Exception {
-        try (RawClient client = new RawClient(port)) {
-            open(client);
-            // xid and op code, path and version, and as much data as is left.
-            byte[] data = new byte[MAX_FRAME_BYTES - 8 - 4 - 2 - 4 - 4];
-            byte[] frame = RawClient.request(1, new Request.SetData("/a", data, -1));
-            assertThat(frame).hasSize(4 + MAX_FRAME_BYTES);
-            client.send(frame);
-            assertThat(mailbox.next(Event.ClientRequest.class).request())
-                    .isInstanceOfSatisfying(
-                            Request.SetData.class,
-                            received -> assertThat(received.data()).hasSize(data.length));
-        }
+        RawClient client = connect();
+        open(client);
+        // xid and op code, path and version, and as much data as is left.
+        byte[] data = new byte[MAX_FRAME_BYTES - 8 - 4 - 2 - 4 - 4];
+        byte[] frame = RawClient.request(1, new Request.SetData("/a", data, -1));
+        assertThat(frame).hasSize(4 + MAX_FRAME_BYTES);
+        client.send(frame);
+        assertThat(mailbox.next(Event.ClientRequest.class).request())
+                .isInstanceOfSatisfying(
+                        Request.SetData.class,
+                        received -> assertThat(received.data()).hasSize(data.length));
     }
 
     @Test
@@ -161,91 +137,82 @@ final class ClientFramingTest {
 
     @Test
     void frameWithoutARequestHeaderCloses() throws Exception {
-        try (RawClient client = new RawClient(port)) {
-            open(client);
-            client.send(RawClient.framed(new byte[7]));
-            assertThat(client.isClosedSilently()).isTrue();
-            mailbox.next(Event.ClientDisconnected.class);
-        }
+        RawClient client = connect();
+        open(client);
+        client.send(RawClient.framed(new byte[7]));
+        assertThat(client.isClosedSilently()).isTrue();
+        mailbox.next(Event.ClientDisconnected.class);
     }
 
     @Test
     void malformedBodyIsDispatchedAndDoesNotClose() throws Exception {
-        try (RawClient client = new RawClient(port)) {
-            open(client);
-            client.send(RawClient.framed(new RequestHeader(7, OpCode.GET_DATA.code())));
-            Event.ClientRequest received = mailbox.next(Event.ClientRequest.class);
-            assertThat(received.xid()).isEqualTo(7);
-            assertThat(received.request()).isInstanceOf(Request.Malformed.class);
-        }
+        RawClient client = connect();
+        open(client);
+        client.send(RawClient.framed(new RequestHeader(7, OpCode.GET_DATA.code())));
+        Event.ClientRequest received = mailbox.next(Event.ClientRequest.class);
+        assertThat(received.xid()).isEqualTo(7);
+        assertThat(received.request()).isInstanceOf(Request.Malformed.class);
     }
 
     // ---- four-letter words
 
     @Test
     void wordIsAnsweredAndTheConnectionEnded() throws Exception {
-        try (RawClient client = new RawClient(port)) {
-            client.send("ruok");
-            assertThat(client.readToTheEnd()).isEqualTo("imok");
-        }
+        RawClient client = connect();
+        client.send("ruok");
+        assertThat(client.readToTheEnd()).isEqualTo("imok");
     }
 
     @Test
     void wordMayArriveInPiecesWithTrailingBytes() throws Exception {
-        try (RawClient client = new RawClient(port)) {
-            client.send("sr");
-            client.send("vr\r\n and more");
-            assertThat(client.readToTheEnd()).isEqualTo("Connections: 1\n");
-        }
+        RawClient client = connect();
+        client.send("sr");
+        client.send("vr\r\n and more");
+        assertThat(client.readToTheEnd()).isEqualTo("Connections: 1\n");
     }
 
     @Test
     void wordIsAnsweredAfterAHalfClose() throws Exception {
-        try (RawClient client = new RawClient(port)) {
-            client.send("ruok\n");
-            client.socket().shutdownOutput();
-            assertThat(client.readToTheEnd()).isEqualTo("imok");
-        }
+        RawClient client = connect();
+        client.send("ruok\n");
+        client.socket().shutdownOutput();
+        assertThat(client.readToTheEnd()).isEqualTo("imok");
     }
 
     @Test
     void aWordMayHaveANumericArgument() throws Exception {
-        try (RawClient client = new RawClient(port)) {
-            client.send("stmk");
-            client.send(RawClient.length(0));
-            client.send(RawClient.length(306));
-            assertThat(client.readToTheEnd()).isEqualTo("306");
-        }
+        RawClient client = connect();
+        client.send("stmk");
+        client.send(RawClient.length(0));
+        client.send(RawClient.length(306));
+        assertThat(client.readToTheEnd()).isEqualTo("306");
     }
 
     @Test
     void telnetInterruptIsAWordToo() throws Exception {
-        try (RawClient client = new RawClient(port)) {
-            client.send(RawClient.length(0xfff4fffd));
-            assertThat(client.readToTheEnd()).isEqualTo("bye");
-        }
+        RawClient client = connect();
+        client.send(RawClient.length(0xfff4fffd));
+        assertThat(client.readToTheEnd()).isEqualTo("bye");
     }
 
     @Test
     void unknownWordClosesWithoutAReply() throws Exception {
-        try (RawClient client = new RawClient(port)) {
-            client.send("what");
-            assertThat(client.isClosedSilently()).isTrue();
-        }
+        RawClient client = connect();
+        client.send("what");
+        assertThat(client.isClosedSilently()).isTrue();
     }
 
     @Test
     void wordInASessionIsOnlyALength() throws Exception {
-        try (RawClient client = new RawClient(port)) {
-            open(client);
-            client.send("ruok");
-            assertThat(client.isClosedSilently()).isTrue();
-        }
+        RawClient client = connect();
+        open(client);
+        client.send("ruok");
+        assertThat(client.isClosedSilently()).isTrue();
     }
 
     @Test
     void busyPortIsReportedInOneSentence() throws IOException {
-        InetSocketAddress taken = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+        InetSocketAddress taken = Loopback.at(port);
         assertThatThrownBy(() -> listener.start(taken))
                 .isInstanceOf(PortUnavailableException.class)
                 .hasMessageStartingWith("Cannot listen for clients on ")
@@ -268,21 +235,5 @@ final class ClientFramingTest {
                 .isInstanceOf(PortUnavailableException.class)
                 .hasMessageContaining("no-such-host.invalid")
                 .hasMessageEndingWith("the name is not known.");
-    }
-
-    private ConnectionId open(RawClient client) throws Exception {
-        client.send(RawClient.handshake());
-        ConnectionId connection = mailbox.next(Event.ClientHandshake.class).connection();
-        admit(connection);
-        client.readFrame();
-        return connection;
-    }
-
-    private void admit(ConnectionId connection) {
-        listener.send(
-                connection,
-                new ServerMessage.Handshake(
-                        new ConnectResponse(30_000, new SessionId(0x100), new byte[16], true, false)));
-        listener.flush();
     }
 }

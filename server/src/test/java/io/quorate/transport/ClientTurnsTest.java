@@ -3,21 +3,11 @@ package io.quorate.transport;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.model.ErrorCode;
-import io.quorate.model.OpCode;
-import io.quorate.model.SessionId;
-import io.quorate.model.Zxid;
-import io.quorate.protocol.client.ConnectResponse;
-import io.quorate.protocol.client.Request;
-import io.quorate.protocol.client.Response;
-import io.quorate.protocol.client.ServerMessage;
+import io.quorate.Loopback;
 import io.quorate.replica.ConnectionId;
 import io.quorate.replica.Event;
-import io.quorate.transport.clients.ClientListener;
 import io.quorate.transport.clients.TransportSettings;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -28,41 +18,24 @@ import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /// Several clients send many requests before their event loop polls its sockets. The test counts how many
 /// requests reach the replica until it has one from each client.
-final class ClientTurnsTest {
+final class ClientTurnsTest extends ClientPortFixture {
     private static final int CLIENTS = 5;
     private static final int REQUESTS = 4000;
     private static final int MAX_IN_FLIGHT =
             TransportSettings.defaults().requests().outstandingPerConnection();
     private static final int WARM_UP_REQUESTS = 100;
-    private static final ServerMessage SESSION =
-            new ServerMessage.Handshake(new ConnectResponse(30_000, new SessionId(0x100), new byte[16], true, false));
-    private static final Request PING = new Request.Bare(OpCode.PING);
 
     private final LinkedBlockingQueue<ConnectionId> senders = new LinkedBlockingQueue<>();
     private final List<RawClient> clients = new ArrayList<>();
-    private final SocketLoops loops = new SocketLoops(1);
-    private final ClientListener listener =
-            new ClientListener(loops, TransportSettings.defaults(), this::answer, (_, _) -> null);
-    private int port;
 
     @BeforeEach
-    void start() {
-        port = listener.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-    }
-
-    @AfterEach
-    void close() throws IOException {
-        for (RawClient client : clients) {
-            client.disconnect();
-        }
-        listener.close();
-        loops.close();
+    void startListener() {
+        start(TransportSettings.defaults(), this::answer, (_, _) -> null);
     }
 
     /// Without turns, each client would fill its limit of outstanding requests before the next is read. A turn
@@ -70,7 +43,7 @@ final class ClientTurnsTest {
     @Test
     void clientsAreReadInTurns() throws Exception {
         for (int i = 0; i < CLIENTS; i++) {
-            open();
+            connectAndWarmUp();
         }
         CyclicBarrier pause = new CyclicBarrier(2);
         loops.forClients().execute(() -> {
@@ -87,7 +60,7 @@ final class ClientTurnsTest {
         Set<ConnectionId> received = new HashSet<>();
         int requests = 0;
         while (received.size() < CLIENTS) {
-            received.add(requireNonNull(senders.poll(20, TimeUnit.SECONDS)));
+            received.add(requireNonNull(senders.poll(Loopback.TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)));
             requests++;
         }
         assertThat(requests).isLessThan(CLIENTS * MAX_IN_FLIGHT / 2);
@@ -101,14 +74,14 @@ final class ClientTurnsTest {
 
     private static void await(CyclicBarrier barrier) {
         try {
-            barrier.await(20, TimeUnit.SECONDS);
+            barrier.await(Loopback.TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException | BrokenBarrierException | TimeoutException e) {
             throw new AssertionError(e);
         }
     }
 
-    private void open() throws IOException {
-        RawClient client = new RawClient(port);
+    private void connectAndWarmUp() throws IOException {
+        RawClient client = connect();
         clients.add(client);
         client.send(RawClient.handshake());
         client.readFrame();
@@ -124,18 +97,11 @@ final class ClientTurnsTest {
             case Event.ClientHandshake handshake -> send(handshake.connection(), SESSION);
             case Event.ClientRequest request -> {
                 senders.add(request.connection());
-                send(
-                        request.connection(),
-                        new ServerMessage.Reply(request.xid(), new Zxid(1), ErrorCode.OK, new Response.Empty()));
+                send(request.connection(), pong(request.xid()));
             }
             default -> {
                 // A client has disconnected.
             }
         }
-    }
-
-    private void send(ConnectionId connection, ServerMessage message) {
-        listener.send(connection, message);
-        listener.flush();
     }
 }

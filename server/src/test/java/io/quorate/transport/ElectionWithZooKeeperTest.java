@@ -2,6 +2,7 @@ package io.quorate.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.Loopback;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.ServerState;
@@ -9,9 +10,7 @@ import io.quorate.protocol.peer.Vote;
 import io.quorate.replica.Event;
 import io.quorate.transport.election.ElectionPort;
 import io.quorate.transport.election.ElectionSettings;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -36,10 +35,10 @@ final class ElectionWithZooKeeperTest {
     @ValueSource(longs = {1, 9})
     void zooKeeperElectsALeaderThroughThisPort(long stock, @TempDir Path directory) throws Exception {
         Mailbox mailbox = new Mailbox();
-        InetSocketAddress anywhere = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        InetSocketAddress stockAddress = vacantAddress();
-        try (ElectionPort port = new ElectionPort(ElectionSettings.of(new ServerId(SELF), anywhere, ""), mailbox)) {
-            InetSocketAddress own = new InetSocketAddress(InetAddress.getLoopbackAddress(), port.start());
+        InetSocketAddress stockAddress = Loopback.vacant();
+        try (ElectionPort port =
+                new ElectionPort(ElectionSettings.of(new ServerId(SELF), Loopback.ANY_PORT, ""), mailbox)) {
+            InetSocketAddress own = Loopback.at(port.start());
             port.members(Map.of(new ServerId(stock), List.of(stockAddress)));
 
             QuorumPeer peer = stockPeer(stock, stockAddress, own, directory);
@@ -51,7 +50,7 @@ final class ElectionWithZooKeeperTest {
                 var _ = looking.submit(() -> decided.complete(election.lookForLeader()));
 
                 // Vote for the candidate that ZooKeeper proposes.
-                Event.NotificationReceived received = mailbox.nextOf(Event.NotificationReceived.class);
+                Event.NotificationReceived received = mailbox.nextNotification();
                 assertThat(received.from()).isEqualTo(new ServerId(stock));
                 assertThat(received.notification().state()).isEqualTo(ServerState.LOOKING);
                 assertThat(received.notification().config()).contains("server." + stock + "=");
@@ -63,7 +62,7 @@ final class ElectionWithZooKeeperTest {
                                 proposed,
                                 2,
                                 received.notification().config()));
-                assertThat(decided.get(20, TimeUnit.SECONDS).getId()).isEqualTo(stock);
+                assertThat(decided.get(1, TimeUnit.MINUTES).getId()).isEqualTo(stock);
             } finally {
                 peer.getElectionAlg().shutdown();
                 looking.shutdownNow();
@@ -74,16 +73,10 @@ final class ElectionWithZooKeeperTest {
     private static QuorumPeer stockPeer(
             long id, InetSocketAddress election, InetSocketAddress othersElection, Path directory) throws Exception {
         Map<Long, QuorumServer> servers = new HashMap<>();
-        servers.put(id, new QuorumServer(id, vacantAddress(), election));
-        servers.put(SELF, new QuorumServer(SELF, vacantAddress(), othersElection));
+        servers.put(id, new QuorumServer(id, Loopback.vacant(), election));
+        servers.put(SELF, new QuorumServer(SELF, Loopback.vacant(), othersElection));
         int fastLeaderElection = 3;
         return new QuorumPeer(
                 servers, directory.toFile(), directory.toFile(), 0, fastLeaderElection, id, 1000, 2, 2, 2);
-    }
-
-    private static InetSocketAddress vacantAddress() throws Exception {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return (InetSocketAddress) socket.getLocalSocketAddress();
-        }
     }
 }

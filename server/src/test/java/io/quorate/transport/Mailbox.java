@@ -2,6 +2,7 @@ package io.quorate.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.Loopback;
 import io.quorate.replica.Event;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -33,9 +34,9 @@ public final class Mailbox implements Inbox {
     /// The next event, which must have this type. `TransferProgress` can occur at any time, and is skipped unless
     /// requested.
     public <E extends Event> E next(Class<E> type) throws InterruptedException {
-        Event event = events.poll(20, TimeUnit.SECONDS);
+        Event event = events.poll(Loopback.TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
         while (event instanceof Event.TransferProgress && !type.isInstance(event)) {
-            event = events.poll(20, TimeUnit.SECONDS);
+            event = events.poll(Loopback.TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
         }
         assertThat(event).isInstanceOf(type);
         return type.cast(event);
@@ -44,12 +45,16 @@ public final class Mailbox implements Inbox {
     /// The next event of this type; skips all others.
     public <E extends Event> E nextOf(Class<E> type) throws InterruptedException {
         while (true) {
-            Event event = events.poll(20, TimeUnit.SECONDS);
+            Event event = events.poll(Loopback.TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
             assertThat(event).as("an event of %s", type.getSimpleName()).isNotNull();
             if (type.isInstance(event)) {
                 return type.cast(event);
             }
         }
+    }
+
+    public Event.NotificationReceived nextNotification() throws InterruptedException {
+        return nextOf(Event.NotificationReceived.class);
     }
 
     /// The next event; null if none arrives within `millis`.

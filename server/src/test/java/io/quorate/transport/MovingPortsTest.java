@@ -1,27 +1,22 @@
 package io.quorate.transport;
 
+import static io.quorate.transport.RawPeer.notification;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.Loopback;
+import io.quorate.harness.Eventually;
 import io.quorate.model.ServerId;
-import io.quorate.model.Zxid;
-import io.quorate.protocol.peer.ElectionNotification;
-import io.quorate.protocol.peer.ServerState;
-import io.quorate.protocol.peer.Vote;
 import io.quorate.replica.Event;
 import io.quorate.replica.LinkId;
 import io.quorate.transport.election.ElectionPort;
 import io.quorate.transport.election.ElectionSettings;
 import io.quorate.transport.quorum.QuorumPort;
 import io.quorate.transport.quorum.QuorumSettings;
-import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,11 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Addresses that can be bound only later, and servers whose addresses change at runtime.
 final class MovingPortsTest {
-    private static final InetAddress OWN = InetAddress.getLoopbackAddress();
     private static final InetSocketAddress UNKNOWN = InetSocketAddress.createUnresolved("no-such-host.invalid", 3888);
-
-    private static final int MAX_ATTEMPTS = 2_000;
-    private static final long BETWEEN_ATTEMPTS_NANOS = 10_000_000;
 
     private final List<AutoCloseable> opened = new ArrayList<>();
 
@@ -47,12 +38,10 @@ final class MovingPortsTest {
     @Test
     void oneAddressIsEnoughToBeginWith() throws Exception {
         Mailbox mailbox = new Mailbox();
-        InetSocketAddress late;
-        ElectionPort two;
-        InetSocketAddress early = freeAddress();
-        try (ServerSocket squatter = new ServerSocket(0, 1, OWN)) {
-            late = (InetSocketAddress) squatter.getLocalSocketAddress();
-            two = election(2, List.of(UNKNOWN, late, early), mailbox);
+        InetSocketAddress late = Loopback.vacant();
+        InetSocketAddress early = Loopback.vacant();
+        try (ServerSocket _ = new ServerSocket(late.getPort(), 1, late.getAddress())) {
+            ElectionPort two = election(2, List.of(UNKNOWN, late, early), mailbox);
             assertThat(two.start()).isEqualTo(early.getPort());
             assertReachable(mailbox, early);
         }
@@ -65,25 +54,24 @@ final class MovingPortsTest {
     void aMovedServerIsReachedAtItsNewAddress(long id) throws Exception {
         Mailbox mailbox = new Mailbox();
         Mailbox others = new Mailbox();
-        InetSocketAddress before = freeAddress();
-        InetSocketAddress after = freeAddress();
-        InetSocketAddress there = freeAddress();
+        InetSocketAddress before = Loopback.vacant();
+        InetSocketAddress after = Loopback.vacant();
+        InetSocketAddress there = Loopback.vacant();
         ElectionPort two = started(2, before, mailbox);
         ElectionPort other = started(id, there, others);
         two.members(Map.of(new ServerId(id), List.of(there)));
         other.members(Map.of(new ServerId(2), List.of(before)));
         other.notify(new ServerId(2), notification(1));
-        assertThat(mailbox.nextOf(Event.NotificationReceived.class).notification())
-                .isEqualTo(notification(1));
+        assertThat(mailbox.nextNotification().notification()).isEqualTo(notification(1));
 
         two.listenAt(List.of(after), List.of());
-        assertThat(isOpen(before)).isFalse();
+        assertThat(Loopback.accepts(before.getPort())).isFalse();
         other.members(Map.of(new ServerId(2), List.of(after)));
         other.notify(new ServerId(2), notification(2));
         Event.NotificationReceived received;
         do {
             // The last notification may be resent on a new connection.
-            received = mailbox.nextOf(Event.NotificationReceived.class);
+            received = mailbox.nextNotification();
         } while (received.notification().equals(notification(1)));
         assertThat(received.notification()).isEqualTo(notification(2));
     }
@@ -92,18 +80,17 @@ final class MovingPortsTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 3})
     void aServerThatMissedItsMoveIsReachedAtItsOldAddress(long id) throws Exception {
-        InetSocketAddress before = freeAddress();
-        ElectionPort two = started(2, freeAddress(), new Mailbox());
+        InetSocketAddress before = Loopback.vacant();
+        ElectionPort two = started(2, Loopback.vacant(), new Mailbox());
         two.members(Map.of(new ServerId(id), List.of(before)));
         two.notify(new ServerId(id), notification(5));
-        two.members(Map.of(new ServerId(id), List.of(freeAddress())));
-        two.listenAt(List.of(freeAddress()), List.of());
+        two.members(Map.of(new ServerId(id), List.of(Loopback.vacant())));
+        two.listenAt(List.of(Loopback.vacant()), List.of());
 
         Mailbox mailbox = new Mailbox();
         ElectionPort back = started(id, before, mailbox);
-        back.members(Map.of(new ServerId(2), List.of(freeAddress())));
-        assertThat(mailbox.nextOf(Event.NotificationReceived.class).notification())
-                .isEqualTo(notification(5));
+        back.members(Map.of(new ServerId(2), List.of(Loopback.vacant())));
+        assertThat(mailbox.nextNotification().notification()).isEqualTo(notification(5));
     }
 
     /// Each server must release its port before the other can bind it.
@@ -111,8 +98,8 @@ final class MovingPortsTest {
     void twoServersExchangeTheirPorts() throws Exception {
         Mailbox ones = new Mailbox();
         Mailbox twos = new Mailbox();
-        InetSocketAddress first = freeAddress();
-        InetSocketAddress second = freeAddress();
+        InetSocketAddress first = Loopback.vacant();
+        InetSocketAddress second = Loopback.vacant();
         ElectionPort one = started(1, first, ones);
         ElectionPort two = started(2, second, twos);
         one.listenAt(List.of(second), List.of());
@@ -126,26 +113,28 @@ final class MovingPortsTest {
         Mailbox leaders = new Mailbox();
         Mailbox learners = new Mailbox();
         SocketLoops loops = new SocketLoops(1);
-        InetSocketAddress before = freeAddress();
-        InetSocketAddress after = freeAddress();
+        InetSocketAddress before = Loopback.vacant();
+        InetSocketAddress after = Loopback.vacant();
         QuorumPort leader = quorum(loops, before, leaders);
-        QuorumPort learner = quorum(loops, freeAddress(), learners);
+        QuorumPort learner = quorum(loops, Loopback.vacant(), learners);
         opened.add(loops);
         leader.acceptLearners(true);
-        learner.dial(new LinkId(-1), List.of(before), 5_000);
+        learner.dial(new LinkId(-1), List.of(before), Loopback.TIMEOUT_MILLIS);
         learners.next(Event.LeaderConnected.class);
         leaders.next(Event.LearnerConnected.class);
 
         leader.listenAt(List.of(after), List.of());
-        assertThat(isOpen(before)).isFalse();
-        learner.dial(new LinkId(-2), List.of(after), 5_000);
+        assertThat(Loopback.accepts(before.getPort())).isFalse();
+        learner.dial(new LinkId(-2), List.of(after), Loopback.TIMEOUT_MILLIS);
         assertThat(learners.next(Event.LeaderConnected.class).link()).isEqualTo(new LinkId(-2));
         leaders.next(Event.LearnerConnected.class);
 
         leader.acceptLearners(false);
-        assertThat(isOpen(after)).isFalse();
+        assertThat(Loopback.accepts(after.getPort())).isFalse();
         leader.listenAt(List.of(before), List.of());
-        assertThat(isOpen(before)).as("learners are not accepted").isFalse();
+        assertThat(Loopback.accepts(before.getPort()))
+                .as("learners are not accepted")
+                .isFalse();
     }
 
     // ---- helpers
@@ -174,35 +163,10 @@ final class MovingPortsTest {
     /// Checks that a new peer reaches the owner of `mailbox` at `address`, retrying until the port is open.
     private static void assertReachable(Mailbox mailbox, InetSocketAddress address) throws Exception {
         long stranger = 10L + address.getPort();
-        for (int attempt = 1; ; attempt++) {
-            try (RawPeer peer = new RawPeer(address.getPort())) {
-                peer.send(RawClient.concat(RawPeer.hello(stranger), RawPeer.framed(notification(stranger))));
-                assertThat(mailbox.nextOf(Event.NotificationReceived.class).from())
-                        .isEqualTo(new ServerId(stranger));
-                return;
-            } catch (IOException e) {
-                assertThat(attempt).as("attempts to find it: %s", e).isLessThan(MAX_ATTEMPTS);
-                LockSupport.parkNanos(BETWEEN_ATTEMPTS_NANOS);
-            }
-        }
-    }
-
-    private static boolean isOpen(InetSocketAddress address) {
-        try (Socket _ = new Socket(address.getAddress(), address.getPort())) {
-            return true;
-        } catch (IOException _) {
-            return false;
-        }
-    }
-
-    private static ElectionNotification notification(long number) {
-        Vote vote = new Vote(new ServerId(number), new Zxid(0x100000001L), 1, 1);
-        return new ElectionNotification(ServerState.LOOKING, vote, 2, "version=0");
-    }
-
-    private static InetSocketAddress freeAddress() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, OWN)) {
-            return (InetSocketAddress) socket.getLocalSocketAddress();
+        Eventually.holds("the port is open", () -> Loopback.accepts(address.getPort()));
+        try (RawPeer peer = new RawPeer(address.getPort())) {
+            peer.send(RawClient.concat(RawPeer.hello(stranger), RawPeer.framed(notification(stranger))));
+            assertThat(mailbox.nextNotification().from()).isEqualTo(new ServerId(stranger));
         }
     }
 }

@@ -1,12 +1,15 @@
 package io.quorate.transport;
 
+import io.quorate.Loopback;
 import io.quorate.model.ServerId;
+import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ElectionCodec;
 import io.quorate.protocol.peer.ElectionNotification;
+import io.quorate.protocol.peer.ServerState;
+import io.quorate.protocol.peer.Vote;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.PushbackInputStream;
-import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.util.Arrays;
@@ -21,13 +24,13 @@ public final class RawPeer implements AutoCloseable {
     private final DataInputStream in;
 
     public RawPeer(int port) throws IOException {
-        this(new Socket(InetAddress.getLoopbackAddress(), port));
+        this(Loopback.connect(port));
     }
 
     public RawPeer(Socket socket) throws IOException {
         this.socket = socket;
         socket.setTcpNoDelay(true);
-        socket.setSoTimeout(20_000);
+        socket.setSoTimeout(Loopback.TIMEOUT_MILLIS);
         pieces = new PushbackInputStream(socket.getInputStream(), PIECE_BYTES);
         in = new DataInputStream(pieces);
     }
@@ -67,6 +70,12 @@ public final class RawPeer implements AutoCloseable {
     /// A hello with the given addresses; none for the bare id of old servers.
     public static byte[] hello(long server, String... addresses) {
         return ElectionCodec.writeHello(new ElectionCodec.Hello(new ServerId(server), List.of(addresses)));
+    }
+
+    /// A vote for the server with this number.
+    public static ElectionNotification notification(long number) {
+        Vote vote = new Vote(new ServerId(number), new Zxid(0x100000001L), 1, 1);
+        return new ElectionNotification(ServerState.LOOKING, vote, 2, "version=0");
     }
 
     public static byte[] framed(ElectionNotification notification) {

@@ -2,16 +2,16 @@ package io.quorate.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.Loopback;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.peer.PeerCodec;
 import io.quorate.protocol.peer.PeerMessage;
-import io.quorate.protocol.snapshot.SnapshotSink;
 import io.quorate.replica.Event;
 import io.quorate.replica.LinkId;
+import io.quorate.runtime.disk.TreeReceiver;
 import io.quorate.transport.quorum.QuorumPort;
 import io.quorate.transport.quorum.QuorumSettings;
-import io.quorate.transport.quorum.SnapshotReceiver;
 import io.quorate.tree.TreeBuilder;
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,24 +26,14 @@ import org.junit.jupiter.api.Test;
 /// The events that the replica gets while a peer is slow to transfer a message. A test socket plays the peer.
 final class SlowLinkTest {
     private static final LinkId DIALED = new LinkId(-1);
-    private static final InetSocketAddress ANYWHERE = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
     private final Mailbox mailbox = new Mailbox();
     private final SocketLoops loops = new SocketLoops(1);
-    private final QuorumPort port =
-            new QuorumPort(loops, QuorumSettings.listeningOn(ANYWHERE), mailbox, zxid -> new SnapshotReceiver() {
-                private final TreeBuilder builder = new TreeBuilder();
-
-                @Override
-                public SnapshotSink sink() {
-                    return builder;
-                }
-
-                @Override
-                public Event complete(LinkId link) {
-                    return new Event.SnapshotReceived(link, builder.build(zxid));
-                }
-            });
+    private final QuorumPort port = new QuorumPort(
+            loops,
+            QuorumSettings.listeningOn(Loopback.ANY_PORT),
+            mailbox,
+            zxid -> new TreeReceiver(zxid, new TreeBuilder()));
 
     @AfterEach
     void close() {
@@ -96,8 +86,7 @@ final class SlowLinkTest {
         port.acceptLearners(true);
         try (Socket learner = new Socket()) {
             learner.setReceiveBufferSize(4096);
-            learner.connect(new InetSocketAddress(
-                    InetAddress.getLoopbackAddress(), port.learnersPort().orElseThrow()));
+            learner.connect(Loopback.at(port.learnersPort().orElseThrow()));
             LinkId link = mailbox.next(Event.LearnerConnected.class).link();
             port.send(link, new PeerMessage.LeaderInfo(1, PeerCodec.PROTOCOL_VERSION));
             port.flush();
@@ -119,8 +108,7 @@ final class SlowLinkTest {
     @Test
     void anImmediateWriteIsNoSignOfLife() throws Exception {
         port.acceptLearners(true);
-        try (Socket learner =
-                new Socket(InetAddress.getLoopbackAddress(), port.learnersPort().orElseThrow())) {
+        try (Socket learner = Loopback.connect(port.learnersPort().orElseThrow())) {
             LinkId link = mailbox.next(Event.LearnerConnected.class).link();
             byte[] ping = encoded(new PeerMessage.LeaderPing(new Zxid(1)));
             for (int i = 0; i < 100; i++) {

@@ -17,19 +17,22 @@ import org.junit.jupiter.api.Test;
 
 /// Runs the four-letter words against fixed statistics.
 final class FourLetterAnswersTest {
+    private static final String STANDALONE_NUMBERS = """
+            Latency min/avg/max: 0/2.3333/4
+            Received: 5
+            Sent: 4
+            Connections: 2
+            Outstanding: 1
+            Zxid: 0x10000002a
+            Mode: standalone
+            Node count: 5
+            """;
+
     @Test
     void srvrOfAStandaloneServer() {
         assertThat(answer("srvr", FixedServerStats.STANDALONE)).isEqualTo("""
                 Zookeeper version: 3.9.6-quorate-0.1.0, built on 2026-11-22 00:00 UTC
-                Latency min/avg/max: 0/2.3333/4
-                Received: 5
-                Sent: 4
-                Connections: 2
-                Outstanding: 1
-                Zxid: 0x10000002a
-                Mode: standalone
-                Node count: 5
-                """);
+                """ + STANDALONE_NUMBERS);
     }
 
     @Test
@@ -61,15 +64,7 @@ final class FourLetterAnswersTest {
                  /127.0.0.1:50000[1](queued=1,recved=12,sent=11)
                  /127.0.0.1:50001[1](queued=0,recved=0,sent=0)
 
-                Latency min/avg/max: 0/2.3333/4
-                Received: 5
-                Sent: 4
-                Connections: 2
-                Outstanding: 1
-                Zxid: 0x10000002a
-                Mode: standalone
-                Node count: 5
-                """);
+                """ + STANDALONE_NUMBERS);
     }
 
     @Test

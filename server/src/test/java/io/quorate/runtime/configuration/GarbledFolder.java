@@ -1,8 +1,7 @@
 package io.quorate.runtime.configuration;
 
+import io.quorate.Jdk;
 import java.io.File;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,24 +15,16 @@ final class GarbledFolder {
     private GarbledFolder() {}
 
     /// @return the output of the process
-    static String in(String locale, String what, Path directory) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+    static String in(String locale, String what, Path directory) {
+        return Jdk.java(
                         "-XX:TieredStopAtLevel=1",
                         "-Dstdout.encoding=US-ASCII",
-                        "-cp",
-                        System.getProperty("java.class.path"),
                         GarbledFolder.class.getName(),
                         what,
                         directory.toString())
-                .redirectError(ProcessBuilder.Redirect.DISCARD);
-        builder.environment().put("LC_ALL", locale);
-        Process process = builder.start();
-        try (var output = process.getInputStream()) {
-            return new String(output.readAllBytes(), StandardCharsets.US_ASCII);
-        } finally {
-            process.destroyForcibly();
-        }
+                .with("LC_ALL", locale)
+                .run()
+                .succeeded();
     }
 
     public static void main(String[] arguments) throws Exception {

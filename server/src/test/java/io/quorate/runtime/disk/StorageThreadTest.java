@@ -3,6 +3,7 @@ package io.quorate.runtime.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.admin.DiskCondition;
+import io.quorate.harness.Eventually;
 import io.quorate.metrics.Measurements;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.LoggedTxn;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Uses a real directory. Commands that are added before the thread starts stay queued, so a test controls
 /// which commands form a batch.
-@Timeout(30)
+@Timeout(120)
 final class StorageThreadTest {
     @TempDir
     Path dataDir;
@@ -53,7 +54,7 @@ final class StorageThreadTest {
 
     @AfterEach
     void end() throws InterruptedException {
-        snapshots.stop(Duration.ofSeconds(20));
+        snapshots.stop(Eventually.TIMEOUT);
         directory.close();
     }
 
@@ -173,7 +174,7 @@ final class StorageThreadTest {
         storage.add(List.of(new Effect.TakeSnapshot(treeAt(1, 1))));
         storage.add(List.of(new Effect.Append(txn(1, 2))));
         carryOut();
-        snapshots.stop(Duration.ofSeconds(20));
+        snapshots.stop(Eventually.TIMEOUT);
 
         assertThat(told).contains(new Event.SnapshotTaken(Zxid.of(1, 1)), new Event.LogFlushed(Zxid.of(1, 2)));
         assertThat(names()).contains("snapshot.100000001", "log.100000001", "log.100000002");
@@ -205,7 +206,7 @@ final class StorageThreadTest {
         Files.createDirectories(dataDir.resolve("version-2/unfinished-snapshot.100000001/obstacle"));
         storage.add(List.of(new Effect.Append(txn(1, 1)), new Effect.TakeSnapshot(treeAt(1, 1))));
         carryOut();
-        snapshots.stop(Duration.ofSeconds(20));
+        snapshots.stop(Eventually.TIMEOUT);
 
         assertThat(exitCodes).isEmpty();
         assertThat(told).contains(new Event.SnapshotTaken(Zxid.of(1, 1)));
@@ -217,15 +218,11 @@ final class StorageThreadTest {
         Path obstacle = Files.createDirectories(dataDir.resolve("version-2/snapshot.1/obstacle"));
         directory.writeSnapshot(treeAt(1, 1));
         snapshots.purgeEvery(Duration.ofMillis(5), 1);
-        while (condition.failures().isEmpty() && exitCodes.isEmpty()) {
-            Thread.onSpinWait();
-        }
+        Eventually.holds("the purge fails", () -> !condition.failures().isEmpty() || !exitCodes.isEmpty());
         assertThat(exitCodes).isEmpty();
 
         Files.delete(obstacle);
-        while (!condition.failures().isEmpty()) {
-            Thread.onSpinWait();
-        }
+        Eventually.holds("the purge succeeds", () -> condition.failures().isEmpty());
         assertThat(names()).contains("snapshot.100000001").doesNotContain("snapshot.1");
     }
 

@@ -1,20 +1,15 @@
 package io.quorate.runtime.http;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.runtime.Server;
-import io.quorate.runtime.configuration.ConfigReader;
+import io.quorate.Loopback;
+import io.quorate.harness.Ports;
+import io.quorate.runtime.InProcessServers;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Properties;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,30 +32,13 @@ final class AdminPortsTest {
     @TempDir
     Path directory;
 
-    private final List<Server> servers = new ArrayList<>();
-    private final List<Integer> exitCodes = new ArrayList<>();
-    private int port;
+    @AutoClose
+    private final InProcessServers servers = new InProcessServers();
 
-    @AfterEach
-    void stop() {
-        servers.forEach(Server::close);
-        assertThat(exitCodes).isEmpty();
-    }
+    private final int port = Ports.reserve();
 
     private void start(String settings) throws Exception {
-        try (ServerSocket free = new ServerSocket(0)) {
-            port = free.getLocalPort();
-        }
-        Path file = directory.resolve("zoo.cfg");
-        Files.writeString(
-                file,
-                settings + "clientPort=0\npreAllocSize=64\nadmin.serverPort=" + port + "\ndataDir="
-                        + directory.resolve("data") + "\n");
-        Server server = Server.start(ConfigReader.read(List.of(file.toString()), new Properties()), exitCodes::add);
-        servers.add(server);
-        while (!server.status().serving()) {
-            Thread.onSpinWait();
-        }
+        servers.startServing(directory, settings + "admin.serverPort=" + port);
     }
 
     private String get(String path, String headers) throws IOException {
@@ -68,12 +46,8 @@ final class AdminPortsTest {
     }
 
     private String request(String method, String path, String headers) throws IOException {
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            socket.getOutputStream()
-                    .write((method + " " + path + " HTTP/1.1\r\n" + headers + "\r\nConnection: close\r\n\r\n")
-                            .getBytes(UTF_8));
-            return new String(socket.getInputStream().readAllBytes(), UTF_8);
-        }
+        return Loopback.exchange(
+                port, method + " " + path + " HTTP/1.1\r\n" + headers + "\r\nConnection: close\r\n\r\n");
     }
 
     @Test

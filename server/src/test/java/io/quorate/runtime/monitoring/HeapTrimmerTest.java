@@ -2,12 +2,11 @@ package io.quorate.runtime.monitoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.Jdk;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -45,19 +44,10 @@ final class HeapTrimmerTest {
         }
     }
 
-    private static String run(String... options) throws IOException, InterruptedException {
-        var command = new ArrayList<String>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(List.of(options));
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), Program.class.getName()));
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        try {
-            String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            assertThat(process.waitFor()).as(said).isZero();
-            return said.strip();
-        } finally {
-            process.destroyForcibly();
-        }
+    private static String run(String... options) {
+        String[] arguments = Arrays.copyOf(options, options.length + 1);
+        arguments[options.length] = Program.class.getName();
+        return Jdk.java(arguments).run().succeeded().strip();
     }
 
     @Test

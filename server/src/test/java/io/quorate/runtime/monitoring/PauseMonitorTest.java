@@ -3,6 +3,7 @@ package io.quorate.runtime.monitoring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.CapturedLog;
+import io.quorate.harness.Eventually;
 import io.quorate.metrics.Measurements;
 import io.quorate.metrics.Metric;
 import io.quorate.runtime.configuration.ServerConfig;
@@ -35,9 +36,9 @@ final class PauseMonitorTest {
     void runsUntilStopped() throws InterruptedException {
         PauseMonitor monitor = new PauseMonitor(new ServerConfig.Pauses(1, 60_000, 60_000), measurements);
         monitor.start();
-        while (measurements.distributionOf(Metric.JVM_PAUSE_TIME_MS).count() < 2) {
-            Thread.onSpinWait();
-        }
+        Eventually.holds(
+                "two pauses are measured",
+                () -> measurements.distributionOf(Metric.JVM_PAUSE_TIME_MS).count() >= 2);
         monitor.stop();
     }
 }

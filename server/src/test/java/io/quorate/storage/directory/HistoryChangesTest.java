@@ -1,10 +1,12 @@
 package io.quorate.storage.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.LoggedTxn;
+import io.quorate.storage.memory.DiskOperation;
 import io.quorate.tree.Tree;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -122,14 +124,13 @@ class HistoryChangesTest {
         try (DataDirectory data = directory.open()) {
             Tree tree = TestTrees.recover(data).state();
             // The storage thread truncates while the snapshot thread is writing.
-            TreeWithInterruption source = new TreeWithInterruption(tree, () -> {
-                try {
-                    data.truncate(Zxid.of(1, 6));
-                } catch (MissingZxidException missing) {
-                    throw new AssertionError(missing);
+            directory.disk.interruptedBy((operation, _) -> {
+                if (operation == DiskOperation.WRITE) {
+                    directory.disk.interruptedBy(null);
+                    assertThatCode(() -> data.truncate(Zxid.of(1, 6))).doesNotThrowAnyException();
                 }
             });
-            assertThat(data.writeSnapshot(source)).isFalse();
+            assertThat(data.writeSnapshot(tree)).isFalse();
         }
         assertThat(directory.logsAndSnapshots()).containsExactly("log.100000001", "log.100000005", "snapshot.0");
         assertThat(directory.names()).noneMatch(name -> name.startsWith("unfinished"));

@@ -2,59 +2,36 @@ package io.quorate.transport.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.model.ErrorCode;
 import io.quorate.model.EventType;
-import io.quorate.model.OpCode;
-import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.client.ClientCodec;
-import io.quorate.protocol.client.ConnectResponse;
-import io.quorate.protocol.client.Request;
-import io.quorate.protocol.client.Response;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.replica.ConnectionId;
 import io.quorate.replica.Event;
-import io.quorate.transport.Mailbox;
+import io.quorate.transport.ClientPortFixture;
 import io.quorate.transport.RawClient;
-import io.quorate.transport.SocketLoops;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.util.ArrayList;
-import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /// The test plays the replica, and controls the clock.
-final class ResponseDispatcherTest {
+final class ResponseDispatcherTest extends ClientPortFixture {
     private static final int REQUESTS_PER_CLIENT = 20;
 
-    private final Mailbox mailbox = new Mailbox();
-    private final SocketLoops loops = new SocketLoops(1);
-    private final ClientListener listener =
-            new ClientListener(loops, TransportSettings.defaults(), mailbox, (_, _) -> null);
-    private final List<RawClient> clients = new ArrayList<>();
+    @SuppressWarnings("NullAway.Init")
+    private RawClient firstClient;
+
     private ConnectionId first = new ConnectionId(0);
-    private int port;
 
     /// Read before any message is sent, so that no delay has expired at this time.
     private long now;
 
     @BeforeEach
-    void start() throws Exception {
-        port = listener.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-        first = connectAndSendRequests();
+    void connectFirstClient() throws Exception {
+        start(TransportSettings.defaults());
+        firstClient = connect();
+        first = sendRequests(firstClient);
         now = System.nanoTime();
-    }
-
-    @AfterEach
-    void close() throws Exception {
-        for (RawClient client : clients) {
-            client.close();
-        }
-        listener.close();
-        loops.close();
     }
 
     @Test
@@ -102,35 +79,26 @@ final class ResponseDispatcherTest {
         for (int asked = REQUESTS_PER_CLIENT;
                 asked < ResponseDispatcher.MANY_REQUESTS + REQUESTS_PER_CLIENT;
                 asked += REQUESTS_PER_CLIENT) {
-            ConnectionId _ = connectAndSendRequests();
+            ConnectionId _ = sendRequests(connect());
         }
     }
 
-    /// Connects another client, which sends several requests that stay unanswered.
-    private ConnectionId connectAndSendRequests() throws IOException, InterruptedException {
-        RawClient client = new RawClient(port);
-        clients.add(client);
-        client.send(RawClient.handshake());
-        ConnectionId connection = mailbox.next(Event.ClientHandshake.class).connection();
-        listener.send(
-                connection,
-                new ServerMessage.Handshake(
-                        new ConnectResponse(30_000, new SessionId(0x100), new byte[16], true, false)));
-        listener.flush();
-        client.readFrame();
+    /// Opens a session, and sends several requests that stay unanswered.
+    private ConnectionId sendRequests(RawClient client) throws IOException, InterruptedException {
+        ConnectionId connection = open(client);
         for (int xid = 1; xid <= REQUESTS_PER_CLIENT; xid++) {
-            client.send(RawClient.request(xid, new Request.Bare(OpCode.PING)));
+            client.send(RawClient.request(xid, PING));
             Event.ClientRequest _ = mailbox.next(Event.ClientRequest.class);
         }
         return connection;
     }
 
     private void answer(int xid) {
-        listener.send(first, new ServerMessage.Reply(xid, new Zxid(1), ErrorCode.OK, new Response.Empty()));
+        listener.send(first, pong(xid));
         listener.flush(now);
     }
 
     private int nextXid() throws IOException {
-        return ClientCodec.readReply(clients.getFirst().readFrame()).xid();
+        return ClientCodec.readReply(firstClient.readFrame()).xid();
     }
 }

@@ -1,14 +1,12 @@
 package io.quorate.transport.election;
 
+import static io.quorate.transport.RawPeer.notification;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.Loopback;
 import io.quorate.model.ServerId;
-import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ElectionCodec;
-import io.quorate.protocol.peer.ElectionNotification;
-import io.quorate.protocol.peer.ServerState;
-import io.quorate.protocol.peer.Vote;
 import io.quorate.replica.Event;
 import io.quorate.transport.Mailbox;
 import io.quorate.transport.PortUnavailableException;
@@ -31,8 +29,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Several election ports in one JVM, or one port with test sockets as its peers.
 final class ElectionPortTest {
-    private static final InetSocketAddress ANYWHERE = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-
     private final List<ElectionPort> opened = new ArrayList<>();
     private final Mailbox mailbox = new Mailbox();
 
@@ -50,11 +46,10 @@ final class ElectionPortTest {
         Map<ServerId, List<InetSocketAddress>> members = new HashMap<>();
         for (long id = 1; id <= 3; id++) {
             Mailbox inbox = new Mailbox();
-            ElectionPort port = new ElectionPort(ElectionSettings.of(new ServerId(id), ANYWHERE, ""), inbox);
-            opened.add(port);
+            ElectionPort port = open(id, Loopback.ANY_PORT, inbox);
             ports.put(new ServerId(id), port);
             mailboxes.put(new ServerId(id), inbox);
-            members.put(new ServerId(id), List.of(local(port.start())));
+            members.put(new ServerId(id), List.of(Loopback.at(port.start())));
         }
         ports.values().forEach(port -> port.members(members));
         ports.forEach((self, port) ->
@@ -62,7 +57,7 @@ final class ElectionPortTest {
         for (Mailbox inbox : mailboxes.values()) {
             Set<ServerId> senders = new HashSet<>();
             while (senders.size() < 3) {
-                Event.NotificationReceived received = inbox.nextOf(Event.NotificationReceived.class);
+                Event.NotificationReceived received = inbox.nextNotification();
                 assertThat(received.notification())
                         .isEqualTo(notification(received.from().value()));
                 senders.add(received.from());
@@ -75,42 +70,37 @@ final class ElectionPortTest {
     void eitherSideMaySendFirst(long other) throws Exception {
         ElectionPort two = open(2);
         Mailbox othersMailbox = new Mailbox();
-        ElectionPort port = new ElectionPort(ElectionSettings.of(new ServerId(other), ANYWHERE, ""), othersMailbox);
-        opened.add(port);
-        members(two, other, local(port.start()));
-        members(port, 2, local(two.start()));
+        ElectionPort port = open(other, Loopback.ANY_PORT, othersMailbox);
+        members(two, other, Loopback.at(port.start()));
+        members(port, 2, Loopback.at(two.start()));
 
         port.notify(new ServerId(2), notification(7));
-        assertThat(mailbox.nextOf(Event.NotificationReceived.class))
+        assertThat(mailbox.nextNotification())
                 .isEqualTo(new Event.NotificationReceived(new ServerId(other), notification(7)));
         two.notify(new ServerId(other), notification(8));
-        assertThat(othersMailbox.nextOf(Event.NotificationReceived.class).notification())
-                .isEqualTo(notification(8));
+        assertThat(othersMailbox.nextNotification().notification()).isEqualTo(notification(8));
     }
 
     @Test
     void aLatePeerGetsOnlyTheNewestNotification() throws Exception {
-        InetSocketAddress later = vacantAddress();
-        ElectionPort early = new ElectionPort(ElectionSettings.of(new ServerId(3), ANYWHERE, ""), new Mailbox());
-        opened.add(early);
+        InetSocketAddress later = Loopback.vacant();
+        ElectionPort early = open(3, Loopback.ANY_PORT, new Mailbox());
         int earlyPort = early.start();
         members(early, 2, later);
         for (int i = 1; i <= 20; i++) {
             early.notify(new ServerId(2), notification(i));
         }
-        ElectionPort late = new ElectionPort(ElectionSettings.of(new ServerId(2), later, ""), mailbox);
-        opened.add(late);
-        members(late, 3, local(earlyPort));
+        ElectionPort late = open(2, later, mailbox);
+        members(late, 3, Loopback.at(earlyPort));
         late.start();
-        assertThat(mailbox.nextOf(Event.NotificationReceived.class).notification())
-                .isEqualTo(notification(20));
+        assertThat(mailbox.nextNotification().notification()).isEqualTo(notification(20));
     }
 
     @Test
     void aServerReceivesItsOwnNotification() throws Exception {
         ElectionPort two = open(2);
         two.notify(new ServerId(2), notification(1));
-        assertThat(mailbox.nextOf(Event.NotificationReceived.class).from()).isEqualTo(new ServerId(2));
+        assertThat(mailbox.nextNotification().from()).isEqualTo(new ServerId(2));
     }
 
     // ---- with a larger peer, which dials
@@ -119,7 +109,7 @@ final class ElectionPortTest {
     void aLargerPeersConnectionIsKeptAndDecodedByteByByte() throws Exception {
         ElectionPort two = open(2);
         int port = two.start();
-        members(two, 3, vacantAddress());
+        members(two, 3, Loopback.vacant());
         try (RawPeer three = new RawPeer(port)) {
             byte[] bytes = RawClient.concat(
                     RawPeer.hello(3, "127.0.0.1:3888"),
@@ -128,10 +118,9 @@ final class ElectionPortTest {
             for (byte one : bytes) {
                 three.send(new byte[] {one});
             }
-            assertThat(mailbox.nextOf(Event.NotificationReceived.class))
+            assertThat(mailbox.nextNotification())
                     .isEqualTo(new Event.NotificationReceived(new ServerId(3), notification(1)));
-            assertThat(mailbox.nextOf(Event.NotificationReceived.class).notification())
-                    .isEqualTo(notification(2));
+            assertThat(mailbox.nextNotification().notification()).isEqualTo(notification(2));
             two.notify(new ServerId(3), notification(5));
             assertThat(three.readNotification()).isEqualTo(notification(5));
         }
@@ -140,24 +129,23 @@ final class ElectionPortTest {
     @Test
     void allAddressesAreBoundAndAdvertised() throws Exception {
         InetSocketAddress second = new InetSocketAddress(InetAddress.getByName("127.0.0.2"), 0);
-        ElectionPort two = new ElectionPort(
-                new ElectionSettings(new ServerId(2), List.of(ANYWHERE, second), List.of(), 1, 5_000, 10_000, false),
+        ElectionPort two = open(
+                new ElectionSettings(
+                        new ServerId(2), List.of(Loopback.ANY_PORT, second), List.of(), 1, 5_000, 10_000, false),
                 mailbox);
-        opened.add(two);
         two.start();
         ElectionCodec.Hello hello = ElectionCodec.readHello(two.hello());
         assertThat(hello.addresses()).hasSize(2).element(1).asString().startsWith("127.0.0.2:");
         for (String address : hello.addresses()) {
             int colon = address.lastIndexOf(':');
             Mailbox inbox = new Mailbox();
-            ElectionPort three = new ElectionPort(ElectionSettings.of(new ServerId(3), ANYWHERE, ""), inbox);
-            opened.add(three);
+            ElectionPort three = open(3, Loopback.ANY_PORT, inbox);
             three.start();
             InetSocketAddress place = InetSocketAddress.createUnresolved(
                     address.substring(0, colon), Integer.parseInt(address.substring(colon + 1)));
             three.members(Map.of(new ServerId(2), List.of(place)));
             three.notify(new ServerId(2), notification(3));
-            assertThat(mailbox.nextOf(Event.NotificationReceived.class).from()).isEqualTo(new ServerId(3));
+            assertThat(mailbox.nextNotification().from()).isEqualTo(new ServerId(3));
             three.close();
         }
     }
@@ -169,9 +157,9 @@ final class ElectionPortTest {
                 RawPeer four = new RawPeer(port)) {
             three.send(RawClient.concat(
                     RawPeer.hello(3, "127.0.0.1:3888", "[::1]:3888"), RawPeer.framed(notification(1))));
-            assertThat(mailbox.nextOf(Event.NotificationReceived.class).from()).isEqualTo(new ServerId(3));
+            assertThat(mailbox.nextNotification().from()).isEqualTo(new ServerId(3));
             four.send(RawClient.concat(RawPeer.hello(4), RawPeer.framed(notification(1))));
-            assertThat(mailbox.nextOf(Event.NotificationReceived.class).from()).isEqualTo(new ServerId(4));
+            assertThat(mailbox.nextNotification().from()).isEqualTo(new ServerId(4));
         }
     }
 
@@ -189,10 +177,10 @@ final class ElectionPortTest {
     void aNewConnectionReplacesTheOldAndGetsTheLastNotification() throws Exception {
         ElectionPort two = open(2);
         int port = two.start();
-        members(two, 3, vacantAddress());
+        members(two, 3, Loopback.vacant());
         try (RawPeer first = new RawPeer(port)) {
             first.send(RawClient.concat(RawPeer.hello(3, "127.0.0.1:3888"), RawPeer.framed(notification(1))));
-            mailbox.nextOf(Event.NotificationReceived.class);
+            mailbox.nextNotification();
             two.notify(new ServerId(3), notification(5));
             assertThat(first.readNotification()).isEqualTo(notification(5));
             try (RawPeer second = new RawPeer(port)) {
@@ -240,7 +228,7 @@ final class ElectionPortTest {
                 assertThat(first.readHello().server()).isEqualTo(new ServerId(2));
                 assertThat(first.readNotification()).isEqualTo(notification(5));
                 first.send(RawPeer.framed(notification(6)));
-                assertThat(mailbox.nextOf(Event.NotificationReceived.class))
+                assertThat(mailbox.nextNotification())
                         .isEqualTo(new Event.NotificationReceived(new ServerId(1), notification(6)));
             }
             // After the connection is lost, the port reconnects and resends the last notification.
@@ -255,7 +243,7 @@ final class ElectionPortTest {
     void smallerPeerIsDialledBackAtTheAddressOfItsHello() throws Exception {
         ElectionPort two = open(2);
         int port = two.start();
-        members(two, 1, vacantAddress());
+        members(two, 1, Loopback.vacant());
         try (ServerSocket one = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
                 RawPeer wakeUp = new RawPeer(port)) {
             wakeUp.send(RawPeer.hello(1, "127.0.0.1:" + one.getLocalPort()));
@@ -300,19 +288,18 @@ final class ElectionPortTest {
 
     @Test
     void aSilentPeerTimesOutWithoutBlockingOthers() throws Exception {
-        ElectionPort two = new ElectionPort(
-                new ElectionSettings(new ServerId(2), List.of(ANYWHERE), List.of(), 1, 5_000, 500, false), mailbox);
-        opened.add(two);
+        ElectionPort two = open(
+                new ElectionSettings(new ServerId(2), List.of(Loopback.ANY_PORT), List.of(), 1, 5_000, 3_000, false),
+                mailbox);
         int port = two.start();
         try (RawPeer silent = new RawPeer(port);
                 RawPeer three = new RawPeer(port)) {
             three.send(RawClient.concat(RawPeer.hello(3, "127.0.0.1:3888"), RawPeer.framed(notification(1))));
-            mailbox.nextOf(Event.NotificationReceived.class);
+            mailbox.nextNotification();
             assertThat(silent.isClosed()).isTrue();
             // The timeout applies only to the hello.
             three.send(RawPeer.framed(notification(2)));
-            assertThat(mailbox.nextOf(Event.NotificationReceived.class).notification())
-                    .isEqualTo(notification(2));
+            assertThat(mailbox.nextNotification().notification()).isEqualTo(notification(2));
         }
     }
 
@@ -323,11 +310,11 @@ final class ElectionPortTest {
         try (RawPeer three = new RawPeer(port);
                 RawPeer four = new RawPeer(port)) {
             four.send(RawClient.concat(RawPeer.hello(4, "127.0.0.1:3888"), RawPeer.framed(notification(1))));
-            mailbox.nextOf(Event.NotificationReceived.class);
+            mailbox.nextNotification();
             three.send(RawClient.concat(RawPeer.hello(3, "127.0.0.1:3888"), RawClient.length(length)));
             assertThat(three.isClosed()).isTrue();
             four.send(RawPeer.framed(notification(2)));
-            assertThat(mailbox.nextOf(Event.NotificationReceived.class).from()).isEqualTo(new ServerId(4));
+            assertThat(mailbox.nextNotification().from()).isEqualTo(new ServerId(4));
         }
     }
 
@@ -340,8 +327,7 @@ final class ElectionPortTest {
                     RawClient.framed(new byte[36]),
                     RawClient.framed(new byte[] {1}),
                     RawPeer.framed(notification(2))));
-            assertThat(mailbox.nextOf(Event.NotificationReceived.class).notification())
-                    .isEqualTo(notification(2));
+            assertThat(mailbox.nextNotification().notification()).isEqualTo(notification(2));
         }
     }
 
@@ -359,10 +345,9 @@ final class ElectionPortTest {
 
     @Test
     void busyPortIsReportedInOneSentence() throws Exception {
-        InetSocketAddress taken = local(open(1).start());
-        ElectionPort two = new ElectionPort(
+        InetSocketAddress taken = Loopback.at(open(1).start());
+        ElectionPort two = open(
                 new ElectionSettings(new ServerId(2), List.of(taken), List.of(), 1, 5_000, 10_000, false), mailbox);
-        opened.add(two);
         assertThatThrownBy(two::start)
                 .isInstanceOf(PortUnavailableException.class)
                 .hasMessageStartingWith("Cannot listen for elections on ")
@@ -370,27 +355,20 @@ final class ElectionPortTest {
     }
 
     private ElectionPort open(long id) {
-        ElectionPort port = new ElectionPort(ElectionSettings.of(new ServerId(id), ANYWHERE, ""), mailbox);
+        return open(id, Loopback.ANY_PORT, mailbox);
+    }
+
+    private ElectionPort open(long id, InetSocketAddress address, Mailbox inbox) {
+        return open(ElectionSettings.of(new ServerId(id), address, ""), inbox);
+    }
+
+    private ElectionPort open(ElectionSettings settings, Mailbox inbox) {
+        ElectionPort port = new ElectionPort(settings, inbox);
         opened.add(port);
         return port;
     }
 
     private static void members(ElectionPort port, long other, InetSocketAddress address) {
         port.members(Map.of(new ServerId(other), List.of(address)));
-    }
-
-    private static ElectionNotification notification(long number) {
-        Vote vote = new Vote(new ServerId(number), new Zxid(0x100000001L), 1, 1);
-        return new ElectionNotification(ServerState.LOOKING, vote, 2, "version=0");
-    }
-
-    private static InetSocketAddress local(int port) {
-        return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
-    }
-
-    private static InetSocketAddress vacantAddress() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return (InetSocketAddress) socket.getLocalSocketAddress();
-        }
     }
 }

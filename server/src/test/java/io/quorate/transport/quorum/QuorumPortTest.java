@@ -2,6 +2,8 @@ package io.quorate.transport.quorum;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.Loopback;
+import io.quorate.harness.Ports;
 import io.quorate.metrics.LearnerTimes;
 import io.quorate.model.Acl;
 import io.quorate.model.OpCode;
@@ -14,12 +16,13 @@ import io.quorate.protocol.peer.PeerCodec;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.SnapshotPart;
 import io.quorate.protocol.snapshot.SnapshotEncoder;
-import io.quorate.protocol.snapshot.SnapshotSink;
+import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnCodec;
 import io.quorate.protocol.txn.TxnHeader;
 import io.quorate.replica.Event;
 import io.quorate.replica.LinkId;
+import io.quorate.runtime.disk.TreeReceiver;
 import io.quorate.transport.Mailbox;
 import io.quorate.transport.SocketLoops;
 import io.quorate.tree.Tree;
@@ -30,7 +33,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,20 +43,14 @@ import org.junit.jupiter.api.Test;
 /// A leader's and a learner's port in one JVM, or one of them with a test socket as the other side.
 final class QuorumPortTest {
     private static final LinkId DIALED = new LinkId(-1);
-    private static final InetSocketAddress ANYWHERE = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     private static final PeerMessage.FromLearner LEARNER_INFO =
             new PeerMessage.LearnerInfo(false, 3, new ServerId(2), PeerCodec.PROTOCOL_VERSION, 0);
-
-    /// Private loopback addresses, so that no other program takes a port that a test has released.
-    private static final InetAddress OWN = own(1);
-
-    private static final InetAddress OWN_TOO = own(2);
 
     private final Mailbox leaders = new Mailbox();
     private final Mailbox learners = new Mailbox();
     private final SocketLoops loops = new SocketLoops(1);
-    private final QuorumPort leader = port(leaders, QuorumSettings.listeningOn(ANYWHERE));
-    private final QuorumPort learner = port(learners, QuorumSettings.listeningOn(ANYWHERE));
+    private final QuorumPort leader = port(leaders, QuorumSettings.listeningOn(Loopback.ANY_PORT));
+    private final QuorumPort learner = port(learners, QuorumSettings.listeningOn(Loopback.ANY_PORT));
 
     @AfterEach
     void close() {
@@ -66,8 +62,7 @@ final class QuorumPortTest {
     @Test
     void leaderAndLearnerTalk() throws Exception {
         LinkId accepted = connect();
-        learner.send(DIALED, LEARNER_INFO);
-        learner.flush();
+        sendNow(learner, DIALED, LEARNER_INFO);
         assertThat(leaders.next(Event.FromLearner.class)).isEqualTo(new Event.FromLearner(accepted, LEARNER_INFO));
 
         leader.send(accepted, new PeerMessage.LeaderInfo(4, PeerCodec.PROTOCOL_VERSION));
@@ -88,7 +83,7 @@ final class QuorumPortTest {
     @Test
     void aBroadcastReachesAllLearners() throws Exception {
         LinkId first = connect();
-        learner.dial(new LinkId(-2), List.of(leadersAddress()), 5_000);
+        learner.dial(new LinkId(-2), List.of(leadersAddress()), Loopback.TIMEOUT_MILLIS);
         learners.next(Event.LeaderConnected.class);
         LinkId second = leaders.next(Event.LearnerConnected.class).link();
         List<PeerMessage.FromLeader> sent =
@@ -97,8 +92,7 @@ final class QuorumPortTest {
             leader.send(first, message);
             leader.send(second, message);
         }
-        leader.send(first, new PeerMessage.UpToDate());
-        leader.flush();
+        sendNow(leader, first, new PeerMessage.UpToDate());
 
         List<Event> received = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
@@ -117,15 +111,13 @@ final class QuorumPortTest {
     @Test
     void latenciesAreRecordedPerLearner() throws Exception {
         LinkId accepted = connect();
-        learner.send(DIALED, LEARNER_INFO);
-        learner.flush();
+        sendNow(learner, DIALED, LEARNER_INFO);
         leaders.next(Event.FromLearner.class);
         TxnHeader header = new TxnHeader(new SessionId(1), 1, Zxid.of(1, 1), 0);
-        leader.send(accepted, new PeerMessage.Proposal(TxnCodec.toLogged(header, new Txn.CreateSession(4000), null)));
-        leader.flush();
+        LoggedTxn txn = TxnCodec.toLogged(header, new Txn.CreateSession(4000), null);
+        sendNow(leader, accepted, new PeerMessage.Proposal(txn));
         learners.next(Event.FromLeader.class);
-        learner.send(DIALED, new PeerMessage.Ack(Zxid.of(1, 1)));
-        learner.flush();
+        sendNow(learner, DIALED, new PeerMessage.Ack(Zxid.of(1, 1)));
         leaders.next(Event.FromLearner.class);
 
         LearnerTimes times = leader.learnerTimes();
@@ -141,8 +133,7 @@ final class QuorumPortTest {
         LinkId accepted = connect();
         for (int counter = 1; counter <= 3; counter++) {
             PeerMessage commit = new PeerMessage.Commit(Zxid.of(1, counter));
-            leader.send(accepted, commit);
-            leader.flush();
+            sendNow(leader, accepted, commit);
             assertThat(learners.next(Event.FromLeader.class).message()).isEqualTo(commit);
         }
     }
@@ -155,8 +146,7 @@ final class QuorumPortTest {
         assertThat(leaders.next(Event.LinkLost.class).link()).isEqualTo(accepted);
         learner.drop(DIALED);
         leader.drop(accepted);
-        leader.send(accepted, new PeerMessage.UpToDate());
-        leader.flush();
+        sendNow(leader, accepted, new PeerMessage.UpToDate());
         close();
         assertThat(learners.nextIfAny()).isNull();
         assertThat(leaders.nextIfAny()).isNull();
@@ -166,8 +156,7 @@ final class QuorumPortTest {
     void messagesBeforeADropAreSent() throws Exception {
         LinkId accepted = connect();
         PeerMessage commit = new PeerMessage.Commit(Zxid.of(1, 1));
-        leader.send(accepted, new PeerMessage.UpToDate());
-        leader.flush();
+        sendNow(leader, accepted, new PeerMessage.UpToDate());
         leader.send(accepted, commit);
         leader.drop(accepted);
         assertThat(learners.next(Event.FromLeader.class).message()).isInstanceOf(PeerMessage.UpToDate.class);
@@ -177,7 +166,7 @@ final class QuorumPortTest {
 
     @Test
     void anUnansweredDialIsALostLink() throws Exception {
-        learner.dial(DIALED, List.of(vacantAddress()), 5_000);
+        learner.dial(DIALED, List.of(Loopback.vacant()), Loopback.TIMEOUT_MILLIS);
         assertThat(learners.next(Event.LinkLost.class).link()).isEqualTo(DIALED);
         close();
         assertThat(learners.nextIfAny()).isNull();
@@ -185,13 +174,13 @@ final class QuorumPortTest {
 
     @Test
     void aDialTimesOut() throws Exception {
-        learner.dial(DIALED, List.of(vacantAddress()), 1);
+        learner.dial(DIALED, List.of(Loopback.vacant()), 1);
         assertThat(learners.next(Event.LinkLost.class).link()).isEqualTo(DIALED);
     }
 
     @Test
     void aCanceledDialIsALostLink() throws Exception {
-        learner.dial(DIALED, List.of(vacantAddress()), 60_000);
+        learner.dial(DIALED, List.of(Loopback.vacant()), 60_000);
         learner.drop(DIALED);
         assertThat(learners.next(Event.LinkLost.class).link()).isEqualTo(DIALED);
         close();
@@ -203,24 +192,19 @@ final class QuorumPortTest {
         leader.acceptLearners(true);
         InetSocketAddress named = InetSocketAddress.createUnresolved(
                 "localhost", leader.learnersPort().orElseThrow());
-        learner.dial(DIALED, List.of(vacantAddress(), named), 5_000);
+        learner.dial(DIALED, List.of(Loopback.vacant(), named), Loopback.TIMEOUT_MILLIS);
         learners.next(Event.LeaderConnected.class);
         leaders.next(Event.LearnerConnected.class);
     }
 
     @Test
     void learnersAreAcceptedAtEveryAddress() throws Exception {
-        List<InetSocketAddress> addresses = new ArrayList<>();
-        for (InetAddress host : List.of(OWN, OWN_TOO)) {
-            try (ServerSocket free = new ServerSocket(0, 1, host)) {
-                addresses.add((InetSocketAddress) free.getLocalSocketAddress());
-            }
-        }
-        try (QuorumPort several = port(
-                leaders, new QuorumSettings(addresses, List.of(), JuteReader.MAX_BUFFER_BYTES, 1 << 20, 10, 100))) {
+        List<InetSocketAddress> addresses =
+                List.of(Loopback.vacant(), new InetSocketAddress("127.0.0.2", Ports.reserve()));
+        try (QuorumPort several = leaderWith(addresses, List.of(), 1 << 20)) {
             several.acceptLearners(true);
             for (int i = 0; i < addresses.size(); i++) {
-                learner.dial(new LinkId(-10 - i), List.of(addresses.get(i)), 5_000);
+                learner.dial(new LinkId(-10 - i), List.of(addresses.get(i)), Loopback.TIMEOUT_MILLIS);
                 learners.next(Event.LeaderConnected.class);
                 leaders.next(Event.LearnerConnected.class);
             }
@@ -232,9 +216,8 @@ final class QuorumPortTest {
     @Test
     void portThatIsTakenIsOpenedWhenItIsFree() throws Exception {
         QuorumPort patient;
-        InetSocketAddress address;
-        try (ServerSocket squatter = new ServerSocket(0, 1, OWN)) {
-            address = (InetSocketAddress) squatter.getLocalSocketAddress();
+        InetSocketAddress address = Loopback.vacant();
+        try (ServerSocket _ = new ServerSocket(address.getPort(), 1, address.getAddress())) {
             patient = port(leaders, QuorumSettings.listeningOn(address));
             patient.acceptLearners(true);
             assertThat(patient.learnersPort()).isEmpty();
@@ -244,7 +227,7 @@ final class QuorumPortTest {
             Event end;
             long link = -1;
             do {
-                learner.dial(new LinkId(link), List.of(address), 5_000);
+                learner.dial(new LinkId(link), List.of(address), Loopback.TIMEOUT_MILLIS);
                 link--;
                 end = learners.next(Event.class);
             } while (end instanceof Event.LinkLost);
@@ -266,16 +249,12 @@ final class QuorumPortTest {
 
     @Test
     void closingThePortReleasesItAtOnce() throws Exception {
-        try (QuorumPort port = port(leaders, QuorumSettings.listeningOn(new InetSocketAddress(OWN, 0)))) {
+        try (QuorumPort port = port(leaders, QuorumSettings.listeningOn(Loopback.vacant()))) {
             port.acceptLearners(true);
             int number = port.learnersPort().orElseThrow();
-            // Hold the port on another address, so that no other program binds it for all addresses
-            // meanwhile.
-            try (ServerSocket guard = new ServerSocket(number, 1, OWN_TOO)) {
-                port.acceptLearners(false);
-                try (ServerSocket other = new ServerSocket(number, 1, OWN)) {
-                    assertThat(other.getLocalPort()).isEqualTo(guard.getLocalPort());
-                }
+            port.acceptLearners(false);
+            try (ServerSocket other = new ServerSocket(number, 1, InetAddress.getLoopbackAddress())) {
+                assertThat(other.getLocalPort()).isEqualTo(number);
             }
         }
     }
@@ -337,20 +316,17 @@ final class QuorumPortTest {
             assertThat(leaders.next(Event.LinkLost.class).link()).isEqualTo(bad);
             assertThat(socket.getInputStream().read()).isNegative();
         }
-        learner.send(DIALED, LEARNER_INFO);
-        learner.flush();
+        sendNow(learner, DIALED, LEARNER_INFO);
         assertThat(leaders.next(Event.FromLearner.class).link()).isEqualTo(accepted);
     }
 
     @Test
     void observersUseASeparatePort() throws Exception {
-        InetSocketAddress own = vacantAddress();
-        try (QuorumPort master = port(
-                leaders,
-                new QuorumSettings(List.of(ANYWHERE), List.of(own), JuteReader.MAX_BUFFER_BYTES, 1 << 20, 10, 100))) {
+        InetSocketAddress own = Loopback.vacant();
+        try (QuorumPort master = leaderWith(List.of(Loopback.ANY_PORT), List.of(own), 1 << 20)) {
             master.acceptObservers(true);
             assertThat(master.learnersPort()).isEmpty();
-            learner.dial(DIALED, List.of(own), 5_000);
+            learner.dial(DIALED, List.of(own), Loopback.TIMEOUT_MILLIS);
             learners.next(Event.LeaderConnected.class);
             LinkId accepted = leaders.next(Event.LearnerConnected.class).link();
 
@@ -358,7 +334,7 @@ final class QuorumPortTest {
             assertThat(leaders.next(Event.LinkLost.class).link()).isEqualTo(accepted);
             master.acceptLearners(true);
             assertThat(master.learnersPort()).isPresent();
-            learner.dial(new LinkId(-2), List.of(own), 5_000);
+            learner.dial(new LinkId(-2), List.of(own), Loopback.TIMEOUT_MILLIS);
             assertThat(learners.next(Event.LinkLost.class).link()).isEqualTo(DIALED);
             assertThat(learners.next(Event.LinkLost.class).link()).isEqualTo(new LinkId(-2));
         }
@@ -366,17 +342,13 @@ final class QuorumPortTest {
 
     @Test
     void peerThatDoesNotReadIsDropped() throws Exception {
-        try (QuorumPort strict = port(
-                leaders,
-                new QuorumSettings(List.of(ANYWHERE), List.of(), JuteReader.MAX_BUFFER_BYTES, 1 << 20, 10, 100))) {
+        try (QuorumPort strict = leaderWith(List.of(Loopback.ANY_PORT), List.of(), 1 << 20)) {
             strict.acceptLearners(true);
-            try (Socket socket = new Socket(
-                    InetAddress.getLoopbackAddress(), strict.learnersPort().orElseThrow())) {
+            try (Socket socket = Loopback.connect(strict.learnersPort().orElseThrow())) {
                 LinkId link = leaders.next(Event.LearnerConnected.class).link();
                 PeerMessage large = new PeerMessage.NewLeader(new Zxid(1), "x".repeat(1 << 20));
                 for (int i = 0; i < 64; i++) {
-                    strict.send(link, large);
-                    strict.flush();
+                    sendNow(strict, link, large);
                 }
                 assertThat(leaders.next(Event.LinkLost.class).link()).isEqualTo(link);
                 assertThat(socket.isConnected()).isTrue();
@@ -387,14 +359,12 @@ final class QuorumPortTest {
     /// Several slow peers together must not exceed the memory limit.
     @Test
     void slowPeersAreDroppedAtTheSharedOutputLimit() throws Exception {
-        try (QuorumPort strict = port(
-                leaders,
-                new QuorumSettings(List.of(ANYWHERE), List.of(), JuteReader.MAX_BUFFER_BYTES, 64 << 20, 10, 100))) {
+        try (QuorumPort strict = leaderWith(List.of(Loopback.ANY_PORT), List.of(), 64 << 20)) {
             strict.acceptLearners(true);
             int port = strict.learnersPort().orElseThrow();
-            try (Socket slow = new Socket(InetAddress.getLoopbackAddress(), port);
-                    Socket slower = new Socket(InetAddress.getLoopbackAddress(), port);
-                    Socket fast = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            try (Socket slow = Loopback.connect(port);
+                    Socket slower = Loopback.connect(port);
+                    Socket fast = Loopback.connect(port)) {
                 List<LinkId> links = new ArrayList<>();
                 for (int i = 0; i < 3; i++) {
                     links.add(leaders.next(Event.LearnerConnected.class).link());
@@ -407,8 +377,7 @@ final class QuorumPortTest {
                     strict.flush();
                 }
                 assertThat(leaders.next(Event.LinkLost.class).link()).isIn(links);
-                strict.send(reading, LEARNER_INFO);
-                strict.flush();
+                sendNow(strict, reading, LEARNER_INFO);
                 assertThat(fast.getInputStream().read()).isNotNegative();
                 assertThat(slow.isConnected() && slower.isConnected()).isTrue();
             }
@@ -426,8 +395,7 @@ final class QuorumPortTest {
         leader.sendSnapshot(accepted, tree, SnapshotPart.NONE);
         leader.send(accepted, new PeerMessage.NewLeader(new Zxid(9), "config"));
         leader.flush();
-        leader.send(accepted, new PeerMessage.UpToDate());
-        leader.flush();
+        sendNow(leader, accepted, new PeerMessage.UpToDate());
 
         assertThat(learners.next(Event.FromLeader.class).message()).isInstanceOf(PeerMessage.LeaderInfo.class);
         assertThat(learners.next(Event.FromLeader.class).message()).isEqualTo(new PeerMessage.Snap(tree.zxid()));
@@ -447,8 +415,7 @@ final class QuorumPortTest {
             leader.send(accepted, new PeerMessage.Snap(tree.zxid()));
             leader.sendSnapshot(accepted, tree, SnapshotPart.NONE);
         }
-        leader.send(accepted, new PeerMessage.UpToDate());
-        leader.flush();
+        sendNow(leader, accepted, new PeerMessage.UpToDate());
         for (int i = 0; i < 3; i++) {
             learners.next(Event.FromLeader.class);
             learners.next(Event.SnapshotReceived.class);
@@ -460,7 +427,10 @@ final class QuorumPortTest {
     void anInterruptedSnapshotIsResumedOnTheNextLink() throws Exception {
         Tree tree = largeTree();
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            learner.dial(new LinkId(-99), List.of((InetSocketAddress) server.getLocalSocketAddress()), 5_000);
+            learner.dial(
+                    new LinkId(-99),
+                    List.of((InetSocketAddress) server.getLocalSocketAddress()),
+                    Loopback.TIMEOUT_MILLIS);
             try (Socket socket = server.accept()) {
                 JuteWriter out = new JuteWriter();
                 PeerCodec.write(new PeerMessage.Snap(tree.zxid()), out);
@@ -474,8 +444,7 @@ final class QuorumPortTest {
         learners.next(Event.LinkLost.class);
 
         LinkId accepted = connect();
-        learner.send(DIALED, new PeerMessage.AckEpoch(Zxid.ZERO, OptionalLong.empty()));
-        learner.flush();
+        sendNow(learner, DIALED, new PeerMessage.AckEpoch(Zxid.ZERO, OptionalLong.empty()));
         SnapshotPart held =
                 ((PeerMessage.AckEpoch) leaders.next(Event.FromLearner.class).message()).received();
         assertThat(held.bytes()).isEqualTo(3_000_001);
@@ -492,7 +461,7 @@ final class QuorumPortTest {
     @Test
     void damagedSnapshotLosesTheLink() throws Exception {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            learner.dial(DIALED, List.of((InetSocketAddress) server.getLocalSocketAddress()), 5_000);
+            learner.dial(DIALED, List.of((InetSocketAddress) server.getLocalSocketAddress()), Loopback.TIMEOUT_MILLIS);
             try (Socket socket = server.accept()) {
                 JuteWriter out = new JuteWriter();
                 PeerCodec.write(new PeerMessage.Snap(new Zxid(1)), out);
@@ -536,7 +505,7 @@ final class QuorumPortTest {
 
     private LinkId connect() throws InterruptedException {
         leader.acceptLearners(true);
-        learner.dial(DIALED, List.of(leadersAddress()), 5_000);
+        learner.dial(DIALED, List.of(leadersAddress()), Loopback.TIMEOUT_MILLIS);
         assertThat(learners.next(Event.LeaderConnected.class).link()).isEqualTo(DIALED);
         LinkId accepted = leaders.next(Event.LearnerConnected.class).link();
         assertThat(accepted.value()).isPositive();
@@ -544,49 +513,26 @@ final class QuorumPortTest {
     }
 
     private InetSocketAddress leadersAddress() {
-        return new InetSocketAddress(
-                InetAddress.getLoopbackAddress(), leader.learnersPort().orElseThrow());
+        return Loopback.at(leader.learnersPort().orElseThrow());
     }
 
     private Socket socketToLeader() throws IOException {
-        Socket socket =
-                new Socket(leadersAddress().getAddress(), leadersAddress().getPort());
-        socket.setTcpNoDelay(true);
-        socket.setSoTimeout(20_000);
-        return socket;
+        return Loopback.connect(leader.learnersPort().orElseThrow());
     }
 
-    /// An address that was just released, so that no socket listens on it.
-    private static InetSocketAddress vacantAddress() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, OWN)) {
-            return (InetSocketAddress) socket.getLocalSocketAddress();
-        }
+    private static void sendNow(QuorumPort port, LinkId link, PeerMessage message) {
+        port.send(link, message);
+        port.flush();
     }
 
-    /// A loopback address that is derived from this process's id.
-    private static InetAddress own(int network) {
-        long pid = ProcessHandle.current().pid();
-        try {
-            return InetAddress.getByAddress(
-                    new byte[] {127, (byte) (network * 64L + (pid >> 16) % 64), (byte) (pid >> 8), (byte) pid});
-        } catch (UnknownHostException e) {
-            throw new AssertionError(e);
-        }
+    private QuorumPort leaderWith(
+            List<InetSocketAddress> listen, List<InetSocketAddress> forObservers, long maxOutboundBytes) {
+        return port(
+                leaders,
+                new QuorumSettings(listen, forObservers, JuteReader.MAX_BUFFER_BYTES, maxOutboundBytes, 10, 100));
     }
 
     private QuorumPort port(Mailbox mailbox, QuorumSettings settings) {
-        return new QuorumPort(loops, settings, mailbox, zxid -> new SnapshotReceiver() {
-            private final TreeBuilder builder = new TreeBuilder();
-
-            @Override
-            public SnapshotSink sink() {
-                return builder;
-            }
-
-            @Override
-            public Event complete(LinkId link) {
-                return new Event.SnapshotReceived(link, builder.build(zxid));
-            }
-        });
+        return new QuorumPort(loops, settings, mailbox, zxid -> new TreeReceiver(zxid, new TreeBuilder()));
     }
 }

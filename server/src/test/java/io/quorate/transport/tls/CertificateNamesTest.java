@@ -15,11 +15,10 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.concurrent.Future;
+import io.quorate.Loopback;
 import io.quorate.transport.EventLoops;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
@@ -30,35 +29,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Both sides present a trusted certificate for the name `localhost`, without any IP address.
 final class CertificateNamesTest {
-    private static final String PASSWORD = "password";
 
     private static final EventLoopGroup LOOPS = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
 
-    @TempDir
-    private static Path directory;
+    @SuppressWarnings("NullAway.Init")
+    private static KeyFile keys;
 
     @BeforeAll
-    static void makeKeys() throws Exception {
-        String keytool =
-                Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
-        List<String> command = List.of(
-                keytool,
-                "-genkeypair",
-                "-keyalg",
-                "EC",
-                "-groupname",
-                "secp256r1",
-                "-dname",
-                "CN=server",
-                "-ext",
-                "SAN=dns:localhost",
-                "-storetype",
-                "PKCS12",
-                "-storepass",
-                PASSWORD,
-                "-keystore",
-                store().toString());
-        assertThat(new ProcessBuilder(command).inheritIO().start().waitFor()).isZero();
+    static void makeKeys(@TempDir Path directory) {
+        keys = TestKeys.store(directory, "server");
     }
 
     @AfterAll
@@ -81,10 +60,6 @@ final class CertificateNamesTest {
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {}
     }
 
-    private static Path store() {
-        return directory.resolve("server.p12");
-    }
-
     /// A reverse lookup of 127.0.0.1 to `localhost` depends on a DNS server, which may lie.
     @ParameterizedTest
     @CsvSource({
@@ -95,16 +70,8 @@ final class CertificateNamesTest {
     })
     void aNameIsNotLookedUpByItsAddress(String dialed, boolean ofServers, boolean ofClients, boolean accepted)
             throws Exception {
-        KeyFile file = new KeyFile(store(), KeyFile.Form.PKCS12, PASSWORD);
-        TlsSettings.Stores stores = new TlsSettings.Stores(file, file);
-        Encryption encryption = Encryption.required(Certificates.of(new TlsSettings(
-                stores,
-                stores,
-                TlsSettings.Proof.NEED,
-                List.of(),
-                List.of(),
-                new TlsSettings.Names(ofServers, ofClients),
-                new TlsSettings.Revocation(false, false))));
+        Encryption encryption =
+                Encryption.required(TestKeys.mutual(keys, keys, new TlsSettings.Names(ofServers, ofClients)));
         Outcome arrived = new Outcome();
         Channel port = new ServerBootstrap()
                 .group(LOOPS)
@@ -116,7 +83,7 @@ final class CertificateNamesTest {
                         channel.pipeline().addLast(arrived);
                     }
                 })
-                .bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+                .bind(Loopback.ANY_PORT)
                 .sync()
                 .channel();
         InetSocketAddress address = new InetSocketAddress(dialed, ((InetSocketAddress) port.localAddress()).getPort());

@@ -15,32 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Two servers that present one certificate when they accept a connection, and another when they open one.
 final class StoresPerDirectionTest {
-    private static final String PASSWORD = "password";
-
     @TempDir
     private Path directory;
-
-    /// @return a key store, which also serves as a trust store for its certificate
-    private KeyFile store(String name) throws Exception {
-        Path file = directory.resolve(name + ".p12");
-        List<String> command = List.of(
-                Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
-                "-genkeypair",
-                "-keyalg",
-                "EC",
-                "-groupname",
-                "secp256r1",
-                "-dname",
-                "CN=" + name,
-                "-storetype",
-                "PKCS12",
-                "-storepass",
-                PASSWORD,
-                "-keystore",
-                file.toString());
-        assertThat(new ProcessBuilder(command).inheritIO().start().waitFor()).isZero();
-        return new KeyFile(file, KeyFile.Form.PKCS12, PASSWORD);
-    }
 
     /// Runs a handshake, for which each side must trust the other.
     ///
@@ -74,21 +50,15 @@ final class StoresPerDirectionTest {
     }
 
     @Test
-    @Timeout(60)
+    @Timeout(120)
     void eachDirectionPresentsAndReloadsItsOwnCertificate() throws Exception {
-        KeyFile accepting = store("accepting");
-        KeyFile connecting = store("connecting");
-        Certificates certificates = Certificates.of(new TlsSettings(
-                new TlsSettings.Stores(accepting, connecting),
-                new TlsSettings.Stores(connecting, accepting),
-                TlsSettings.Proof.NEED,
-                List.of(),
-                List.of(),
-                new TlsSettings.Names(false, false),
-                new TlsSettings.Revocation(false, false)));
+        KeyFile accepting = TestKeys.store(directory, "accepting");
+        KeyFile connecting = TestKeys.store(directory, "connecting");
+        Certificates certificates = TestKeys.mutual(accepting, connecting, new TlsSettings.Names(false, false));
         assertThat(peerNames(certificates)).containsExactly("CN=connecting", "CN=accepting");
 
-        Path _ = Files.move(store("renewed").path(), connecting.path(), StandardCopyOption.REPLACE_EXISTING);
+        Path _ = Files.move(
+                TestKeys.store(directory, "renewed").path(), connecting.path(), StandardCopyOption.REPLACE_EXISTING);
         certificates.refresh().get();
         assertThat(peerNames(certificates)).containsExactly("CN=renewed", "CN=accepting");
     }

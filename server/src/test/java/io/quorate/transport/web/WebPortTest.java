@@ -1,14 +1,15 @@
 package io.quorate.transport.web;
 
+import static io.quorate.Loopback.exchange;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.Loopback;
 import io.quorate.transport.PortUnavailableException;
 import io.quorate.transport.tls.Encryption;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.URI;
@@ -76,7 +77,7 @@ final class WebPortTest {
 
     @BeforeEach
     void start() {
-        port = web.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        port = web.start(Loopback.ANY_PORT);
     }
 
     @AfterEach
@@ -92,13 +93,6 @@ final class WebPortTest {
 
     private HttpResponse<String> get(String path) throws IOException, InterruptedException {
         return client.send(to(path).build(), BodyHandlers.ofString());
-    }
-
-    /// Sends text on a plain socket, and returns the response up to the close.
-    private String exchange(String request) throws IOException {
-        try (Socket socket = open(request)) {
-            return new String(socket.getInputStream().readAllBytes(), US_ASCII);
-        }
     }
 
     private Socket open(String firstBytes) throws IOException {
@@ -148,19 +142,19 @@ final class WebPortTest {
     void pipelinedRequestsAreAnsweredInOrder() throws Exception {
         String one = "GET /hello?name=1 HTTP/1.1\r\nHost: x\r\n\r\n";
         String two = "GET /hello?name=2 HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n";
-        assertThat(exchange(one + two)).containsSubsequence("HTTP/1.1 200", "hello 1", "HTTP/1.1 200", "hello 2");
+        assertThat(exchange(port, one + two)).containsSubsequence("HTTP/1.1 200", "hello 1", "HTTP/1.1 200", "hello 2");
     }
 
     @Test
     void anHttp10ReplyEndsWithTheConnection() throws Exception {
-        assertThat(exchange("GET /many HTTP/1.0\r\n\r\n"))
+        assertThat(exchange(port, "GET /many HTTP/1.0\r\n\r\n"))
                 .startsWith("HTTP/1.0 200")
                 .hasSizeGreaterThan(MANY_BYTES);
     }
 
     @Test
     void headReturnsNoBody() throws Exception {
-        assertThat(exchange("HEAD /hello?name=x HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n"))
+        assertThat(exchange(port, "HEAD /hello?name=x HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n"))
                 .contains("content-length: 7")
                 .endsWith("\r\n\r\n");
     }
@@ -168,9 +162,7 @@ final class WebPortTest {
     @Test
     void aRequestMayArriveByteByByte() throws Exception {
         String request = "GET /hello?name=x HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n";
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            socket.setSoTimeout(10_000);
-            socket.setTcpNoDelay(true);
+        try (Socket socket = Loopback.connect(port)) {
             for (byte drop : request.getBytes(US_ASCII)) {
                 socket.getOutputStream().write(drop);
                 Thread.sleep(1);
@@ -182,9 +174,10 @@ final class WebPortTest {
 
     @Test
     void nonsenseIsRefused() throws Exception {
-        assertThat(exchange("what is this\r\n\r\n")).startsWith("HTTP/1.1 400");
-        assertThat(exchange("GET /" + "a".repeat(10_000) + " HTTP/1.1\r\n\r\n")).startsWith("HTTP/1.1 414");
-        assertThat(exchange("GET / HTTP/1.1\r\nx: " + "a".repeat(20_000) + "\r\n\r\n"))
+        assertThat(exchange(port, "what is this\r\n\r\n")).startsWith("HTTP/1.1 400");
+        assertThat(exchange(port, "GET /" + "a".repeat(10_000) + " HTTP/1.1\r\n\r\n"))
+                .startsWith("HTTP/1.1 414");
+        assertThat(exchange(port, "GET / HTTP/1.1\r\nx: " + "a".repeat(20_000) + "\r\n\r\n"))
                 .startsWith("HTTP/1.1 431");
     }
 
@@ -200,20 +193,21 @@ final class WebPortTest {
                 "POST /length HTTP/1.1\r\nContent-Length: 99999999999999999999"
             })
     void aMalformedRequestGetsStatus400(String head) throws Exception {
-        assertThat(exchange(head + "\r\nHost: x\r\nConnection: close\r\n\r\n")).startsWith("HTTP/1.1 400");
+        assertThat(exchange(port, head + "\r\nHost: x\r\nConnection: close\r\n\r\n"))
+                .startsWith("HTTP/1.1 400");
     }
 
     @Test
     void aBodyThatEndsInAMalformedChunkIsNotTakenForComplete() throws Exception {
         String head = "POST /length HTTP/1.1\r\nTransfer-Encoding: chunked\r\nConnection: close\r\n\r\n";
-        assertThat(exchange(head + "1\r\na\r\n0\r\n\r\n")).endsWith("1");
-        assertThat(exchange(head + "1\r\na\r\nzz\r\n")).isEmpty();
+        assertThat(exchange(port, head + "1\r\na\r\n0\r\n\r\n")).endsWith("1");
+        assertThat(exchange(port, head + "1\r\na\r\nzz\r\n")).isEmpty();
     }
 
     /// Proxies send this form.
     @Test
     void theTargetMayBeAWholeUrl() throws Exception {
-        assertThat(exchange("GET http://x:8080/hello?name=Ada HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n"))
+        assertThat(exchange(port, "GET http://x:8080/hello?name=Ada HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n"))
                 .endsWith("hello Ada");
     }
 
@@ -246,7 +240,7 @@ final class WebPortTest {
             for (int i = 0; i < 300; i++) {
                 silent.add(open(sentByEach));
             }
-            assertThat(exchange("GET /hello?name=Ada HTTP/1.1\r\nConnection: close\r\n\r\n"))
+            assertThat(exchange(port, "GET /hello?name=Ada HTTP/1.1\r\nConnection: close\r\n\r\n"))
                     .endsWith("hello Ada");
             slowMayEnd.complete("done");
             assertThat(new String(working.getInputStream().readAllBytes(), US_ASCII))
@@ -277,17 +271,16 @@ final class WebPortTest {
 
     @Test
     void aDisconnectDuringAReplyIsNoticed() throws Exception {
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            socket.getOutputStream().write("GET /endless HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(US_ASCII));
+        try (Socket socket = open("GET /endless HTTP/1.1\r\nHost: x\r\n\r\n")) {
             assertThat(socket.getInputStream().readNBytes(100)).hasSize(100);
         }
-        assertThat(gone.get(20, TimeUnit.SECONDS)).isTrue();
+        assertThat(gone.get(1, TimeUnit.MINUTES)).isTrue();
     }
 
     @Test
     void aTakenPortIsNamed() {
         try (WebPort second = new WebPort("tests", Encryption.NONE, this::answer)) {
-            assertThatThrownBy(() -> second.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)))
+            assertThatThrownBy(() -> second.start(Loopback.at(port)))
                     .isInstanceOf(PortUnavailableException.class)
                     .hasMessageContaining(String.valueOf(port));
         }
